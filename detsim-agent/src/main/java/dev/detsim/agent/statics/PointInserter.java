@@ -1,0 +1,43 @@
+package dev.detsim.agent.statics;
+
+import dev.detsim.agent.rewrite.AccessLevel;
+import dev.detsim.agent.rewrite.AccessPoints;
+import dev.detsim.agent.rewrite.MethodReferences;
+import dev.detsim.agent.rewrite.RaceHooks;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+
+/** Inserts the scheduling points and the race detector's hooks into the methods of one class. */
+final class PointInserter {
+    private static final int WITHOUT_CODE = Opcodes.ACC_NATIVE | Opcodes.ACC_ABSTRACT;
+
+    private PointInserter() {
+    }
+
+    /**
+     * Inserts the points, and returns whether the class has changed.
+     *
+     * @param levels returns the level of a method. It is called once for each method that can have points, before they are inserted
+     */
+    static boolean insert(Site site, Function<MethodNode, AccessLevel> levels) {
+        boolean changed = new MethodReferences(site.node()).rewrite();
+        for (MethodNode method : site.node().methods) {
+            AccessLevel level = hasPoints(method) ? levels.apply(method) : AccessLevel.NONE;
+            if (level != AccessLevel.NONE) {
+                Predicate<AbstractInsnNode> isProbe = Probes.of(method)::have;
+                changed |= new AccessPoints(method, level, site::modifiers, isProbe).insert();
+                changed |= RaceHooks.ON && new RaceHooks(site.node(), method, level, site::modifiers, isProbe).insert();
+            }
+        }
+        return changed;
+    }
+
+    /** Excludes the JVM's initialiser, which only the first process runs, and methods that detsim or a coverage tool added. */
+    private static boolean hasPoints(MethodNode method) {
+        return (method.access & WITHOUT_CODE) == 0 && !method.name.equals(Names.CLINIT)
+                && !method.name.equals(Names.GET) && !Probes.isInit(method.name);
+    }
+}
