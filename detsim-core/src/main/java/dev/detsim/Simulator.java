@@ -6,6 +6,7 @@ import dev.detsim.core.plan.EditedText;
 import dev.detsim.core.plan.EveryLoss;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.run.JvmOptions;
 import dev.detsim.core.run.Worlds;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,19 +32,22 @@ public final class Simulator {
     private final RunOptions options;
     /** The hash of the run that its plan was written of. */
     private final OptionalLong written;
+    /** Whether the plan was read from a file, and so has its own options instead of this JVM's. */
+    private final boolean isFromFile;
 
-    private Simulator(RunOptions options, OptionalLong written) {
+    private Simulator(RunOptions options, OptionalLong written, boolean isFromFile) {
+        this.isFromFile = isFromFile;
         this.options = options;
         this.written = written;
     }
 
     private Simulator with(RunOptions other) {
-        return new Simulator(other, written);
+        return new Simulator(other, written, isFromFile);
     }
 
     /** A run of this seed, with a virtual time limit of ten minutes. */
     public static Simulator seed(long seed) {
-        return new Simulator(RunOptions.of(seed), OptionalLong.empty());
+        return new Simulator(RunOptions.of(seed), OptionalLong.empty(), false);
     }
 
     /**
@@ -55,7 +59,7 @@ public final class Simulator {
      */
     public static Simulator plan(Path file) throws IOException {
         String text = EditedText.read(file);
-        return new Simulator(RunOptions.of(PlanText.parse(text)), PlanText.hash(text));
+        return new Simulator(RunOptions.of(PlanText.parse(text)), PlanText.hash(text), true);
     }
 
     /** The same run, whose faults and turns of threads are written to a file at its end. */
@@ -109,9 +113,15 @@ public final class Simulator {
      * Runs the body to its end and returns what the run was.
      *
      * @throws IllegalStateException if the agent is missing and cannot be attached, or if called within a world
+     * @throws IllegalArgumentException if a {@link #plan} was written with options that this JVM does not have
      */
     public RunResult result(SimBody body) {
-        return Worlds.run(options, requireNonNull(body, "body [null]: expected what is to run in the world"));
+        requireNonNull(body, "body [null]: expected what is to run in the world");
+        if (isFromFile) {
+            JvmOptions.checkRunsHere(options.plan().settings());
+            return Worlds.run(options, body);
+        }
+        return Worlds.run(options.planned(options.plan().with(JvmOptions.current(System.getProperties()))), body);
     }
 
     /**

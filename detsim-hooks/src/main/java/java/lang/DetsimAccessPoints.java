@@ -68,6 +68,8 @@ public final class DetsimAccessPoints {
             plain();
             plainCall(null);
             ownCall(null);
+            DetsimCallPoints.plain();
+            DetsimCallPoints.plainCall(null);
             DetsimPlainHooks.adds(null, null, null, 0);
             DetsimPlainHooks.puts(null, 0, null, null, null);
         }
@@ -166,7 +168,8 @@ public final class DetsimAccessPoints {
             return false;
         }
         Class<?> type = target.getClass();
-        return !FOR_ONE.has(type) && (FOR_SEVERAL.has(type) || isForSeveral(target, type));
+        return !FOR_ONE.has(type) && (FOR_SEVERAL.has(type) || isForSeveral(target, type))
+                || DetsimWorld.current().hasCallPoints && DetsimObjectKinds.of(target) == DetsimObjectKinds.THREAD_SAFE;
     }
 
     /** Whether an object's class is made for several threads, which is remembered. */

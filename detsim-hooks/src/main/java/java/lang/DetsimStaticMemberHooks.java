@@ -5,6 +5,7 @@ import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.Arrays;
 import jdk.internal.misc.Unsafe;
 
 /** The hooks of reflection on classes whose static fields belong to the process. */
@@ -41,6 +42,12 @@ public final class DetsimStaticMemberHooks {
             }
         }
         return left;
+    }
+
+    /** Returns the interfaces of a class without {@link DetsimInheritedCalls}, which the agent adds last. */
+    public static Class<?>[] interfaces(Class<?>[] all) {
+        return all.length > 0 && all[all.length - 1] == DetsimInheritedCalls.class ? Arrays.copyOf(all, all.length - 1)
+                : all;
     }
 
     private static boolean isAdded(Method method) {

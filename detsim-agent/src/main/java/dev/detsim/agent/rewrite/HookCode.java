@@ -1,5 +1,6 @@
 package dev.detsim.agent.rewrite;
 
+import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -96,6 +97,19 @@ final class HookCode {
 
     /** The object is the first argument of a call, or what lies below the arguments. */
     void underArguments(MethodInsnNode call, boolean isFirst, AbstractInsnNode hook, String... constants) {
+        withOperand(call, isFirst ? new VarInsnNode(Opcodes.ALOAD, method.maxLocals) : new InsnNode(Opcodes.DUP), hook,
+                constants);
+    }
+
+    /** Calls a hook with the argument of a call that has this index, from 0. */
+    void withArgument(MethodInsnNode call, int index, MethodInsnNode hook) {
+        int offset = Stream.of(Type.getArgumentTypes(call.desc)).limit(index).mapToInt(Type::getSize).sum();
+        withOperand(call, new VarInsnNode(Opcodes.ALOAD, method.maxLocals + offset), hook);
+    }
+
+    /** Keeps the arguments in variables while {@code operand} pushes the object that the hook takes. */
+    private void withOperand(MethodInsnNode call, AbstractInsnNode operand, AbstractInsnNode hook,
+            String... constants) {
         Type[] arguments = Type.getArgumentTypes(call.desc);
         InsnList load = new InsnList();
         int variable = method.maxLocals;
@@ -107,7 +121,7 @@ final class HookCode {
             variable -= arguments[i].getSize();
             before(call, new VarInsnNode(arguments[i].getOpcode(Opcodes.ISTORE), variable));
         }
-        before(call, isFirst ? new VarInsnNode(Opcodes.ALOAD, variable) : new InsnNode(Opcodes.DUP));
+        before(call, operand);
         call(call, hook, constants);
         method.instructions.insertBefore(call, load);
     }

@@ -31,6 +31,10 @@ final class ClassModel {
     final List<MethodNode> constructors = new ArrayList<>();
     /** Its static native methods, each with its descriptor: no code of theirs could initialise the class. */
     final Set<String> natives = new HashSet<>();
+    /** The name and descriptor of each method that it declares with code, or as native. */
+    final Set<String> concreteMethods = new HashSet<>();
+    /** The name and descriptor of each abstract method that it declares. */
+    final Set<String> abstractMethods = new HashSet<>();
     /** The number of assignments to each of its fields in its own code. */
     final Map<FieldKey, Integer> assignments = new LinkedHashMap<>();
     @Nullable

@@ -74,6 +74,7 @@ final class ModelReader extends ClassVisitor {
         if (isStatic && (access & Opcodes.ACC_NATIVE) != 0) {
             m.natives.add(name + descriptor);
         }
+        ((access & Opcodes.ACC_ABSTRACT) == 0 ? m.concreteMethods : m.abstractMethods).add(name + descriptor);
         m.hasDefaultMethods |= m.isInterface() && (access & Opcodes.ACC_ABSTRACT) == 0 && !isStatic;
         m.locksInstances |= !isStatic && (access & Opcodes.ACC_SYNCHRONIZED) != 0;
         m.hasStaticMethods |= isStatic && !name.equals(Names.CLINIT) && !name.startsWith("lambda$");

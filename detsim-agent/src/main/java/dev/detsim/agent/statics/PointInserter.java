@@ -2,6 +2,7 @@ package dev.detsim.agent.statics;
 
 import dev.detsim.agent.rewrite.AccessLevel;
 import dev.detsim.agent.rewrite.AccessPoints;
+import dev.detsim.agent.rewrite.CallPoints;
 import dev.detsim.agent.rewrite.MethodReferences;
 import dev.detsim.agent.rewrite.RaceHooks;
 import java.util.function.Function;
@@ -13,6 +14,7 @@ import org.objectweb.asm.tree.MethodNode;
 /** Inserts the scheduling points and the race detector's hooks into the methods of one class. */
 final class PointInserter {
     private static final int WITHOUT_CODE = Opcodes.ACC_NATIVE | Opcodes.ACC_ABSTRACT;
+    private static final String MARKER = "java/lang/DetsimInheritedCalls";
 
     private PointInserter() {
     }
@@ -24,11 +26,18 @@ final class PointInserter {
      */
     static boolean insert(Site site, Function<MethodNode, AccessLevel> levels) {
         boolean changed = new MethodReferences(site.node()).rewrite();
+        Callees callees = new Callees(site::classOf);
+        if (callees.implementsByInheritance(site.model()) && !site.node().interfaces.contains(MARKER)) {
+            site.node().interfaces.add(MARKER);
+            changed = true;
+        }
         for (MethodNode method : site.node().methods) {
             AccessLevel level = hasPoints(method) ? levels.apply(method) : AccessLevel.NONE;
             if (level != AccessLevel.NONE) {
                 Predicate<AbstractInsnNode> isProbe = Probes.of(method)::have;
+                CallPoints calls = new CallPoints(method, level, callees::of);
                 changed |= new AccessPoints(method, level, site::modifiers, isProbe).insert();
+                changed |= calls.insertRemaining();
                 changed |= RaceHooks.ON && new RaceHooks(site.node(), method, level, site::modifiers, isProbe).insert();
             }
         }

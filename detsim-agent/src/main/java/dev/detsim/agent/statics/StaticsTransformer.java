@@ -159,6 +159,15 @@ public final class StaticsTransformer {
         return finished(name, classFile, own);
     }
 
+    /** Returns the class that the JDK has generated for a lambda or proxy of {@code host} with scheduling points, or null if it needs none. */
+    public byte @Nullable [] rewriteLambda(Origin from, String host, byte[] classFile) {
+        ClassLoader loader = Objects.requireNonNullElse(from.loader(), ClassLoader.getPlatformClassLoader());
+        AccessLevel level = ignored.test(host) || loadedBefore.contains(host) ? AccessLevel.NONE
+                : levels.of(host, from.isOwn());
+        return level == AccessLevel.NONE ? null
+                : LambdaPoints.insert(classFile, level, of(loader).facts().classes());
+    }
+
     /**
      * The names, as in the source, of those classes whose static fields can change although all processes share them,
      * and which are on no list.

@@ -35,7 +35,7 @@ final class PlanReader {
     /** What may be said once: of two such lines, one would not count. */
     private static final Pattern ONCE =
             Pattern.compile("(seed|test|date|processors|time-limit|disks|operations|faults|switches|hold-ups|schedule"
-                    + "|speed \\S+|hold-up at \\d+)(?= |$)");
+                    + "|format|option \\S+|speed \\S+|hold-up at \\d+)(?= |$)");
     /** Those of all languages and editors, and byte-order marks, which files have within that were put together. */
     private static final Pattern SPACES = Pattern.compile("(?U)[\\s\uFEFF]+");
     /** The number of the line that has said something that is said once. */
@@ -48,7 +48,7 @@ final class PlanReader {
     private boolean isCalm;
     private Optional<HoldUps> often = Optional.empty();
     private Optional<SwitchRates> switches = Optional.empty();
-    private RunPlan plan = RunPlan.of(0).onProcessors(RunPlan.USUAL_PROCESSORS);
+    private RunPlan plan = RunPlan.of(0).onProcessors(RunPlan.USUAL_PROCESSORS).with(new PlanSettings(1, Map.of()));
 
     /** What is left to the seed, or given line by line. */
     private static final class Listing<T> {
@@ -124,6 +124,7 @@ final class PlanReader {
             case "" -> {
                 // for people only
             }
+            case "format", "option" -> plan = plan.with(plan.settings().read(line));
             case "seed" -> plan = plan.seeded(seed(line));
             case "test" -> plan = plan.named(match(line, Pattern.compile("test (.+)"), "test NAME").group(1));
             case "date" -> plan = plan.dated(date(line.replaceFirst("^date ?", "")));
@@ -148,8 +149,9 @@ final class PlanReader {
             case "hold-up" -> holdUps.add(HoldUpReader.read(line));
             case "schedule" -> schedule(line);
             case "turn" -> turns.add(turn(match(line, TURN, "turn NODE.RUN/THREAD 65ns POINTS")));
-            default -> throw new IllegalArgumentException("expected seed, test, date, processors, time-limit, disks,"
-                    + " operations, operation, faults, fault, switches, speed, hold-ups, hold-up, schedule or turn");
+            default -> throw new IllegalArgumentException(
+                    "expected seed, test, date, processors, time-limit, disks, format, option,"
+                            + " operations, operation, faults, fault, switches, speed, hold-ups, hold-up, schedule or turn");
         }
     }
 

@@ -15,6 +15,8 @@ import java.util.stream.Collectors;
  * A plan as text that people read and edit, one thing a line:
  *
  * <pre>
+ * format 2
+ * option races stale
  * seed 42
  * test com.example.CacheTest.evicts
  * date 2028-02-29T23:59:50Z
@@ -39,6 +41,7 @@ import java.util.stream.Collectors;
  * turn test.1/0 65ns 4
  * </pre>
  *
+ * {@link PlanSettings} explains the format and the options; a plan without the first line has format 1.
  * The world begins at the date; without that line, on 1 January 2025. Each machine has two processors; without that line, four.
  * Of the operations of the workload, only that with the name {@code order 7} runs; without a list, all do.
  * The turn is that of thread 0 in the first run of the node {@code test}: it takes 65 ns and goes on at four scheduling points.
@@ -81,7 +84,7 @@ public final class PlanText {
 
     /** The text of a plan. */
     public static String of(RunPlan plan) {
-        StringBuilder text = new StringBuilder();
+        StringBuilder text = new StringBuilder(plan.settings().text());
         text.append("seed ").append(plan.seed()).append(plan.test().isEmpty() ? "" : "\ntest " + plan.test())
                 .append("\ndate ").append(plan.date()).append("\nprocessors ")
                 .append(plan.processors().map(Object::toString).orElse(DRAWN)).append("\ntime-limit ")

@@ -35,7 +35,8 @@ public record RunOptions(RunPlan plan, Duration watchdog, Optional<RecordingPlan
     /** A run of this plan, with a watchdog of ten seconds and no recording. */
     public static RunOptions of(RunPlan plan) {
         return new RunOptions(plan, Duration.ofSeconds(10), Optional.empty(), false, Optional.empty(),
-                Optional.empty(), Optional.empty(), Optional.empty(), Printing.AT_ONCE, RaceRules.OFF,
+                Optional.empty(), Optional.empty(), Optional.empty(), Printing.AT_ONCE,
+                plan.settings().get(PlanSettings.Option.RACES).flatMap(RaceRules::parse).orElse(RaceRules.OFF),
                 Optional.empty());
     }
 
@@ -119,9 +120,11 @@ public record RunOptions(RunPlan plan, Duration watchdog, Optional<RecordingPlan
         return with(copy -> copy.printing = what);
     }
 
-    /** The same run, which looks for data races by these rules. */
+    /** The same run, which looks for data races by these rules. Stale reads change the run, so they become part of its plan. */
     public RunOptions racing(RaceRules rules) {
-        return with(copy -> copy.races = rules);
+        var stale = rules.mode() == RaceRules.Mode.STALE ? rules.text() : "";
+        return with(copy -> copy.races = rules)
+                .planned(plan.with(plan.settings().with(PlanSettings.Option.RACES, stale)));
     }
 
     /** The same run, which waits for a debugger. */

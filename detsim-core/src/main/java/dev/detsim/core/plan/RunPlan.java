@@ -22,27 +22,33 @@ import java.util.Optional;
  * @param date      when the world begins, by its own clock
  * @param processors how many processors each machine has, in place of what the seed draws
  * @param operations the names of the operations of the workload that run; all of them if there is no list
+ * @param settings  the format of the plan, and the options that shape the run
  */
 public record RunPlan(long seed, String test, Duration timeLimit, Optional<List<FaultEvent>> faults, ThreadPlan threads,
         Optional<DiskSpeed> disks, Instant date, Optional<Integer> processors,
-        Optional<List<String>> operations) {
+        Optional<List<String>> operations, PlanSettings settings) {
     /** How many processors a machine has where nothing says another number. */
     public static final int USUAL_PROCESSORS = 4;
 
     /** All is drawn from the seed, but for the date: 1 January 2025. Ten minutes of virtual time. */
     public static RunPlan of(long seed) {
         return new RunPlan(seed, "", Duration.ofMinutes(10), Optional.empty(), ThreadPlan.DRAWN, Optional.empty(),
-                StartDate.DEFAULT, Optional.empty(), Optional.empty());
+                StartDate.DEFAULT, Optional.empty(), Optional.empty(), PlanSettings.DEFAULT);
     }
 
     /** The same with another seed. */
     public RunPlan seeded(long seed) {
-        return new RunPlan(seed, test, timeLimit, faults, threads, disks, date, processors, operations);
+        return new RunPlan(seed, test, timeLimit, faults, threads, disks, date, processors, operations, settings);
     }
 
     /** The same for another test. */
     public RunPlan named(String test) {
-        return new RunPlan(seed, test, timeLimit, faults, threads, disks, date, processors, operations);
+        return new RunPlan(seed, test, timeLimit, faults, threads, disks, date, processors, operations, settings);
+    }
+
+    /** Returns a copy with other settings. */
+    public RunPlan with(PlanSettings others) {
+        return new RunPlan(seed, test, timeLimit, faults, threads, disks, date, processors, operations, others);
     }
 
     /** What all is drawn from: seed and test. */
@@ -52,41 +58,45 @@ public record RunPlan(long seed, String test, Duration timeLimit, Optional<List<
 
     /** The same with another limit of virtual time. */
     public RunPlan limited(Duration timeLimit) {
-        return new RunPlan(seed, test, timeLimit, faults, threads, disks, date, processors, operations);
+        return new RunPlan(seed, test, timeLimit, faults, threads, disks, date, processors, operations, settings);
     }
 
     /** The same with these faults only. */
     public RunPlan struck(List<FaultEvent> faults) {
-        return new RunPlan(seed, test, timeLimit, Optional.of(faults), threads, disks, date, processors, operations);
+        return new RunPlan(seed, test, timeLimit, Optional.of(faults), threads, disks, date, processors, operations,
+                settings);
     }
 
     /** The same with threads that run as this says. */
     public RunPlan scheduled(ThreadPlan threads) {
-        return new RunPlan(seed, test, timeLimit, faults, threads, disks, date, processors, operations);
+        return new RunPlan(seed, test, timeLimit, faults, threads, disks, date, processors, operations, settings);
     }
 
     /** The same with disks of this speed. */
     public RunPlan on(DiskSpeed speed) {
-        return new RunPlan(seed, test, timeLimit, faults, threads, Optional.of(speed), date, processors, operations);
+        return new RunPlan(seed, test, timeLimit, faults, threads, Optional.of(speed), date, processors, operations,
+                settings);
     }
 
     /** The same with these operations of the workload alone. */
     public RunPlan doing(List<String> names) {
-        return new RunPlan(seed, test, timeLimit, faults, threads, disks, date, processors, Optional.of(names));
+        return new RunPlan(seed, test, timeLimit, faults, threads, disks, date, processors, Optional.of(names),
+                settings);
     }
 
     /** The same in a world that begins at this date, between 1970 and 2200. */
     public RunPlan dated(Instant begin) {
-        return new RunPlan(seed, test, timeLimit, faults, threads, disks, begin, processors, operations);
+        return new RunPlan(seed, test, timeLimit, faults, threads, disks, begin, processors, operations, settings);
     }
 
     /** The same on machines with as many processors as the seed draws. */
     RunPlan onAnyProcessors() {
-        return new RunPlan(seed, test, timeLimit, faults, threads, disks, date, Optional.empty(), operations);
+        return new RunPlan(seed, test, timeLimit, faults, threads, disks, date, Optional.empty(), operations, settings);
     }
 
     /** The same on machines with so many processors. */
     public RunPlan onProcessors(int number) {
-        return new RunPlan(seed, test, timeLimit, faults, threads, disks, date, Optional.of(number), operations);
+        return new RunPlan(seed, test, timeLimit, faults, threads, disks, date, Optional.of(number), operations,
+                settings);
     }
 }

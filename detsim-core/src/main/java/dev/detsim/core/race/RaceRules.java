@@ -47,6 +47,11 @@ public record RaceRules(Mode mode, List<String> silent) {
                 .map(m -> new RaceRules(m, names.stream().map(name -> name.substring(1)).toList()));
     }
 
+    /** Returns the text that {@link #parse} reads. */
+    public String text() {
+        return mode.name().toLowerCase(Locale.ROOT) + String.join("", silent.stream().map(",-"::concat).toList());
+    }
+
     /** Whether a race is none by these rules. */
     public boolean silence(Race race) {
         return silent.stream().anyMatch(name -> isIn(race.memory(), name) || isIn(race.first().place(), name)

@@ -2,6 +2,7 @@ package dev.detsim.core.run;
 
 import dev.detsim.RunResult;
 import dev.detsim.SimBody;
+import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.vm.Debugger;
 import dev.detsim.core.world.LinePrefix;
@@ -48,6 +49,11 @@ public final class Worlds {
     /** Takes the verdicts of a body that consists of several tests; to be called in its world. */
     public static TestLog tests() {
         return ((WorldHooks) DetsimWorld.current()).world.tests;
+    }
+
+    /** Returns the settings of the plan that the caller's world runs; to be called in that world. */
+    public static PlanSettings settings() {
+        return ((WorldHooks) DetsimWorld.current()).world.options().plan().settings();
     }
 
     /** Tells the world of the caller, if there is one, that its test has failed by this, and cleans up next. */

@@ -46,6 +46,12 @@ public final class Choices {
         schedule = turns == null ? chosen : chosen.by(turns, turns);
     }
 
+    /** Tells the hooks which kinds of scheduling points this run has. */
+    void enablePoints(DetsimWorld hooks) {
+        hooks.hasPlainPoints = schedule.switches().plain();
+        hooks.hasCallPoints = !plan.settings().isFormat1();
+    }
+
     Schedule schedule() {
         return schedule;
     }

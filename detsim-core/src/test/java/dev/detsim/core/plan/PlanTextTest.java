@@ -9,6 +9,7 @@ import dev.detsim.HoldUps;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PlanTextTest {
+    private static final PlanSettings FORMAT_1 = new PlanSettings(1, Map.of());
     private static final RunPlan PLAN = RunPlan.of(-7).named("a test").limited(Duration.ofMillis(1_500)).struck(
             List.of(new FaultEvent(FaultKind.KILL, 1_250_000_000, 600_000_000, List.of("n1", "n3"), 0).before(3),
                     new FaultEvent(FaultKind.KILL, 0, 1, List.of("n2"), 0)
@@ -38,6 +40,7 @@ class PlanTextTest {
     @Test
     void isWhatAPersonCanEdit() {
         assertThat(PlanText.of(PLAN)).isEqualTo("""
+                format 2
                 seed -7
                 test a test
                 date 2028-02-29T23:59:50.250Z
@@ -111,7 +114,8 @@ class PlanTextTest {
         assertThat(PlanText.parse(PlanText.of(PLAN))).isEqualTo(PLAN);
         assertThat(PlanText.parse(PlanText.of(RunPlan.of(3)))).isEqualTo(RunPlan.of(3));
         assertThat(PlanText.parse(PlanText.of(PLAN.on(DiskSpeed.SPINNING)))).isEqualTo(PLAN.on(DiskSpeed.SPINNING));
-        assertThat(PlanText.parse("\n# only this\n  seed   5 \n")).isEqualTo(RunPlan.of(5).onProcessors(4));
+        assertThat(PlanText.parse("\n# only this\n  seed   5 \n"))
+                .isEqualTo(RunPlan.of(5).with(FORMAT_1).onProcessors(4));
     }
 
     @ParameterizedTest
@@ -124,7 +128,7 @@ class PlanTextTest {
             hold-ups listed;hold-up at 7 for 1ns;hold-up at 7 for 2ns | line 2 says hold-up at 7, too: expected one of them
             time-limit 20000000000s               | expected times up to 9223372036s
             time-limit 0.0s                       | expected a time that is not 0, such as time-limit 600s
-            sead 3                                | expected seed, test, date, processors, time-limit, disks, operations, operation, faults, fault, switches, speed, hold-ups, hold-up, schedule or turn
+            sead 3                                | expected seed, test, date, processors, time-limit, disks, format, option, operations, operation, faults, fault, switches, speed, hold-ups, hold-up, schedule or turn
             date today                            | expected a date from 1970 to 2199, such as 2028-02-29, or with the time of day
             processors 0                          | expected processors drawn, or processors 4
             date 2027-02-29                       | expected a date from 1970 to 2199
@@ -190,7 +194,7 @@ class PlanTextTest {
     /** Some were written by hand so. */
     @Test
     void withoutASeedItIsTheFirst() {
-        assertThat(PlanText.parse("faults drawn\n")).isEqualTo(RunPlan.of(0).onProcessors(4));
+        assertThat(PlanText.parse("faults drawn\n")).isEqualTo(RunPlan.of(0).with(FORMAT_1).onProcessors(4));
     }
 
     /** Nor is it in what else is printed of an exception. */
@@ -209,7 +213,7 @@ class PlanTextTest {
         "seed\u00A05\nfaults\tlisted\r\n\u3000fault kill n1 , n2 at 1.0s for 2s ",
         "\uFEFFseed 5\n\uFEFFfaults listed\nfault kill n1, n2 at 1s for 02s"})
     void spacesAndEndsOfLinesAreThoseOfAnyEditor(String text) {
-        assertThat(PlanText.parse(text)).isEqualTo(RunPlan.of(5).onProcessors(4).struck(
+        assertThat(PlanText.parse(text)).isEqualTo(RunPlan.of(5).with(FORMAT_1).onProcessors(4).struck(
                 List.of(new FaultEvent(FaultKind.KILL, 1_000_000_000, 2_000_000_000, List.of("n1", "n2"), 0))));
     }
 

@@ -2,10 +2,15 @@ package dev.detsim.junit.engine;
 
 import dev.detsim.HoldUps;
 import dev.detsim.core.plan.EditedText;
+import dev.detsim.core.plan.PlanSettings;
+import dev.detsim.core.plan.PlanSettings.Option;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.race.RaceRules;
+import dev.detsim.core.run.JvmOptions;
 import dev.detsim.core.time.StartDate;
+import dev.detsim.junit.jvm.AssertionStatus;
 import dev.detsim.junit.knob.Durations;
 import dev.detsim.junit.knob.Knob;
 import dev.detsim.junit.knob.Knobs;
@@ -43,19 +48,28 @@ final class Plans {
         var parallel = forks * knobs.count(Knob.PARALLEL).orElseGet(() -> processors(forks));
         var failures = knobs.count(Knob.FAILURES).orElse(defaults.failures());
         var planned = planned(subject, knobs);
-        var each = planned.orElseGet(() -> RunOptions.of(0).named(subject.qualified())
-                .limited(timeLimit(defaults, knobs)).heldUp(holdUps(defaults, knobs)));
+        var each = planned
+                .orElseGet(() -> RunOptions.of(RunPlan.of(0).with(settings(subject, knobs))).named(subject.qualified())
+                        .limited(timeLimit(defaults, knobs)).heldUp(holdUps(defaults, knobs)));
         var races = races(defaults, knobs);
         var wide = planned.isPresent() ? each
                 : processors(subject, knobs).mapToObj(each.plan()::onProcessors).map(each::planned)
                         .reduce(each, (_, last) -> last);
-        var seen = races.mode() == RaceRules.Mode.STALE ? wide.racing(races) : wide;
+        var planDecides = planned.isPresent() && !each.plan().settings().isFormat1();
+        var seen = races.mode() == RaceRules.Mode.STALE && !planDecides ? wide.racing(races) : wide;
         var seeds = planned.map(run -> Seeds.of(List.of(run.seed())))
                 .orElseGet(() -> seeds(defaults, knobs));
         var dates = planned.map(run -> StartDates.only(run.plan().date()))
                 .orElseGet(() -> dates(subject, knobs.text(Knob.DATE).orElse(defaults.date()), now));
         return new SweepPlan(seeds, seen.watched(knobs.duration(Knob.WATCHDOG).orElse(WATCHDOG)), dates,
                 parallel, failures);
+    }
+
+    /** Returns the options that shape the runs of a sweep, to be written into their plans. */
+    private static PlanSettings settings(Subject subject, Knobs knobs) {
+        return JvmOptions.current(System.getProperties())
+                .with(Option.STRICT, subject.isOrdinary() && knobs.isOn(Knob.STRICT) ? "true" : "")
+                .with(Option.ASSERTIONS, AssertionStatus.of(subject.type().getClassLoader()).toString());
     }
 
     /** The run of a plan that was written down; it says all but the watchdog. */
@@ -66,6 +80,7 @@ final class Plans {
                 throw new IllegalArgumentException(EMPTY.formatted(file));
             }
             var plan = PlanText.parse(text);
+            JvmOptions.checkAgent(plan.settings(), System.getProperties());
             if (plan.test().isEmpty()) {
                 return RunOptions.of(plan);
             }

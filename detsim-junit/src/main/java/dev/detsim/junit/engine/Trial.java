@@ -1,7 +1,10 @@
 package dev.detsim.junit.engine;
 
 import dev.detsim.SimBody;
+import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.race.RaceRules;
+import dev.detsim.core.run.JvmOptions;
+import dev.detsim.junit.jvm.AssertionStatus;
 import dev.detsim.junit.jvm.Conditions;
 import dev.detsim.junit.jvm.Forks;
 import dev.detsim.junit.jvm.SeedProcesses;
@@ -25,19 +28,32 @@ record Trial(Subject subject, SimBody body, SweepPlan plan, Surroundings around)
         return plan.each().races().mode() == RaceRules.Mode.STALE;
     }
 
+    /** Returns whether its plan has options that this JVM lacks, so that every run needs another JVM. */
+    boolean needsOtherJvm() {
+        return !fresh().equals(Conditions.SAME);
+    }
+
     /** The conditions of another JVM in which its runs are the same. */
     Conditions fresh() {
-        return hasStaleReads() ? Conditions.SEES_RACES : Conditions.SAME;
+        return withPlanOptions(hasStaleReads() ? Conditions.SEES_RACES : Conditions.SAME);
+    }
+
+    /** Returns these conditions with the options of the plan that this JVM lacks. */
+    Conditions withPlanOptions(Conditions conditions) {
+        var settings = plan.each().plan().settings();
+        var assertions = AssertionStatus.of(subject.type().getClassLoader()).toString();
+        return conditions.with(new Conditions.Overrides(JvmOptions.missingProperties(settings, System.getProperties()),
+                settings.get(PlanSettings.Option.ASSERTIONS).filter(status -> !status.equals(assertions))));
     }
 
     /** The JVMs that run its seeds, {@code wanted} of them at most; empty if this one does. */
     Optional<Forks> forks(SeedProcesses jvms, OptionalInt wanted) {
-        if (wanted.isEmpty() && !hasStaleReads()) {
+        if (wanted.isEmpty() && !needsOtherJvm()) {
             return Optional.empty();
         }
         var needed = Math.min(wanted.orElse(1), plan.seeds().count());
         return Optional.of(new Forks(jvms, subject,
-                Collections.nCopies(needed, hasStaleReads() ? fresh() : Conditions.FORK)));
+                Collections.nCopies(needed, hasStaleReads() ? fresh() : withPlanOptions(Conditions.FORK))));
     }
 
     /** The same, where something else starts JVMs. */

@@ -2,6 +2,8 @@ package dev.detsim.junit.jvm;
 
 import dev.detsim.core.world.WaitsForDebugger;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -12,8 +14,9 @@ import java.util.stream.Stream;
  * @param name      for people
  * @param arguments JVM arguments; those of this JVM that contradict them are left out
  * @param use       what it is used for
+ * @param overrides the exception: differences that do matter, since a plan asks for them
  */
-public record Conditions(String name, List<String> arguments, Use use) {
+public record Conditions(String name, List<String> arguments, Use use, Overrides overrides) {
     /** As this JVM was started, to see how a seed runs in it. */
     public static final Conditions SAME =
             new Conditions("a fresh JVM", List.of(), new Use(false, false, Integer.MAX_VALUE));
@@ -56,6 +59,25 @@ public record Conditions(String name, List<String> arguments, Use use) {
     private static final Pattern COMPILER =
             Pattern.compile("-Xint|-Xcomp|-Xmixed|-XX:TieredStopAtLevel=.*|-XX:[+-]TieredCompilation");
 
+    /** Conditions without overrides. */
+    public Conditions(String name, List<String> arguments, Use use) {
+        this(name, arguments, use, new Overrides(Map.of(), Optional.empty()));
+    }
+
+    /**
+     * The settings of this JVM that the other one replaces.
+     *
+     * @param properties system properties
+     * @param assertions an {@link AssertionStatus} as text
+     */
+    public record Overrides(Map<String, String> properties, Optional<String> assertions) {
+    }
+
+    /** Returns a copy with these overrides. */
+    public Conditions with(Overrides others) {
+        return new Conditions(name, arguments, use, others);
+    }
+
     /** The others under which a check runs seeds, the most telling first. */
     public static List<Conditions> others() {
         return List.of(
@@ -82,7 +104,8 @@ public record Conditions(String name, List<String> arguments, Use use) {
     /** The arguments of a JVM that has {@code given}, but for these conditions. */
     List<String> appliedTo(List<String> given) {
         var applied = given.stream().filter(Predicate.not(this::isContradicted)).toList();
-        return Stream.concat(applied.stream(), arguments.stream()).toList();
+        var properties = overrides.properties.entrySet().stream().map(property -> "-D" + property);
+        return Stream.of(applied.stream(), arguments.stream(), properties).flatMap(part -> part).toList();
     }
 
     private boolean isContradicted(String given) {

@@ -81,7 +81,10 @@ final class JvmCommand {
     static Message.Settings settings(ThisJvm jvm, Conditions conditions) {
         var properties = new TreeMap<String, String>();
         handedOn(jvm.properties()).forEach(name -> properties.put(name, jvm.properties().getProperty(name)));
-        return new Message.Settings(properties, AssertionStatus.of(jvm.test()),
+        properties.putAll(conditions.overrides().properties());
+        return new Message.Settings(properties,
+                conditions.overrides().assertions().map(AssertionStatus::parse)
+                        .orElseGet(() -> AssertionStatus.of(jvm.test())),
                 AssertionStatus.of(ClassLoader.getPlatformClassLoader()), EarlyClasses.names(),
                 conditions.use().load());
     }

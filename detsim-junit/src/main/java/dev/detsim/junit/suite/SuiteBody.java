@@ -5,6 +5,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectUniqu
 
 import dev.detsim.Node;
 import dev.detsim.Sim;
+import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.run.HostedBody;
 import dev.detsim.core.run.Worlds;
 import dev.detsim.junit.report.LaunchTool;
@@ -49,7 +50,8 @@ record SuiteBody(SuiteClass suite) implements HostedBody {
     /** An exception in another thread, which a plain JVM prints and forgets, is counted only; and so is a thread that is left. */
     @Override
     public void run(Sim sim) throws Throwable {
-        if (!suite.strict()) {
+        var isStrict = suite.strict() || Worlds.settings().get(PlanSettings.Option.STRICT).isPresent();
+        if (!isStrict) {
             sim.allowUncaught(Throwable.class);
         }
         if (INPUT_IS_OPEN) {
@@ -60,7 +62,7 @@ record SuiteBody(SuiteClass suite) implements HostedBody {
         recorder.throwFirst();
         var left = threadsLeft();
         left.forEach(name -> sim.count("left thread " + name, 1));
-        if (suite.strict() && !left.isEmpty()) {
+        if (isStrict && !left.isEmpty()) {
             throw new AssertionError("threads left by " + suite.spoken() + ": " + left
                     + "; expected a test that ends what it starts, for example an ExecutorService by close()");
         }

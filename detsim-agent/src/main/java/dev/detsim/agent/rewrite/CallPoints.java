@@ -1,0 +1,128 @@
+package dev.detsim.agent.rewrite;
+
+import dev.detsim.agent.rewrite.JdkCalls.Kind;
+import java.util.Set;
+import java.util.function.Function;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+
+/**
+ * Inserts scheduling points before the calls of a method that reach JDK code, as {@link JdkCalls} says. The points have hooks of their
+ * own, which do nothing while a plan of format 1 runs: such a plan counts only the points of {@link AccessPoints}.
+ */
+public final class CallPoints {
+    private static final String HOOKS = "java/lang/DetsimCallPoints";
+    /** Parameter types through which a JDK method reads or changes a collection, as in {@code Collections.addAll(set, x)}. */
+    private static final Set<String> COLLECTIONS = Set.of("java/lang/Iterable", "java/util/Collection",
+            "java/util/List", "java/util/Set", "java/util/SortedSet", "java/util/Map", "java/util/SortedMap");
+    private final MethodNode method;
+    private final Function<MethodInsnNode, Callee> callees;
+    private final HookCode code;
+    private final Scope scope;
+
+    /** The seeds under which objects that are not thread-safe have points, and the hooks that implement this. */
+    private enum Scope {
+        NO_SEEDS("call", "interfaceCall"), SOME_SEEDS("ownCall", "ownInterfaceCall"), ALL_SEEDS("memoryCall",
+                "memoryInterfaceCall");
+
+        final String call;
+        final String interfaceCall;
+
+        Scope(String call, String interfaceCall) {
+            this.call = call;
+            this.interfaceCall = interfaceCall;
+        }
+    }
+
+    /** Prepares the points of a method. Call this before anything else is inserted, since the method's length matters. */
+    public CallPoints(MethodNode method, AccessLevel level, Function<MethodInsnNode, Callee> callees) {
+        this.method = method;
+        this.callees = callees;
+        PlainMemory memory = new PlainMemory(method, level, _ -> false);
+        scope = memory.isLookedAtAlways() ? Scope.ALL_SEEDS : memory.hasPoints() ? Scope.SOME_SEEDS : Scope.NO_SEEDS;
+        code = new HookCode(method);
+    }
+
+    /** Inserts the points that {@link AccessPoints} does not insert, and returns whether there are any. */
+    public boolean insertRemaining() {
+        return insert(call -> SharedCalls.PRODUCT.when(call.owner, call.name));
+    }
+
+    /** Inserts all points, for a method that {@link AccessPoints} does not see, and returns whether there are any. */
+    public boolean insertAll() {
+        return insert(_ -> SharedCalls.When.NEVER);
+    }
+
+    private boolean insert(Function<MethodInsnNode, SharedCalls.When> existing) {
+        for (AbstractInsnNode i : method.instructions.toArray()) {
+            if (i instanceof MethodInsnNode call && existing.apply(call) != SharedCalls.When.ALWAYS) {
+                insertBefore(call, existing.apply(call) != SharedCalls.When.NEVER);
+            }
+        }
+        return code.isChanged();
+    }
+
+    private void insertBefore(MethodInsnNode call, boolean hasReceiverPoint) {
+        switch (callees.apply(call)) {
+            case Callee.Jdk(String owner) -> {
+                Kind kind = call.name.equals("<init>") ? Kind.NEVER : JdkCalls.PRODUCT.ofCall(owner, call.name);
+                if (kind != Kind.ALWAYS && !owner.startsWith("java/lang/Detsim")) {
+                    beforeCollectionArgument(call);
+                }
+                if (!hasReceiverPoint) {
+                    insertBefore(call, kind);
+                }
+            }
+            case Callee.Other.INHERITED_INTERFACE -> onReceiver(call, scope.call);
+            case Callee.Other.DECLARED_INTERFACE -> onReceiver(call, scope.interfaceCall);
+            case Callee.Other.APPLICATION -> {
+                // The called code has its own points.
+            }
+        }
+    }
+
+    private void insertBefore(MethodInsnNode call, Kind kind) {
+        boolean isStatic = call.getOpcode() == Opcodes.INVOKESTATIC;
+        if (kind == Kind.ALWAYS || kind == Kind.FREQUENT) {
+            before(call, kind == Kind.ALWAYS || scope == Scope.ALL_SEEDS ? "shared" : "frequent");
+        } else if (kind == Kind.OBJECT && !isStatic) {
+            onReceiver(call, scope.call);
+        } else if (kind == Kind.PLAIN && scope != Scope.NO_SEEDS) {
+            beforePlain(call, isStatic || call.owner.endsWith("misc/Unsafe"));
+        }
+    }
+
+    /** A static method such as {@code Arrays.fill}, or a method of {@code Unsafe}, accesses memory other than its receiver. */
+    private void beforePlain(MethodInsnNode call, boolean ignoresReceiver) {
+        if (!ignoresReceiver) {
+            onReceiver(call, scope == Scope.ALL_SEEDS ? scope.call : "plainCall");
+        } else if (!call.desc.startsWith("()")) {
+            before(call, scope == Scope.ALL_SEEDS ? "shared" : "plain");
+        }
+    }
+
+    private void beforeCollectionArgument(MethodInsnNode call) {
+        Type[] parameters = Type.getArgumentTypes(call.desc);
+        for (int i = 0; i < parameters.length; i++) {
+            if (parameters[i].getSort() == Type.OBJECT && COLLECTIONS.contains(parameters[i].getInternalName())) {
+                code.withArgument(call, i, hook(scope.call, "(Ljava/lang/Object;)V"));
+                return;
+            }
+        }
+    }
+
+    private void onReceiver(MethodInsnNode call, String hook) {
+        code.underArguments(call, false, hook(hook, "(Ljava/lang/Object;)V"));
+    }
+
+    private void before(MethodInsnNode call, String hook) {
+        code.before(call, hook(hook, "()V"));
+    }
+
+    private static MethodInsnNode hook(String name, String descriptor) {
+        return new MethodInsnNode(Opcodes.INVOKESTATIC, HOOKS, name, descriptor, false);
+    }
+}

@@ -1,0 +1,36 @@
+package dev.detsim.agent.statics;
+
+import dev.detsim.agent.rewrite.AccessLevel;
+import dev.detsim.agent.rewrite.CallPoints;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.MethodNode;
+
+/**
+ * Inserts scheduling points into the classes that the JDK generates for method references and for {@code MethodHandleProxies}. A
+ * reference such as {@code counter::get} calls the JDK from such a class, and no application code is in between.
+ */
+final class LambdaPoints {
+    private LambdaPoints() {
+    }
+
+    /** Returns the class with its points, or null if it needs none. */
+    static byte @Nullable [] insert(byte[] classFile, AccessLevel level, Hierarchy classes) {
+        ClassNode node = new ClassNode();
+        new ClassReader(classFile).accept(node, 0);
+        Callees callees = new Callees(classes::get);
+        boolean changed = false;
+        for (MethodNode method : node.methods) {
+            boolean forwards = !method.name.startsWith("<") && !method.name.equals("writeReplace");
+            changed |= forwards && new CallPoints(method, level, callees::of).insertAll();
+        }
+        if (!changed) {
+            return null;
+        }
+        ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+        node.accept(writer);
+        return writer.toByteArray();
+    }
+}

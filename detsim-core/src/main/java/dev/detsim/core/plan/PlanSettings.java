@@ -1,0 +1,111 @@
+package dev.detsim.core.plan;
+
+import dev.detsim.core.race.RaceRules;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The settings that shape a run and are not chosen from its seed. In a plan of format 2, an option that is not listed has its default
+ * value. A plan of format 1 was written without options, so it takes those that it does not list from the JVM that runs it.
+ *
+ * @param format  the format of the plan, which also selects the set of scheduling points that the plan counts
+ * @param options the options that differ from their defaults
+ */
+public record PlanSettings(int format, Map<Option, String> options) {
+    /** The format that this release writes. */
+    public static final int FORMAT = 2;
+    /** The current format with default options. */
+    public static final PlanSettings DEFAULT = new PlanSettings(FORMAT, Map.of());
+
+    /** An option that changes the course or the verdict of a run. */
+    public enum Option {
+        /** {@code detsim.races}, if reads may be stale. */
+        RACES("stale, perhaps with exceptions, such as stale,-com.example.Cache.hits"),
+        /** {@code detsim.memory}. */
+        MEMORY("classes and packages separated by commas"),
+        /** {@code detsim.share}. */
+        SHARE("classes and packages separated by commas"),
+        /** The agent's argument {@code points}. */
+        POINTS("off"),
+        /** The agent's argument {@code statics}. */
+        STATICS("off"),
+        /** {@code detsim.strict}. */
+        STRICT("true"),
+        /** The classes whose {@code assert} statements run. Without this option, the JVM decides. */
+        ASSERTIONS("on or off, perhaps with exceptions, such as on,-com.example...");
+
+        private final String expected;
+
+        Option(String expected) {
+            this.expected = expected;
+        }
+
+        private boolean allows(String value) {
+            return switch (this) {
+                case RACES -> RaceRules.parse(value).filter(rules -> rules.mode() == RaceRules.Mode.STALE).isPresent();
+                case MEMORY, SHARE -> !value.contains(" ");
+                case POINTS, STATICS, STRICT -> value.equals(expected);
+                case ASSERTIONS -> value.matches("(on|off)(,[^, ]+)*");
+            };
+        }
+
+        /** Returns its name in plans. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** Keeps the options in the order of their declaration. */
+    public PlanSettings {
+        options = options.isEmpty() ? Map.of() : Collections.unmodifiableMap(new EnumMap<>(options));
+    }
+
+    /** Returns whether the plan counts only the scheduling points of format 1. */
+    public boolean isFormat1() {
+        return format == 1;
+    }
+
+    /** Returns the value of an option, or empty if it is not listed. */
+    public Optional<String> get(Option option) {
+        return Optional.ofNullable(options.get(option));
+    }
+
+    /** Returns a copy with this value of an option; an empty value changes nothing. */
+    public PlanSettings with(Option option, String value) {
+        Map<Option, String> more = new EnumMap<>(Option.class);
+        more.putAll(options);
+        more.put(option, value);
+        return value.isEmpty() ? this : new PlanSettings(format, more);
+    }
+
+    /** Returns a copy that has also read a line that begins with {@code format} or {@code option}. */
+    PlanSettings read(String line) {
+        if (line.startsWith("format")) {
+            return new PlanSettings(Integer.parseInt(PlanReader.match(line, Pattern.compile("format ([12])"),
+                    "format 1 or format 2; a plan of a later format needs a later release of detsim").group(1)),
+                    options);
+        }
+        String[] words = line.split(" ", 3);
+        Option option = Stream.of(Option.values()).filter(known -> words.length > 1 && known.word().equals(words[1]))
+                .findFirst().orElseThrow(() -> new IllegalArgumentException("expected option NAME VALUE, where NAME is "
+                        + Stream.of(Option.values()).map(Option::word).collect(Collectors.joining(", "))));
+        if (words.length < 3 || !option.allows(words[2])) {
+            throw new IllegalArgumentException(
+                    "expected option " + option.word() + " with the value " + option.expected);
+        }
+        return with(option, words[2]);
+    }
+
+    /** Returns its lines in a plan. Format 1 has no line for the format. */
+    String text() {
+        return options.entrySet().stream()
+                .map(option -> "option " + option.getKey().word() + " " + option.getValue() + "\n")
+                .collect(Collectors.joining("", isFormat1() ? "" : "format " + format + "\n", ""));
+    }
+}

@@ -1,0 +1,131 @@
+package java.lang;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.Enumeration;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.function.ToIntFunction;
+import jdk.internal.misc.Unsafe;
+import jdk.internal.vm.annotation.DontInline;
+
+/**
+ * Tells whether the receiver of a call is a thread-safe JDK object. The agent classifies each class once. A JDK view or wrapper of a
+ * collection, such as {@code Collections.newSetFromMap}, is thread-safe if the collection behind it is.
+ */
+public final class DetsimObjectKinds {
+    /** Immutable, or an application object whose code has its own scheduling points. */
+    public static final int NONE = 0;
+    /** A mutable JDK object that is not thread-safe. */
+    public static final int PLAIN = 1;
+    /** A thread-safe JDK object. */
+    public static final int THREAD_SAFE = 2;
+    /** A thread-safe JDK object that is called very often, such as a {@code Random}. */
+    public static final int FREQUENT = 3;
+
+    /** Returns the kind of a class. The agent sets it before it inserts the first point, and it is called in real mode. */
+    public static volatile ToIntFunction<Class<?>> classifier;
+
+    private static final Unsafe U = Unsafe.getUnsafe();
+    private static final int LENGTH = 1 << 14;
+    /** Bounds the search through wrappers of wrappers. */
+    private static final int MAX_DEPTH = 16;
+    /** A hash table that is read without a lock. It is cleared when it is half full, so that classes can be unloaded. */
+    private static Entry[] table = new Entry[LENGTH];
+    private static int size;
+
+    private static final class Entry {
+        final Class<?> type;
+        final int kind;
+        /** The offsets of the fields that hold a wrapped collection. */
+        final long[] delegates;
+
+        Entry(Class<?> type, int kind, long[] delegates) {
+            this.type = type;
+            this.kind = kind;
+            this.delegates = delegates;
+        }
+    }
+
+    private DetsimObjectKinds() {
+    }
+
+    /** Returns the kind of an object, which may be null. */
+    static int of(Object target) {
+        return of(target, MAX_DEPTH);
+    }
+
+    private static int of(Object target, int depth) {
+        if (target == null || depth == 0) {
+            return NONE;
+        }
+        Entry entry = entry(target.getClass());
+        for (long offset : entry.delegates) {
+            if (of(U.getReference(target, offset), depth - 1) == THREAD_SAFE) {
+                return THREAD_SAFE;
+            }
+        }
+        return entry.kind;
+    }
+
+    private static Entry entry(Class<?> type) {
+        Entry[] known = table;
+        for (int i = DetsimHashes.bits(type);; i++) {
+            Entry entry = known[i & LENGTH - 1];
+            if (entry == null) {
+                return classify(type);
+            }
+            if (entry.type == type) {
+                return entry;
+            }
+        }
+    }
+
+    @DontInline
+    private static Entry classify(Class<?> type) {
+        DetsimMode.enterReal();
+        try {
+            int kind = classifier.applyAsInt(type);
+            Entry entry = new Entry(type, kind, kind == PLAIN ? delegates(type) : new long[0]);
+            DetsimHashes.identify(type);
+            add(entry);
+            return entry;
+        } finally {
+            DetsimMode.exitReal();
+        }
+    }
+
+    private static synchronized void add(Entry entry) {
+        if (++size > LENGTH / 2) {
+            table = new Entry[LENGTH];
+            size = 1;
+        }
+        int i = DetsimHashes.bits(entry.type);
+        while (table[i & LENGTH - 1] != null) {
+            i++;
+        }
+        table[i & LENGTH - 1] = entry;
+    }
+
+    /** Only final fields count: the others cache views, which point back to the collection. */
+    private static long[] delegates(Class<?> type) {
+        long[] offsets = new long[0];
+        for (Class<?> c = type; c != null; c = c.getSuperclass()) {
+            for (Field field : c.getPackageName().equals("java.util") ? c.getDeclaredFields() : new Field[0]) {
+                int modifiers = field.getModifiers();
+                if (Modifier.isFinal(modifiers) && !Modifier.isStatic(modifiers) && mayBeThreadSafe(field.getType())) {
+                    offsets = Arrays.copyOf(offsets, offsets.length + 1);
+                    offsets[offsets.length - 1] = U.objectFieldOffset(field);
+                }
+            }
+        }
+        return offsets;
+    }
+
+    private static boolean mayBeThreadSafe(Class<?> declared) {
+        return Iterable.class.isAssignableFrom(declared) || Map.class.isAssignableFrom(declared)
+                || Map.Entry.class.isAssignableFrom(declared) || Iterator.class.isAssignableFrom(declared)
+                || Enumeration.class.isAssignableFrom(declared);
+    }
+}
