@@ -91,8 +91,19 @@ public final class WaitFinder {
     }
 
     private Optional<Wait> joined(SimThread t, Object blocker, String place) {
+        Snapshot seen = locks.snapshots().get(t);
+        if (seen == null || blocker instanceof Thread && !isInJoin(seen)) {
+            return Optional.empty();
+        }
         return Optional.ofNullable(find(other -> isEndOf(other, blocker)))
                 .map(ending -> Wait.of(t, ending, ThreadReport.name(ending) + " to end", place));
+    }
+
+    /** A program may also lock a thread object, wait on it or park with it, and none of these waits for the thread to end. */
+    private static boolean isInJoin(Snapshot seen) {
+        return seen.state() != Thread.State.BLOCKED && Stream.of(seen.stack())
+                .anyMatch(frame -> frame.getClassName().equals("java.lang.Thread")
+                        && frame.getMethodName().equals("join"));
     }
 
     private Optional<Wait> locked(SimThread t, Object lock, String place) {

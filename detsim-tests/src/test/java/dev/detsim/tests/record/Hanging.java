@@ -12,6 +12,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntConsumer;
 
@@ -127,6 +128,40 @@ class Hanging {
         var outer = pool.submit(() -> pool.submit(() -> 1).get());
         Thread.sleep(10);
         assertThat(outer.isDone()).isTrue();
+    }
+
+    /** Threads wait on, lock and park with thread objects, and none of them joins. */
+    @Simulation(seeds = 1)
+    void threadObjects(Sim sim) throws Exception {
+        var idle = new Thread(() -> waitOn(Thread.currentThread()), "idle");
+        idle.start();
+        new Thread(() -> waitOn(idle), "other").start();
+        var parked = new Thread(Hanging::parkWithItself, "parked");
+        parked.start();
+        Thread.sleep(1_000);
+        synchronized (parked) {
+            new Thread(() -> waitOn(parked), "blocked").start();
+            Thread.sleep(1_000);
+            assertThat(idle.isAlive()).isFalse();
+        }
+    }
+
+    private static void waitOn(Thread monitor) {
+        synchronized (monitor) {
+            try {
+                while (monitor.isAlive()) {
+                    monitor.wait();
+                }
+            } catch (InterruptedException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+    }
+
+    private static void parkWithItself() {
+        while (!Thread.interrupted()) {
+            LockSupport.park(Thread.currentThread());
+        }
     }
 
     /** Nobody waits for anything but work. */

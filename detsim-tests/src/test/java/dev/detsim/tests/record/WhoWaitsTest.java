@@ -56,6 +56,15 @@ class WhoWaitsTest {
     }
 
     @Test
+    void onlyAJoinWaitsForTheEndOfAThread() {
+        assertThat(waiting("threadObjects"))
+                .contains("test/idle and 1 more wait in Object.wait at Hanging.waitOn(Hanging.java)",
+                        "test/parked waits in LockSupport.park at Hanging.parkWithItself(Hanging.java)")
+                .anyMatch(line -> line.startsWith("test/blocked waits"))
+                .noneMatch(line -> line.contains("to end") || line.contains("for itself"));
+    }
+
+    @Test
     void restIsNotNamed() {
         assertThat(waiting("nothing")).isEmpty();
     }
