@@ -61,7 +61,7 @@ public final class DetsimRaceAccesses {
         }
     }
 
-    /** A method is called that looks at an object. */
+    /** A method is called that looks at an object, but not at the elements that it may have. */
     @ForceInline
     public static void look(Object o, String place) {
         if (DetsimRaces.looking != 0 && isForOneThread(o)) {
@@ -78,7 +78,7 @@ public final class DetsimRaceAccesses {
     }
 
     private static void access(Object o, String memory, int index, String place, boolean writes, Object cached) {
-        DetsimRaceClock me = o == null ? null : DetsimRaces.me();
+        DetsimRaceClock me = o == null ? null : accessor();
         if (me == null) {
             return;
         }
@@ -86,7 +86,31 @@ public final class DetsimRaceAccesses {
         if (me.thread.world.races.draws != null) {
             cell.hand(me, writes);
         }
-        DetsimRace race = writes ? cell.write(me, place, cached) : cell.read(me, place);
+        report(me, writes ? cell.write(me, place, cached) : cell.read(me, place, false));
+    }
+
+    /**
+     * Returns the calling thread if its accesses are checked, or null. They are not checked in an initialiser that the JVM runs itself, such as that
+     * of a shared class: it happens before every use of its class, and those uses have no hook.
+     */
+    static DetsimRaceClock accessor() {
+        DetsimRaceClock me = DetsimRaces.me();
+        if (me == null) {
+            return null;
+        }
+        if (me.thread.world.isInitializing()) {
+            me.overwrites = DetsimStaleReads.NONE;
+            return null;
+        }
+        if (me.printsOn != null) {
+            me.accessedInPrint = true;
+            me.thread.world.races.acquire(me, me.printsOn, DetsimRaceTable.MONITOR);
+        }
+        return me;
+    }
+
+    /** Reports a race, unless it is null. */
+    static void report(DetsimRaceClock me, DetsimRace race) {
         if (race != null) {
             tell(me.thread.world.races.witness, race);
         }
@@ -102,7 +126,7 @@ public final class DetsimRaceAccesses {
     }
 
     /** Not subclasses: they may have locks of their own. */
-    private static boolean isForOneThread(Object o) {
+    static boolean isForOneThread(Object o) {
         return o != null && o.getClass().getClassLoader() == null && switch (o.getClass().getName()) {
             case "java.util.ArrayList", "java.util.LinkedList", "java.util.ArrayDeque", "java.util.PriorityQueue",
                     "java.util.HashMap", "java.util.LinkedHashMap", "java.util.TreeMap", "java.util.IdentityHashMap",

@@ -31,6 +31,8 @@ final class DetsimRaceCell extends WeakReference<Object> {
         DetsimRaceClock reader;
         int time;
         String place;
+        /** Whether it has read the structure of a collection in order to replace an element. */
+        boolean replaces;
         Read next;
     }
 
@@ -62,21 +64,33 @@ final class DetsimRaceCell extends WeakReference<Object> {
     }
 
     /** A thread reads it; returns the race that this shows, or null. */
-    DetsimRace read(DetsimRaceClock by, String place) {
+    DetsimRace read(DetsimRaceClock by, String place, boolean replaces) {
         if (reads != null && reads.reader == by && reads.time == by.time) {
             return null;
         }
-        remember(by, place);
-        return judged(writer != null && by.racesWith(writer, written) ? race(writer, writtenAt, true, by, place, false)
-                : null);
+        remember(by, place, replaces);
+        return judged(
+                writer != null && by.racesWith(writer, written) ? race(writer, writtenAt, true, by, place, replaces)
+                        : null);
+    }
+
+    /** Returns the race between an access and the reads of this cell, or null. */
+    DetsimRace raceWithReads(DetsimRaceClock by, String place, boolean writes) {
+        for (Read r = reads; r != null; r = r.next) {
+            if (by.racesWith(r.reader, r.time)) {
+                return race(r.reader, r.place, r.replaces, by, place, writes);
+            }
+        }
+        return null;
     }
 
     /** Those that the reader knows of are in order with all who know of the reader. */
-    private void remember(DetsimRaceClock by, String place) {
+    private void remember(DetsimRaceClock by, String place, boolean replaces) {
         Read mine = new Read();
         mine.reader = by;
         mine.time = by.time;
         mine.place = place;
+        mine.replaces = replaces;
         for (Read r = reads; r != null;) {
             Read other = r;
             r = r.next;
@@ -98,10 +112,7 @@ final class DetsimRaceCell extends WeakReference<Object> {
             return judged(null);
         }
         DetsimRace race = writer != null && by.racesWith(writer, written)
-                ? race(writer, writtenAt, true, by, place, true) : null;
-        for (Read r = reads; r != null && race == null; r = r.next) {
-            race = by.racesWith(r.reader, r.time) ? race(r.reader, r.place, false, by, place, true) : null;
-        }
+                ? race(writer, writtenAt, true, by, place, true) : raceWithReads(by, place, true);
         reads = null;
         writer = by;
         written = by.time;

@@ -24,6 +24,14 @@ final class DetsimRaceClock {
     Object sees = DetsimStaleReads.NONE;
     /** The monitor that it waits on, until it does something else. */
     Object waitsOn;
+    /** The method handle through which it is about to access a volatile field, or null. */
+    java.lang.invoke.MethodHandle volatileHandle;
+    /** The standard stream whose monitor it holds in order to print, or null. */
+    Object printsOn;
+    /** How many times it has entered that monitor. */
+    int printDepth;
+    /** Whether the program's code has accessed memory under that monitor. */
+    boolean accessedInPrint;
 
     DetsimRaceClock(DetsimContinuation thread) {
         this.thread = thread;

@@ -8,6 +8,10 @@ import java.util.function.LongSupplier;
  * races, and accuses nobody.
  */
 final class DetsimRaceTable {
+    /** The cell of an object for all its volatile fields and elements. */
+    static final int VOLATILES = 0;
+    /** The cell of an object for its monitor. */
+    static final int MONITOR = 1;
     private static final int MOST = 1 << 18;
     private static final int FIRST = 1 << 10;
     private static final int STALE_READS = 4;
@@ -67,16 +71,17 @@ final class DetsimRaceTable {
     }
 
     /** The caller learns what others did before they released the object. */
-    void acquire(DetsimRaceClock by, Object o) {
-        DetsimRaceCell cell = find(o, null, 0, hash(o, null, 0));
+    void acquire(DetsimRaceClock by, Object o, int part) {
+        // An object without a hash has never been released, and is not given one for nothing.
+        DetsimRaceCell cell = DetsimHashes.stored(o) == 0 ? null : find(o, null, part, hash(o, null, part));
         if (cell != null) {
             cell.news.hear(by);
         }
     }
 
     /** Those who acquire the object learn what the caller has done. */
-    void release(DetsimRaceClock by, Object o) {
-        DetsimRaceCell cell = cell(o, null, 0);
+    void release(DetsimRaceClock by, Object o, int part) {
+        DetsimRaceCell cell = cell(o, null, part);
         if (cell.news == null) {
             cell.news = new DetsimRaceNews();
         }

@@ -1,6 +1,13 @@
 package java.lang;
 
+import java.io.ByteArrayOutputStream;
+import java.io.OutputStreamWriter;
+import java.io.PrintStream;
+import java.lang.invoke.MethodHandle;
+import java.lang.reflect.Member;
+import java.lang.reflect.Modifier;
 import java.util.function.LongSupplier;
+import jdk.internal.misc.Unsafe;
 import jdk.internal.vm.annotation.ForceInline;
 
 /**
@@ -42,7 +49,7 @@ public final class DetsimRaces {
         Object monitor = me.waitsOn;
         if (monitor != null) {
             me.waitsOn = null;
-            c.world.races.acquire(me, monitor);
+            c.world.races.acquire(me, monitor, DetsimRaceTable.MONITOR);
         }
         return me;
     }
@@ -74,10 +81,112 @@ public final class DetsimRaces {
     private static void hand(Object o, boolean acquires, boolean releases) {
         DetsimRaceClock me = o == null ? null : me();
         if (me != null && acquires) {
-            me.thread.world.races.acquire(me, o);
+            me.thread.world.races.acquire(me, o, DetsimRaceTable.VOLATILES);
         }
         if (me != null && releases) {
-            me.thread.world.races.release(me, o);
+            me.thread.world.races.release(me, o, DetsimRaceTable.VOLATILES);
+        }
+    }
+
+    /** The caller has entered a monitor. */
+    @ForceInline
+    public static void lock(Object monitor) {
+        if (looking != 0) {
+            monitor(monitor, true);
+        }
+    }
+
+    /** The caller leaves a monitor. */
+    @ForceInline
+    public static void unlock(Object monitor) {
+        if (looking != 0) {
+            monitor(monitor, false);
+        }
+    }
+
+    private static void monitor(Object o, boolean enters) {
+        DetsimRaceClock me = o == null ? null : me();
+        // At each print, a standard stream locks its own writer, and the buffer with the last output of its process.
+        if (me == null
+                || me.printsOn != null && (o instanceof OutputStreamWriter || o instanceof ByteArrayOutputStream)) {
+            return;
+        }
+        if (enters) {
+            me.thread.world.races.acquire(me, o, DetsimRaceTable.MONITOR);
+        } else {
+            me.thread.world.races.release(me, o, DetsimRaceTable.MONITOR);
+        }
+    }
+
+    /** {@link #acquire} for the base object of an access through {@code Unsafe}, which is null for native memory. */
+    @ForceInline
+    public static void acquireBase(Object base) {
+        acquire(base == null ? DetsimRaces.class : base);
+    }
+
+    /** The same for {@link #release}. */
+    @ForceInline
+    public static void releaseBase(Object base) {
+        release(base == null ? DetsimRaces.class : base);
+    }
+
+    /** The same for {@link #sync}. */
+    @ForceInline
+    public static void syncBase(Object base) {
+        sync(base == null ? DetsimRaces.class : base);
+    }
+
+    /** Looked up when a field is first accessed through a method handle. */
+    private static final class Handles {
+        static final long MEMBER = DetsimMembers.offset("java.lang.invoke.DirectMethodHandle", "member");
+    }
+
+    /** The caller accesses a field through this method handle; {@link #fieldBase} follows. */
+    public static void fieldHandle(Object handle) {
+        DetsimRaceClock me = looking == 0 ? null : me();
+        if (me != null && Unsafe.getUnsafe().getReference(handle, Handles.MEMBER) instanceof Member field) {
+            me.volatileHandle = Modifier.isVolatile(field.getModifiers()) ? (MethodHandle) handle : null;
+        }
+    }
+
+    /** The object that has that field. */
+    public static void fieldBase(Object base) {
+        DetsimRaceClock me = looking == 0 ? null : me();
+        if (me != null && me.volatileHandle != null) {
+            boolean writes = me.volatileHandle.type().returnType() == void.class;
+            me.volatileHandle = null;
+            hand(base, !writes, writes);
+        }
+    }
+
+    /**
+     * A {@code PrintStream} has entered a monitor. A program cannot read standard output back, so it cannot rely on the order of its prints. That
+     * monitor therefore counts only if the program's own code runs under it, such as a {@code toString} in {@code printf}.
+     */
+    public static void lockStream(Object monitor) {
+        DetsimRaceClock me = looking == 0 ? null : me();
+        if (me != null && me.printsOn == monitor) {
+            me.printDepth++;
+        } else if (me != null && me.printsOn == null && monitor instanceof PrintStream stream
+                && me.thread.world.isStandard(stream)) {
+            me.printsOn = stream;
+            me.printDepth = 1;
+            me.accessedInPrint = false;
+        } else {
+            lock(monitor);
+        }
+    }
+
+    /** A {@code PrintStream} leaves a monitor. */
+    public static void unlockStream(Object monitor) {
+        DetsimRaceClock me = looking == 0 ? null : me();
+        if (me == null || me.printsOn != monitor) {
+            unlock(monitor);
+        } else if (--me.printDepth == 0) {
+            me.printsOn = null;
+            if (me.accessedInPrint) {
+                unlock(monitor);
+            }
         }
     }
 
@@ -101,7 +210,7 @@ public final class DetsimRaces {
     static void waiting(Object monitor) {
         DetsimRaceClock me = looking == 0 ? null : me();
         if (me != null) {
-            me.thread.world.races.release(me, monitor);
+            me.thread.world.races.release(me, monitor, DetsimRaceTable.MONITOR);
             me.waitsOn = monitor;
         }
     }
@@ -131,7 +240,7 @@ public final class DetsimRaces {
         }
     }
 
-    /** Before a static field is accessed: its class was initialised before. */
+    /** The caller uses a class, which happens after the initialisation of that class. */
     @ForceInline
     public static void holder(Object holder) {
         if (looking != 0) {

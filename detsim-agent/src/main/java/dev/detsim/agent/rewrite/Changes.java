@@ -10,6 +10,9 @@ final class Changes {
             "format",
             "parse", "reverse", "getTime", "flip", "and", "or", "xor");
 
+    /** Methods that begin like those, and change nothing. */
+    private static final Set<String> QUERIES = Set.of("reversed", "getTimeZone");
+
     /** Methods of {@code Collections} that change their first argument. */
     private static final Set<String> OF_ARGUMENT =
             Set.of("sort", "shuffle", "reverse", "swap", "fill", "rotate", "addAll", "replaceAll");
@@ -24,7 +27,7 @@ final class Changes {
     }
 
     static boolean isOne(String method) {
-        return BEGINNINGS.stream().anyMatch(method::startsWith);
+        return !QUERIES.contains(method) && BEGINNINGS.stream().anyMatch(method::startsWith);
     }
 
     /** Whether a call writes a field by a handle, unless it is {@code compareAndExchange}, which does not say whether it has. */

@@ -28,12 +28,14 @@ final class MemoryHooks {
     private final ToIntFunction<FieldInsnNode> modifiers;
     private final LazyWrites lazy;
     private final StaleReads stale;
+    private final ElementHooks elements;
 
     MemoryHooks(MethodNode method, HookCode code, ToIntFunction<FieldInsnNode> modifiers) {
         this.code = code;
         this.modifiers = modifiers;
         lazy = new LazyWrites(method);
         stale = new StaleReads(code);
+        elements = new ElementHooks(method, code);
     }
 
     private static MethodInsnNode hook(String name, String descriptor) {
@@ -91,9 +93,11 @@ final class MemoryHooks {
 
     private void insert(MethodInsnNode call, String place) {
         if (call.owner.equals("java/util/Collections") && Changes.isOfArgument(call.name)) {
-            code.underArguments(call, true, hook("change", CALL), place);
+            if (!elements.insert(call, place)) {
+                code.underArguments(call, true, hook("change", CALL), place);
+            }
         } else if (call.getOpcode() != Opcodes.INVOKESTATIC && call.getOpcode() != Opcodes.INVOKESPECIAL
-                && isForOneThread(call)) {
+                && isForOneThread(call) && !elements.insert(call, place)) {
             code.underArguments(call, false, hook(Changes.isOne(call.name) ? "change" : "look", CALL), place);
         }
     }

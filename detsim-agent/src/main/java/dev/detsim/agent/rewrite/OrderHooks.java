@@ -5,8 +5,16 @@ import java.util.function.ToIntFunction;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.FrameNode;
+import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.LabelNode;
+import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TryCatchBlockNode;
+import org.objectweb.asm.tree.VarInsnNode;
 
 /**
  * Tells {@code DetsimRaces} what orders the threads that run a method: monitors, volatile fields, atomic operations and fences. The JDK's own classes
@@ -17,10 +25,15 @@ final class OrderHooks {
     private static final String VAR_HANDLE = "java/lang/invoke/VarHandle";
     private static final List<String> ORDERED = List.of("Volatile", "Acquire", "Release", "Opaque");
     private static final String BOTH = "sync";
+    private static final String JDK_UNSAFE = "jdk/internal/misc/Unsafe";
+    private final ClassNode type;
+    private final MethodNode method;
     private final HookCode code;
     private final ToIntFunction<FieldInsnNode> modifiers;
 
-    OrderHooks(HookCode code, ToIntFunction<FieldInsnNode> modifiers) {
+    OrderHooks(ClassNode type, MethodNode method, HookCode code, ToIntFunction<FieldInsnNode> modifiers) {
+        this.type = type;
+        this.method = method;
         this.code = code;
         this.modifiers = modifiers;
     }
@@ -29,15 +42,65 @@ final class OrderHooks {
         return new MethodInsnNode(Opcodes.INVOKESTATIC, HOOKS, name, "(Ljava/lang/Object;)V", false);
     }
 
-    void insert(AbstractInsnNode i) {
+    /** Inserts the hooks for these instructions, which are those of the method, and for the method's own monitor. */
+    void insert(AbstractInsnNode[] instructions) {
+        int constructed = method.name.equals("<init>") ? Constructors.afterSuper(instructions) : 0;
+        for (int i = 0; i < instructions.length; i++) {
+            // An object cannot be passed to a hook before the constructor of its superclass has run.
+            if (i >= constructed || instructions[i].getOpcode() != Opcodes.PUTFIELD) {
+                insert(instructions[i]);
+            }
+        }
+        if ((method.access & Opcodes.ACC_SYNCHRONIZED) != 0) {
+            insertMonitor(instructions);
+        }
+    }
+
+    private void insertMonitor(AbstractInsnNode[] instructions) {
+        for (AbstractInsnNode i : instructions) {
+            if (i.getOpcode() >= Opcodes.IRETURN && i.getOpcode() <= Opcodes.RETURN) {
+                code.before(i, monitor(), hook("unlock"));
+            }
+        }
+        LabelNode begin = new LabelNode();
+        LabelNode handler = new LabelNode();
+        code.first(monitor(), hook("lock"), begin);
+        method.instructions.add(handler);
+        if ((type.version & 0xffff) >= Opcodes.V1_6) {
+            Object[] locals = isStatic() ? new Object[0] : new Object[] {type.name};
+            method.instructions.add(
+                    new FrameNode(Opcodes.F_NEW, locals.length, locals, 1, new Object[] {"java/lang/Throwable"}));
+        }
+        code.after(method.instructions.getLast(), monitor(), hook("unlock"), new InsnNode(Opcodes.ATHROW));
+        method.tryCatchBlocks.add(new TryCatchBlockNode(begin, handler, handler, null));
+    }
+
+    private boolean isStatic() {
+        return (method.access & Opcodes.ACC_STATIC) != 0;
+    }
+
+    private AbstractInsnNode monitor() {
+        return isStatic() ? literal(type.name) : new VarInsnNode(Opcodes.ALOAD, 0);
+    }
+
+    private static AbstractInsnNode literal(String className) {
+        return new LdcInsnNode(Type.getObjectType(className));
+    }
+
+    /** A {@code PrintStream} has hooks of its own, because printing to standard output must not hide races. */
+    private MethodInsnNode monitorHook(String name) {
+        return hook(type.name.equals("java/io/PrintStream") ? name + "Stream" : name);
+    }
+
+    private void insert(AbstractInsnNode i) {
         if (i instanceof FieldInsnNode field) {
             insert(field);
         } else if (i instanceof MethodInsnNode call) {
             insert(call);
         } else if (i.getOpcode() == Opcodes.MONITORENTER) {
-            code.afterEntry(i, hook("acquire"));
+            code.afterEntry(i, monitorHook("lock"));
         } else if (i.getOpcode() == Opcodes.MONITOREXIT) {
-            code.onTop(i, hook("release"));
+            code.onTop(i, monitorHook("unlock"));
         }
     }
 
@@ -47,6 +110,10 @@ final class OrderHooks {
             code.onTop(field, hook("acquire"));
         } else if (isVolatile && field.getOpcode() == Opcodes.PUTFIELD) {
             code.underValue(field, hook("release"));
+        } else if (isVolatile) {
+            // The class is also the object that Unsafe and a VarHandle use for its static fields.
+            code.before(field, literal(field.owner),
+                    hook(field.getOpcode() == Opcodes.GETSTATIC ? "acquire" : "release"));
         }
     }
 
@@ -55,7 +122,8 @@ final class OrderHooks {
             code.before(call, new MethodInsnNode(Opcodes.INVOKESTATIC, HOOKS, "fence", "()V", false));
         } else if (call.getOpcode() != Opcodes.INVOKESTATIC && isAtomic(call)) {
             // Plain accesses of a VarHandle may belong to an algorithm that orders them otherwise.
-            code.underArguments(call, holdsObject(call), hook(kind(call).isEmpty() ? BOTH : kind(call)));
+            String kind = kind(call).isEmpty() ? BOTH : kind(call);
+            code.underArguments(call, holdsObject(call), hook(call.owner.equals(JDK_UNSAFE) ? kind + "Base" : kind));
         }
     }
 
@@ -69,7 +137,7 @@ final class OrderHooks {
     private static boolean isAtomic(MethodInsnNode call) {
         return switch (call.owner) {
             case VAR_HANDLE -> !call.name.endsWith("Fence") && !call.desc.startsWith("()");
-            case "jdk/internal/misc/Unsafe" -> holdsObject(call) && !kind(call).isEmpty();
+            case JDK_UNSAFE -> holdsObject(call) && !kind(call).isEmpty();
             case "sun/misc/Unsafe" -> call.desc.startsWith("(Ljava/lang/Object;J");
             default -> false;
         };

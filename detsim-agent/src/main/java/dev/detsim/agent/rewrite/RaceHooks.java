@@ -6,9 +6,10 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
+import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.tree.VarInsnNode;
 
 /** Has a method tell what the search for data races needs to know: what orders threads, and perhaps its accesses to plain memory. */
 public final class RaceHooks {
@@ -38,15 +39,32 @@ public final class RaceHooks {
         this.isProbe = isProbe;
         looksAtMemory = new PlainMemory(method, level, isProbe).hasPoints();
         code = new HookCode(method);
-        order = new OrderHooks(code, modifiers);
-        memory = new MemoryHooks(method, code, modifiers);
+        ToIntFunction<FieldInsnNode> resolved = field -> withInherited(field, modifiers.applyAsInt(field));
+        order = new OrderHooks(type, method, code, resolved);
+        memory = new MemoryHooks(method, code, resolved);
         constructs = method.name.equals("<init>");
         place = type.name.replace('/', '.') + '.' + method.name;
+    }
+
+    /** The modifiers of a field that is inherited from the JDK, such as the volatile {@code FilterInputStream.in}, are unknown to the caller. */
+    private int withInherited(FieldInsnNode field, int modifiers) {
+        boolean isOwn = field.owner.equals(type.name);
+        if (modifiers != 0 || field.getOpcode() == Opcodes.GETSTATIC || field.getOpcode() == Opcodes.PUTSTATIC
+                || field.owner.endsWith(HOLDER)
+                || isOwn && type.fields.stream().anyMatch(f -> f.name.equals(field.name))) {
+            return modifiers;
+        }
+        return JdkRaceHooks.volatileFields(isOwn ? type.superName : field.owner).contains(field.name)
+                ? Opcodes.ACC_VOLATILE : 0;
     }
 
     /** Inserts them; true if there are any. */
     public boolean insert() {
         AbstractInsnNode[] instructions = method.instructions.toArray();
+        for (AbstractInsnNode i : instructions) {
+            afterInitialisation(i);
+        }
+        order.insert(instructions);
         for (int i = constructs ? Constructors.afterSuper(instructions) : 0; i < instructions.length; i++) {
             if (instructions[i] instanceof LineNumberNode line) {
                 place = "%s.%s(%s:%d)".formatted(type.name.replace('/', '.'), method.name, type.sourceFile, line.line);
@@ -58,32 +76,17 @@ public final class RaceHooks {
 
     private void insert(AbstractInsnNode i) {
         boolean isStatic = i instanceof FieldInsnNode field && field.owner.endsWith(HOLDER);
-        if (isStatic) {
-            afterInitialisation((FieldInsnNode) i);
-        }
-        order.insert(i);
         // What a constructor writes is seen by others through a reference, for which they race if at all; final fields need no order.
         if (looksAtMemory && !isProbe.test(i) && (isStatic ? !method.name.equals("$clinit") : !constructs)) {
             memory.insert(i, place);
         }
     }
 
-    /** Whoever comes to a static field comes after the initialiser of its class. */
-    private void afterInitialisation(FieldInsnNode field) {
-        if (field.getOpcode() == Opcodes.GETFIELD) {
-            code.onTop(field, OrderHooks.hook("holder"));
-        } else if (field.getOpcode() == Opcodes.PUTFIELD) {
-            code.underValue(field, OrderHooks.hook("holder"));
+    /** Every use that initialises a class asks for its holder, and happens after the initialiser (JLS 12.4.2). */
+    private void afterInitialisation(AbstractInsnNode i) {
+        if (i instanceof MethodInsnNode call && call.getOpcode() == Opcodes.INVOKESTATIC
+                && call.desc.endsWith(HOLDER + ";")) {
+            code.after(call, new InsnNode(Opcodes.DUP), OrderHooks.hook("holder"));
         }
-    }
-
-    /** The same for a synchronized method of the JDK, which stays one. One that throws has handed on what was done before it. */
-    void insertMonitor() {
-        for (AbstractInsnNode i : method.instructions.toArray()) {
-            if (i.getOpcode() >= Opcodes.IRETURN && i.getOpcode() <= Opcodes.RETURN) {
-                code.before(i, new VarInsnNode(Opcodes.ALOAD, 0), OrderHooks.hook("release"));
-            }
-        }
-        code.first(new VarInsnNode(Opcodes.ALOAD, 0), OrderHooks.hook("sync"));
     }
 }

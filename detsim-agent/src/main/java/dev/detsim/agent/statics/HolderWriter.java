@@ -1,5 +1,6 @@
 package dev.detsim.agent.statics;
 
+import dev.detsim.agent.rewrite.RaceHooks;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -110,7 +111,16 @@ final class HolderWriter {
         code.visitLabel(done);
         code.visitFrame(Opcodes.F_SAME1, 0, null, 1, new Object[] {OBJECT});
         code.visitTypeInsn(Opcodes.CHECKCAST, name);
+        orderAfterInitializer(code);
         end(code, Opcodes.ARETURN);
+    }
+
+    /** Tells the race detector that the caller uses the class whose holder is on the stack. */
+    private static void orderAfterInitializer(MethodVisitor code) {
+        if (RaceHooks.ON) {
+            code.visitInsn(Opcodes.DUP);
+            code.visitMethodInsn(Opcodes.INVOKESTATIC, "java/lang/DetsimRaces", "holder", "(L" + OBJECT + ";)V", false);
+        }
     }
 
     private void here() {
@@ -139,6 +149,7 @@ final class HolderWriter {
     private static void touch(MethodVisitor code, @Nullable String owner, ClassModel initialized) {
         code.visitMethodInsn(Opcodes.INVOKESTATIC, owner, Names.GET, Names.getter(initialized.name),
                 initialized.isInterface());
+        orderAfterInitializer(code);
         code.visitInsn(Opcodes.POP);
     }
 

@@ -25,7 +25,9 @@ class RacesTest {
     public static void main(String[] args) {
         var programs = LauncherDiscoveryRequestBuilder.request()
                 .selectors(selectClass(SevenRaces.class), selectClass(OrderedPrograms.class),
-                        selectClass(StaleReads.class))
+                        selectClass(StaleReads.class), selectClass(OrderInTheJdk.class),
+                        selectClass(OrderOfInitializers.class), selectClass(MixedAccesses.class),
+                        selectClass(DistinctElements.class))
                 .build();
         var listener = new SummaryGeneratingListener();
         LauncherFactory.create().execute(programs, listener);
