@@ -18,6 +18,8 @@ public final class DetsimCarrier extends Thread {
     public volatile int nativeId;
     /** How many calls of {@code Detsim.escape} are going on. */
     public int escapes;
+    /** The reason of the outermost of those calls. */
+    public String escapeReason;
     /** How many native methods of simulated libraries are going on, one in another. */
     int nativeCalls;
     /** What such a library has called has thrown this, which C code cannot see: its native method throws it. Set by the core. */

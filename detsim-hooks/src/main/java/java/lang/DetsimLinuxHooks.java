@@ -65,6 +65,9 @@ public final class DetsimLinuxHooks {
 
     /** {@code EPoll.ctl(int, int, int, int)}. */
     public static int control(int epoll, int operation, int fd, int events) throws Throwable {
+        if (DetsimSocketHooks.isNumber(epoll) && !DetsimSocketHooks.isNumber(fd) && DetsimMode.inWorld()) {
+            throw DetsimWorld.current().refuse("a real channel in a simulated selector");
+        }
         return DetsimSocketHooks.isNumber(epoll) ? calls().watch(epoll, operation, fd, events)
                 : (int) Real.CONTROL.invokeExact(epoll, operation, fd, events);
     }

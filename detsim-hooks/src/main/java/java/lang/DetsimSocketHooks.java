@@ -34,6 +34,11 @@ public final class DetsimSocketHooks {
         return isNumber(DetsimFileHooks.number(fd));
     }
 
+    /** Whether a channel is simulated. One that was opened inside an escape is real, in a world too. */
+    public static boolean isChannel(Object channel) {
+        return isNumber(number(channel));
+    }
+
     static boolean isNumber(int fd) {
         return fd >= DetsimSocketCalls.FIRST_DESCRIPTOR && fd < DetsimFiles.FIRST_DESCRIPTOR;
     }
@@ -86,6 +91,7 @@ public final class DetsimSocketHooks {
     /** {@code Net.accept(FileDescriptor, FileDescriptor, InetSocketAddress[])}. */
     public static int accept(FileDescriptor fd, FileDescriptor accepted, InetSocketAddress[] peer) throws Throwable {
         if (!isSocket(fd)) {
+            DetsimRealResources.accepting(fd, accepted);
             return (int) DetsimRealSockets.ACCEPT.invokeExact(fd, accepted, peer);
         }
         int number = calls().accept(DetsimFileHooks.number(fd), peer);
@@ -112,6 +118,7 @@ public final class DetsimSocketHooks {
         if (isSocket(fd)) {
             calls().shutdown(DetsimFileHooks.number(fd), how);
         } else {
+            DetsimRealResources.useSocket(fd);
             DetsimRealSockets.SHUTDOWN.invokeExact(fd, how);
         }
     }
@@ -180,12 +187,14 @@ public final class DetsimSocketHooks {
 
     /** {@code Net.available(FileDescriptor)}. */
     public static int available(FileDescriptor fd) throws Throwable {
+        DetsimRealResources.useSocket(fd);
         return isSocket(fd) ? calls().available(DetsimFileHooks.number(fd))
                 : (int) DetsimRealSockets.AVAILABLE.invokeExact(fd);
     }
 
     /** {@code Net.sendOOB(FileDescriptor, byte)}. */
     public static int sendUrgent(FileDescriptor fd, byte data) throws Throwable {
+        DetsimRealResources.useSocket(fd);
         return isSocket(fd) ? calls().sendUrgent(DetsimFileHooks.number(fd), data)
                 : (int) DetsimRealSockets.SEND_URGENT.invokeExact(fd, data);
     }
@@ -196,6 +205,7 @@ public final class DetsimSocketHooks {
     public static int receive(FileDescriptor fd, long to, int length, long sender, boolean connected)
             throws Throwable {
         if (!isSocket(fd)) {
+            DetsimRealResources.useSocket(fd);
             return (int) DetsimRealSockets.RECEIVE.invokeExact(fd, to, length, sender, connected);
         }
         InetSocketAddress[] from = new InetSocketAddress[1];
@@ -212,6 +222,7 @@ public final class DetsimSocketHooks {
     /** {@code DatagramChannelImpl.send0(FileDescriptor, long, int, long, int)}. */
     public static int send(FileDescriptor fd, long from, int length, long target, int targetLength) throws Throwable {
         if (!isSocket(fd)) {
+            DetsimRealResources.useSocket(fd);
             return (int) DetsimRealSockets.SEND.invokeExact(fd, from, length, target, targetLength);
         }
         calls().send(DetsimFileHooks.number(fd), bytes(from, length), DetsimSocketAddress.address(target),

@@ -18,6 +18,7 @@ public final class DetsimUnixHooks {
         if (DetsimSocketHooks.isSocket(fd)) {
             DetsimSocketHooks.calls().unix().bind(DetsimFileHooks.number(fd), path);
         } else {
+            DetsimRealResources.useSocket(fd);
             DetsimRealSockets.BIND_UNIX.invokeExact(fd, path);
         }
     }
@@ -25,6 +26,7 @@ public final class DetsimUnixHooks {
     /** {@code UnixDomainSockets.connect0(FileDescriptor, byte[])}. */
     public static int connectUnix(FileDescriptor fd, byte[] path) throws Throwable {
         if (!DetsimSocketHooks.isSocket(fd)) {
+            DetsimRealResources.useSocket(fd);
             return (int) DetsimRealSockets.CONNECT_UNIX.invokeExact(fd, path);
         }
         DetsimSocketHooks.calls().unix().connect(DetsimFileHooks.number(fd), path);
@@ -34,6 +36,7 @@ public final class DetsimUnixHooks {
     /** {@code UnixDomainSockets.accept0(FileDescriptor, FileDescriptor, Object[])}: the client's path goes to the array. */
     public static int acceptUnix(FileDescriptor fd, FileDescriptor accepted, Object[] client) throws Throwable {
         if (!DetsimSocketHooks.isSocket(fd)) {
+            DetsimRealResources.accepting(fd, accepted);
             return (int) DetsimRealSockets.ACCEPT_UNIX.invokeExact(fd, accepted, client);
         }
         int number = DetsimSocketHooks.calls().unix().accept(DetsimFileHooks.number(fd));

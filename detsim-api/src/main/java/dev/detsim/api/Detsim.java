@@ -60,8 +60,9 @@ public final class Detsim {
     /**
      * Runs {@code call} for real, outside of the simulation: an explicit escape, counted under {@code "escapes: why"} in the
      * report of the run. Its result, or what it throws, goes back in. What it returns must not differ from run to run. The
-     * world stands still meanwhile: the call must not wait for anything of the simulation, and what is real after it (a
-     * thread that it started, an open socket) must stay outside.
+     * world stands still meanwhile: the call must not wait for anything of the simulation, and a thread that it
+     * starts must stay outside. A socket, file or child process that it opens stays real: each use of it after the call is
+     * counted as an escape, too.
      *
      * @param why the reason, for the report
      * @throws IllegalArgumentException if the reason is blank

@@ -37,7 +37,15 @@ final class EntryCode {
     }
 
     void head(Row.Head row) {
-        callWithArguments(method.fit(row, row.hook(), method.shape().returning(Type.VOID_TYPE)));
+        if (method.isStatic() || Type.getArgumentCount(method.hooks().descriptor(row, row.hook())) != 1) {
+            callWithArguments(method.fit(row, row.hook(), method.shape().returning(Type.VOID_TYPE)));
+            return;
+        }
+        HookCall call = method.fit(row, row.hook(), HookCall.Shape.of(Type.VOID_TYPE, method.argument(0)));
+        if (out != null) {
+            method.loadArgument(out, 0);
+        }
+        call.emit(out);
     }
 
     void entry(Row.Entry row) {

@@ -17,6 +17,7 @@ final class WorldSurroundings extends Surroundings {
     /** From now on. */
     static void install() {
         new WorldSurroundings().enter();
+        DetsimRealResources.counter = name -> count("", name, 1);
     }
 
     @Override
@@ -72,18 +73,21 @@ final class WorldSurroundings extends Surroundings {
             h.world.count("escapes: " + why, 1);
         }
         DetsimMode.enterReal();
-        escaped(1);
+        escaped(1, why);
         try {
             return call.call();
         } finally {
-            escaped(-1);
+            escaped(-1, why);
             DetsimMode.exitReal();
         }
     }
 
-    private static void escaped(int more) {
+    private static void escaped(int more, String why) {
         DetsimCarrier c = DetsimCarrier.current();
         if (c != null) {
+            if (c.escapes == 0) {
+                c.escapeReason = why;
+            }
             c.escapes += more;
         }
     }
