@@ -31,8 +31,14 @@ public final class DetsimPlugin implements Plugin<Project> {
         var tasks = project.getTasks();
         tasks.withType(Test.class).configureEach(task -> Launch.prepare(task, project));
         var test = tasks.named(JavaPlugin.TEST_TASK_NAME, Test.class);
+        buildFile.afterwards(() -> tasks.withType(Test.class).configureEach(task -> {
+            if (isOnJdk(project) || task.getName().equals(WorldsTest.NAME)) {
+                Frameworks.addVintage(task, libraries.vintage());
+            }
+        }));
         test.configure(task -> {
-            if (isOnJdk(project)) {
+            Frameworks.check(task);
+            if (isOnJdk(project) && !Frameworks.usesTestNg(task)) {
                 task.useJUnitPlatform();
                 report(task);
             }
@@ -40,6 +46,7 @@ public final class DetsimPlugin implements Plugin<Project> {
         tasks.register(WorldsTest.NAME, Test.class, task -> {
             WorldsTest.configure(task, project, libraries.replacedIn(test.get()));
             report(task);
+            Frameworks.check(task);
             buildFile.afterwards(() -> WorldsTest.copy(test.get(), task));
         });
     }

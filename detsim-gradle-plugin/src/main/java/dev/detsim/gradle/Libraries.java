@@ -17,6 +17,9 @@ import org.gradle.api.tasks.testing.Test;
 final class Libraries {
     static final ResourceBundle VERSIONS = ResourceBundle.getBundle("dev.detsim.gradle.versions");
     private static final String JUNIT = VERSIONS.getString("junit");
+    private static final String VINTAGE = "org.junit.vintage:junit-vintage-engine";
+    /** The version that the Vintage engine depends on. It refuses those before 4.12, which some libraries still bring. */
+    private static final String JUNIT_4 = "junit:junit:4.13.2";
 
     private final Project project;
     private final Configuration tests;
@@ -42,9 +45,12 @@ final class Libraries {
         usual.getAttributes().keySet().forEach(this::take);
         worlds.getAttributes().attribute(TargetJvmVersion.TARGET_JVM_VERSION_ATTRIBUTE, DetsimPlugin.JDK.asInt());
         worlds.getDependencies().addAll(needed());
+        worlds.getDependencyConstraints().add(project.getDependencies().getConstraints().create(JUNIT_4));
         align(worlds);
         if (forTest) {
             tests.getDependencies().addAll(needed());
+            configuration(JavaPlugin.TEST_RUNTIME_ONLY_CONFIGURATION_NAME).getDependencyConstraints()
+                    .add(project.getDependencies().getConstraints().create(JUNIT_4));
             align(usual);
             align(configuration(JavaPlugin.TEST_COMPILE_CLASSPATH_CONFIGURATION_NAME));
         }
@@ -64,7 +70,13 @@ final class Libraries {
                         all.create("dev.detsim:detsim-check:" + VERSIONS.getString("detsim")),
                         all.create("org.junit.jupiter:junit-jupiter"),
                         all.create("org.junit.platform:junit-platform-launcher")),
-                junit4 ? Stream.of(all.create("org.junit.vintage:junit-vintage-engine")) : Stream.of()).toList();
+                junit4 ? Stream.of(all.create(VINTAGE)) : Stream.of()).toList();
+    }
+
+    /** Returns the jar of the Vintage engine alone, for class paths that get JUnit 4 in another way than by {@code testImplementation}. */
+    FileCollection vintage() {
+        return project.getConfigurations()
+                .detachedConfiguration(project.getDependencies().create(VINTAGE + ":" + JUNIT)).setTransitive(false);
     }
 
     /** Where another plugin sets the version of all of JUnit, as Spring's does, the last rule holds. */

@@ -28,6 +28,9 @@ final class WorldsTest {
                 options.copyFrom(own);
             }
         });
+        if (Frameworks.usesTestNg(from)) {
+            Frameworks.warnOfTestNg(to);
+        }
         to.setTestClassesDirs(from.getTestClassesDirs());
         to.setIncludes(from.getIncludes());
         to.setExcludes(from.getExcludes());

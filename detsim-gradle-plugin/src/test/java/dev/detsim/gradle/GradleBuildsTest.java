@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -43,7 +44,7 @@ class GradleBuildsTest {
     @ParameterizedTest
     @MethodSource("gradles")
     void runsTestsInWorldsAndLeavesThemAsTheyAre(String gradle, @TempDir Path folder) throws Exception {
-        var shop = new Shell(shop(folder, gradle));
+        var shop = new Shell(copy("shop", folder, gradle));
 
         // On its own JDK and JUnit; simulations run where the JDK allows it.
         assertThat(shop.run("./gradlew test")).contains("BUILD SUCCESSFUL")
@@ -68,13 +69,29 @@ class GradleBuildsTest {
         assertThat(shop.run("./gradlew test")).contains("BUILD SUCCESSFUL", "Task :orders:test FROM-CACHE");
     }
 
+    @ParameterizedTest
+    @MethodSource("gradles")
+    void noTestOfAnotherFrameworkIsDroppedInSilence(String gradle, @TempDir Path folder) throws Exception {
+        var build = new Shell(copy("frameworks", folder, gradle));
+        var output = build.run("./gradlew test :java17:detsimTest :testng:detsimTest --continue");
+        for (var task : List.of("transitive/test", "old/test", "runtime/test", "files/test", "sourceset/test",
+                "testng/test", "java17/detsimTest")) {
+            assertThat(folder.resolve(task.replace("/", "/build/test-results/")).resolve("TEST-OldTest.xml")).as(output)
+                    .content().contains("this test has run");
+        }
+        assertThat(output).doesNotContain(":none:test FAILED").contains("[:late:test] runs on the JUnit Platform",
+                "[:testng:test] does not use the JUnit Platform",
+                "[:testng:detsimTest] does not simulate TestNG tests");
+        assertThat(folder.resolve("none/build/test-results/test/TEST-NewTest.xml")).exists();
+    }
+
     private static String first(Pattern pattern, String text) {
         return pattern.matcher(text).results().findFirst().orElseThrow(() -> new AssertionError(text)).group(1);
     }
 
     /** With a wrapper, and detsim from the repository above. */
-    private static Path shop(Path folder, String gradle) throws IOException {
-        var source = MODULE.resolve("src/test/projects/shop");
+    private static Path copy(String build, Path folder, String gradle) throws IOException {
+        var source = MODULE.resolve("src/test/projects").resolve(build);
         try (var files = Files.walk(source)) {
             for (var file : files.filter(Files::isRegularFile).toList()) {
                 var copy = folder.resolve(source.relativize(file).toString());

@@ -1,0 +1,89 @@
+package dev.detsim.gradle;
+
+import java.io.File;
+import org.gradle.api.Action;
+import org.gradle.api.GradleException;
+import org.gradle.api.Task;
+import org.gradle.api.file.FileCollection;
+import org.gradle.api.specs.Spec;
+import org.gradle.api.tasks.testing.Test;
+import org.gradle.api.tasks.testing.junitplatform.JUnitPlatformOptions;
+import org.gradle.api.tasks.testing.testng.TestNGOptions;
+
+/**
+ * Makes sure that no test is left out in silence because a task uses another test framework than the test does. The nested classes are no
+ * records or lambdas, because Gradle's configuration cache has to store them.
+ */
+final class Frameworks {
+
+    private Frameworks() {
+    }
+
+    static boolean usesTestNg(Test task) {
+        return task.getOptions() instanceof TestNGOptions;
+    }
+
+    /** Appends the Vintage engine to a task's class path if that turns out to need it once it is resolved. */
+    static void addVintage(Test task, FileCollection engine) {
+        var path = task.getClasspath();
+        if (path != null) {
+            task.setClasspath(path.plus(engine.filter(new IsNeededBy(path))));
+        }
+    }
+
+    /** Makes the task {@code test} or {@code detsimTest} report the tests that it cannot run. */
+    static void check(Test task) {
+        task.doFirst(new Check());
+    }
+
+    /** Makes {@code detsimTest} say that it leaves the TestNG tests of {@code test} out. */
+    static void warnOfTestNg(Test task) {
+        task.doFirst(new TestNgWarning());
+    }
+
+    private static final class IsNeededBy implements Spec<File> {
+        private final FileCollection path;
+
+        IsNeededBy(FileCollection path) {
+            this.path = path;
+        }
+
+        @Override
+        public boolean isSatisfiedBy(File engine) {
+            return ClassPaths.lacksVintage(path);
+        }
+    }
+
+    private static final class Check implements Action<Task> {
+        @Override
+        public void execute(Task task) {
+            var test = (Test) task;
+            if (test.getOptions() instanceof JUnitPlatformOptions) {
+                if (ClassPaths.lacksVintage(test.getClasspath())) {
+                    throw new GradleException(
+                            """
+                                    detsim: [%s] runs on the JUnit Platform and has JUnit 4 on its class path, but not the engine for such tests: expected \
+                                    org.junit.vintage:junit-vintage-engine; add it to testRuntimeOnly"""
+                                    .formatted(task.getPath()));
+                }
+            } else if (ClassPaths.hasSimulations(test.getTestClassesDirs())) {
+                task.getLogger()
+                        .warn("""
+                                detsim: [%s] does not use the JUnit Platform, so it does not run the project's @Simulation tests: run them with the \
+                                task detsimTest, or call useJUnitPlatform() for this task"""
+                                .formatted(task.getPath()));
+            }
+        }
+    }
+
+    private static final class TestNgWarning implements Action<Task> {
+        @Override
+        public void execute(Task task) {
+            task.getLogger()
+                    .warn("""
+                            detsim: [%s] does not simulate TestNG tests, and skips them unless a TestNG engine for the JUnit Platform is on the \
+                            class path: run them with the task test"""
+                            .formatted(task.getPath()));
+        }
+    }
+}

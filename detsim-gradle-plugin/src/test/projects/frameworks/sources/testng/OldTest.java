@@ -1,0 +1,8 @@
+import org.testng.annotations.Test;
+
+public class OldTest {
+    @Test
+    public void fails() {
+        throw new AssertionError("this test has run");
+    }
+}
