@@ -89,10 +89,13 @@ public interface Sim {
      */
     void heal();
 
-    /** {@code holds} must be true after every step. It must not block. The world fails at the step where it is false. */
+    /**
+     * {@code holds} must be true after every step, including the body's last one. It must not block. The world fails at the step where it
+     * is false.
+     */
     void always(String invariant, BooleanSupplier holds);
 
-    /** {@code holds} must be true whenever {@code every} steps have passed. It must not block. */
+    /** {@code holds} must be true whenever {@code every} steps have passed, and when the body ends. It must not block. */
     void always(String invariant, int every, BooleanSupplier holds);
 
     /**

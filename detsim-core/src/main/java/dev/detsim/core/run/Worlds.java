@@ -63,6 +63,13 @@ public final class Worlds {
         }
     }
 
+    /** Checks the invariants of the caller's world, if there is one, before the test's teardown runs. */
+    public static void beforeTeardown() {
+        if (DetsimWorld.current() instanceof WorldHooks h) {
+            h.world.tests.beforeTeardown();
+        }
+    }
+
     /** Which accesses to memory are scheduling points in this JVM: in a word, since a run is only the same with the same ones. */
     public static String accessPoints() {
         String memory = System.getProperty("detsim.memory", "").replaceAll("\\s", "");

@@ -3,18 +3,27 @@ package dev.detsim.core.world;
 import static java.util.Objects.requireNonNull;
 
 import dev.detsim.InvariantViolation;
+import dev.detsim.core.vm.SimThread;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The invariants of a test, which the loop evaluates between two steps. */
+/** The invariants of a test, which the loop evaluates between two steps and after the last one. */
 final class Invariants {
+    private final World world;
     private final List<Invariant> all = new ArrayList<>();
     /** The number of steps when they were checked last: what timers do since then is no step of the code under test. */
     private long checked = -1;
+    /** Whether the current step ends the test method, so that all invariants are due regardless of their periods. */
+    private boolean endsTest;
+    private boolean isTearingDown;
 
     private record Invariant(String name, int every, BooleanSupplier holds) {
+    }
+
+    Invariants(World world) {
+        this.world = world;
     }
 
     void add(String name, int every, BooleanSupplier holds) {
@@ -30,34 +39,58 @@ final class Invariants {
         return all.isEmpty();
     }
 
-    /** Whether there is something to check that was not checked after the same step. */
-    boolean isDue(long step) {
-        return checked != step && !all.isEmpty();
-    }
-
-    /** The first violation at this step, or null. */
-    @Nullable
-    Throwable check(DetsimCarrier me, DetsimHolderTable body, long step) {
-        checked = step;
-        me.enterWorld(body);
-        try {
-            for (Invariant i : all) {
-                Throwable violation = step % i.every == 0 ? violation(i, step) : null;
-                if (violation != null) {
-                    return violation;
-                }
+    /** Ends the calling thread's step and checks all invariants, before teardown code can undo a violation. */
+    void checkBeforeTeardown() {
+        SimThread caller = world.running();
+        if (caller != null && !caller.dead && !all.isEmpty()) {
+            endsTest = true;
+            world.stepper.leave(caller);
+            if (caller.dead) {
+                throw world.hooks.deathOf(caller);
             }
-            return null;
-        } finally {
-            me.exitWorld();
+            isTearingDown = true;
         }
     }
 
-    private static @Nullable Throwable violation(Invariant invariant, long step) {
+    /** Checks the invariants that are due after this step. */
+    void checkAfterStep() {
+        if (checked != world.steps() && !all.isEmpty()) {
+            check(endsTest, false);
+            endsTest = false;
+        }
+    }
+
+    /** Checks all invariants after the body's last step, while the nodes are still alive. */
+    void checkAtEnd() {
+        if (world.failure() == null && !all.isEmpty()) {
+            check(true, isTearingDown);
+        }
+    }
+
+    private void check(boolean ignoresPeriods, boolean isTornDown) {
+        checked = world.steps();
+        Throwable violation = null;
+        DetsimCarrier me = world.stepper.baton.holder();
+        me.enterWorld(world.nodes().test().statics());
         try {
-            return invariant.holds.getAsBoolean() ? null : new InvariantViolation(invariant.name, step);
+            for (int i = 0; i < all.size() && violation == null; i++) {
+                Invariant invariant = all.get(i);
+                violation = ignoresPeriods || checked % invariant.every == 0 ? violation(invariant, isTornDown) : null;
+            }
+        } finally {
+            me.exitWorld();
+        }
+        if (violation != null) {
+            world.fail(violation);
+        }
+    }
+
+    /** After teardown, a condition may throw only because its fixture is closed or null; then only assertions count. */
+    private @Nullable Throwable violation(Invariant invariant, boolean isTornDown) {
+        try {
+            return invariant.holds.getAsBoolean() ? null : new InvariantViolation(invariant.name, checked);
         } catch (Throwable e) {
-            return new InvariantViolation(invariant.name, step, e);
+            return isTornDown && e instanceof Exception ? null : new InvariantViolation(invariant.name, checked, e);
         }
     }
 }

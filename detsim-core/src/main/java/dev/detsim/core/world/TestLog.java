@@ -40,6 +40,11 @@ public final class TestLog {
         }
     }
 
+    /** Checks all invariants at the end of the test method; its teardown runs next. */
+    public void beforeTeardown() {
+        world.invariants.checkBeforeTeardown();
+    }
+
     /** Where the test that runs was failed by this; empty if it was not, or at the end of the run. */
     public Optional<Moment> failedBy(@Nullable Throwable failure) {
         return Optional.ofNullable(failing).filter(own -> own.thrown == failure).map(Failing::moment);

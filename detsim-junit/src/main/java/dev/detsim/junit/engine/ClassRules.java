@@ -24,32 +24,26 @@ final class ClassRules {
     private ClassRules() {
     }
 
-    /** What is wrong with the class, its members, and the inner classes that would have to be ignored. */
-    static List<Mistake> of(Class<?> type) {
-        return Stream.of(misplaced(type), whole(type), Simulations.inner(type).flatMap(ClassRules::nesting))
-                .flatMap(mistakes -> mistakes).toList();
-    }
-
-    private static Stream<Mistake> misplaced(Class<?> type) {
-        return Simulations.misplaced(type).flatMap(MethodRules::simulation);
+    /** Returns the mistakes that keep one simulation from running: its own, and those that affect its whole class. */
+    static List<Mistake> of(Class<?> type, Method simulation) {
+        var id = SimulationDescriptor.id(simulation);
+        var declarations = Simulations.all(type).filter(method -> SimulationDescriptor.id(method).equals(id));
+        return Stream.concat(declarations.flatMap(MethodRules::simulation), whole(type)).toList();
     }
 
     /** An abstract class is not run itself: its subclasses are judged. */
     private static Stream<Mistake> whole(Class<?> type) {
-        var rules = Modifier.isAbstract(type.getModifiers()) || Simulations.of(type).isEmpty()
-                ? Stream.<Stream<Mistake>>empty()
-                : Stream.of(nesting(type), constructor(type), lineage(type), lifecycle(type));
-        return rules.flatMap(mistakes -> mistakes);
-    }
-
-    private static Stream<Mistake> nesting(Class<?> type) {
-        return Simulations.isInner(type) ? Stream.of(Mistake.in(type, INNER)) : Stream.empty();
+        if (Modifier.isAbstract(type.getModifiers())) {
+            return Stream.empty();
+        }
+        return Simulations.isInner(type) ? Stream.of(Mistake.in(type, INNER))
+                : Stream.of(constructor(type), lineage(type), lifecycle(type)).flatMap(mistakes -> mistakes);
     }
 
     private static Stream<Mistake> constructor(Class<?> type) {
         var constructors = type.getDeclaredConstructors();
         var fits = Arrays.stream(constructors).anyMatch(constructor -> constructor.getParameterCount() == 0);
-        return fits || Simulations.isInner(type) ? Stream.empty()
+        return fits ? Stream.empty()
                 : Stream.of(Mistake.in(type, CONSTRUCTORS.formatted(Arrays.toString(constructors))));
     }
 

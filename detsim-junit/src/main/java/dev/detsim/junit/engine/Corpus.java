@@ -6,6 +6,7 @@ import dev.detsim.junit.knob.Knob;
 import dev.detsim.junit.knob.Knobs;
 import dev.detsim.junit.report.SeedReport;
 import dev.detsim.junit.report.TestReport;
+import dev.detsim.junit.sweep.FileNames;
 import dev.detsim.junit.sweep.Subject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,11 +14,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.LocalDate;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * The plans that a team keeps beside its tests, each in a text file: of failures that must not come back, and of other runs worth keeping.
@@ -25,12 +29,14 @@ import java.util.regex.Pattern;
  */
 final class Corpus {
     private static final String ENDING = ".txt";
-    private static final int LONGEST = 150;
     private static final Pattern TEST = Pattern.compile("(?m)^\\h*test\\h+(.+)$");
+    private static final Pattern OVERLOAD = Pattern.compile("(?m)^# overload (.+)$");
     private static final Pattern PASSES = Pattern.compile("(?m)^# passes since (\\d{4}-\\d\\d-\\d\\d)\\R?");
 
     private final String name;
     private final Path directory;
+    /** A plan may run for several tests. Once it has not passed for one of them, no other test marks it as passing. */
+    private final Set<Path> notPassing = new HashSet<>();
 
     private Corpus(String name) {
         this.name = name;
@@ -48,12 +54,15 @@ final class Corpus {
 
     /** The files with plans of a test, by their names. A plan that names no test is one of each. */
     List<Path> plans(Subject test) {
+        return files().stream().filter(file -> isOf(file, test)).toList();
+    }
+
+    private List<Path> files() {
         if (!Files.exists(directory)) {
             return List.of();
         }
         try (var files = Files.list(directory)) {
-            return files.filter(file -> file.toString().endsWith(ENDING)).sorted().filter(file -> isOf(file, test))
-                    .toList();
+            return files.filter(file -> file.toString().endsWith(ENDING)).sorted().toList();
         } catch (IOException e) {
             throw new UncheckedIOException("detsim.corpus [%s]: expected a directory that can be read".formatted(name),
                     e);
@@ -61,8 +70,18 @@ final class Corpus {
     }
 
     private static boolean isOf(Path plan, Subject test) {
-        var named = TEST.matcher(read(plan)).results().findFirst();
+        var text = read(plan);
+        if (isOverloaded(test)
+                && OVERLOAD.matcher(text).results().anyMatch(line -> !line.group(1).strip().equals(test.id()))) {
+            return false;
+        }
+        var named = TEST.matcher(text).results().findFirst();
         return named.isEmpty() || PlanText.test(named.get().group(1).strip()).equals(PlanText.test(test.qualified()));
+    }
+
+    /** The line {@code test} of a plan has no parameter types, so a comment tells overloads apart. */
+    private static boolean isOverloaded(Subject test) {
+        return !test.replayed().equals(test.selected());
     }
 
     private static String read(Path plan) {
@@ -74,7 +93,11 @@ final class Corpus {
     }
 
     /** Notes that a plan passes today, or does not. The date since when it does; empty if it does not. */
-    Optional<LocalDate> note(Path plan, boolean passes, LocalDate today) {
+    Optional<LocalDate> note(Path plan, boolean passed, LocalDate today) {
+        if (!passed) {
+            notPassing.add(plan);
+        }
+        var passes = !notPassing.contains(plan);
         var text = read(plan);
         var since = PASSES.matcher(text).results().findFirst().map(line -> LocalDate.parse(line.group(1)));
         if (passes && since.isEmpty()) {
@@ -106,23 +129,53 @@ final class Corpus {
         }
     }
 
-    /** Adds the plan of what has failed a test first, of what that takes if it is known. The file; empty if no seed has failed it. */
+    /**
+     * Adds the plan of a test's first failure, shrunk if that has been done. Never overwrites another plan.
+     *
+     * @return the new file; empty if no seed has failed the test, or if the corpus already has this plan
+     */
     Optional<Path> add(TestReport test, Trial trial) {
-        return test.failures().stream().findFirst().filter(failure -> failure.step() > 0).map(failure -> {
-            var file = directory.resolve(fileName(test.test(), failure.seed()));
-            write(file, "# %s\n%s".formatted(failure.headline().lines().findFirst().orElse(""), plan(failure, trial)));
-            return file;
+        return test.failures().stream().findFirst().filter(failure -> failure.step() > 0).flatMap(failure -> {
+            var text = "# %s\n%s%s".formatted(failure.headline().lines().findFirst().orElse(""),
+                    isOverloaded(trial.subject()) ? "# overload " + trial.subject().id() + "\n" : "",
+                    plan(failure, trial));
+            var own = plans(trial.subject());
+            var stem = FileNames.of(trial.subject(), test.test()) + "-" + failure.seed();
+            if (own.stream().filter(file -> file.getFileName().toString().startsWith(stem))
+                    .anyMatch(file -> content(read(file)).equals(content(text)))) {
+                return Optional.empty();
+            }
+            var file = unusedFile(stem);
+            write(file, text);
+            return Optional.of(file);
         });
+    }
+
+    /** Removes a plan that {@link #add} has written. */
+    void remove(Path plan) {
+        try {
+            Files.deleteIfExists(plan);
+        } catch (IOException e) {
+            throw new UncheckedIOException("detsim.corpus: expected a file that can be deleted: [%s]".formatted(plan),
+                    e);
+        }
+    }
+
+    private static List<String> content(String plan) {
+        return plan.lines().filter(line -> !line.isBlank() && !line.startsWith("#")).toList();
+    }
+
+    /** Ignores case, because a corpus is also checked out on file systems that do. */
+    private Path unusedFile(String stem) {
+        var taken = files().stream().map(file -> file.getFileName().toString()).toList();
+        return IntStream.iterate(1, n -> n + 1).mapToObj(n -> stem + (n == 1 ? "" : "." + n) + ENDING)
+                .filter(file -> taken.stream().noneMatch(file::equalsIgnoreCase)).map(directory::resolve).findFirst()
+                .orElseThrow();
     }
 
     private static String plan(SeedReport failure, Trial trial) {
         return failure.takes().map(SeedReport.Needs::plan)
                 .orElseGet(() -> PlanText.of(trial.plan().options(failure.seed()).plan(),
                         HexFormat.fromHexDigitsToLong(failure.hash())));
-    }
-
-    private static String fileName(String test, long seed) {
-        var plain = test.replace('$', '.').replaceAll("[^\\w.+-]", "_");
-        return plain.substring(0, Math.min(LONGEST, plain.length())) + "-" + seed + ENDING;
     }
 }

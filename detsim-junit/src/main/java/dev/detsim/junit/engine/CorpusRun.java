@@ -1,10 +1,15 @@
 package dev.detsim.junit.engine;
 
+import dev.detsim.RunResult;
 import dev.detsim.core.plan.MissedPlace;
+import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.Printing;
+import dev.detsim.core.plan.RunPlan;
+import dev.detsim.junit.jvm.RemoteThrowable;
 import dev.detsim.junit.jvm.SeedProcesses;
 import dev.detsim.junit.report.Figures;
 import dev.detsim.junit.sweep.SeedRunner;
+import dev.detsim.junit.sweep.Tally;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -12,6 +17,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.opentest4j.TestAbortedException;
 
 /**
  * Runs the plans that a team keeps for a test, before its seeds.
@@ -23,31 +30,34 @@ import java.util.function.Function;
  */
 record CorpusRun(Corpus corpus, Trial test, Function<Path, Trial> trials, LocalDate today) {
     private static final int MANY_DAYS = 90;
-    private static final String GONE = MissedPlace.class.getName() + ": ";
 
-    /** The first plan that fails; empty if none does. They run in other JVMs if the seeds are to. */
-    Optional<Path> firstFailing(SeedProcesses jvms, OptionalInt forks) {
+    /** A plan and the run in which it has failed. */
+    record Failed(Path plan, RunResult run) {
+    }
+
+    /** Runs all plans, in other JVMs if the seeds are to, and returns those that fail. */
+    List<Failed> failing(SeedProcesses jvms, OptionalInt forks) {
         var plans = corpus.plans(test.subject());
         var others = test.forks(jvms, forks);
         try {
-            return firstFailing(plans, others.<SeedRunner>map(fork -> fork).orElse(test.around().runner()));
+            return failing(plans, others.<SeedRunner>map(fork -> fork).orElse(test.around().runner()));
         } finally {
             others.ifPresent(fork -> fork.close());
         }
     }
 
-    private Optional<Path> firstFailing(List<Path> plans, SeedRunner runner) {
-        var failing = new ArrayList<Path>();
+    private List<Failed> failing(List<Path> plans, SeedRunner runner) {
+        var failing = new ArrayList<Failed>();
         var remarks = new ArrayList<String>();
         for (var plan : plans) {
-            var failure = run(trials.apply(plan), runner);
-            if (failure.filter(text -> text.startsWith(GONE)).isPresent()) {
-                remarks.add("  %s tests nothing any more: %s".formatted(plan, failure.get().substring(GONE.length())));
-                continue;
+            var outcome = run(trials.apply(plan), runner);
+            if (outcome.hasFailed()) {
+                failing.add(new Failed(plan, outcome.run));
             }
-            failure.ifPresent(_ -> failing.add(plan));
-            corpus.note(plan, failure.isEmpty(), today).filter(since -> since.plusDays(MANY_DAYS).isBefore(today))
-                    .ifPresent(since -> remarks.add(
+            var untested = outcome.whyUntested();
+            untested.ifPresent(why -> remarks.add("  %s tests nothing any more: %s".formatted(plan, why)));
+            corpus.note(plan, !outcome.hasFailed() && untested.isEmpty(), today)
+                    .filter(since -> since.plusDays(MANY_DAYS).isBefore(today)).ifPresent(since -> remarks.add(
                             "  %s has passed since %s: delete it if nobody needs it any more".formatted(plan, since)));
         }
         if (!plans.isEmpty()) {
@@ -55,15 +65,60 @@ record CorpusRun(Corpus corpus, Trial test, Function<Path, Trial> trials, LocalD
                     Figures.count(plans.size(), "plan"), Figures.count(failing.size())));
             remarks.forEach(this::print);
         }
-        return failing.stream().findFirst();
+        return failing;
     }
 
-    private static Optional<String> run(Trial trial, SeedRunner runner) {
+    private static Outcome run(Trial trial, SeedRunner runner) {
         var options = trial.plan().options(trial.plan().seeds().at(0)).shown(Printing.NOTHING);
-        return runner.run(options, trial.body()).failure().map(Throwable::toString);
+        try (var file = new PlanFile()) {
+            var run = runner.run(options.planWrittenTo(file.name()), trial.body());
+            var ran = PlanFile.read(file.name());
+            return new Outcome(run,
+                    ran.isBlank() ? Optional.empty() : firstMissing(options.plan(), PlanText.parse(ran)));
+        }
+    }
+
+    /** Returns the first listed fault or operation that did not happen. The schedule is ignored, because any fix changes it. */
+    private static Optional<String> firstMissing(RunPlan given, RunPlan ran) {
+        return Stream.concat(missing(given.faults(), ran.faults()).map(PlanText::line).map("[%s]"::formatted),
+                missing(given.operations(), ran.operations()).map("[operation %s]"::formatted)).findFirst();
+    }
+
+    private static <T> Stream<T> missing(Optional<List<T>> listed, Optional<List<T>> done) {
+        return listed.stream().flatMap(List::stream).filter(item -> !done.orElse(List.of()).contains(item));
     }
 
     private void print(String line) {
         test.around().console().err().println(line);
+    }
+
+    /** The run of a plan, and the first part of the plan that did not happen in it. */
+    private record Outcome(RunResult run, Optional<String> missing) {
+        /** Uses the rule of a sweep, in which a thread that cannot be stopped is a failure too. */
+        boolean hasFailed() {
+            return run.tainted() || (Tally.hasFailed(run) && missedPlace().isEmpty());
+        }
+
+        /** Returns why the run shows nothing about the plan's failure; empty if it passed or failed. */
+        Optional<String> whyUntested() {
+            return hasFailed() ? Optional.empty()
+                    : missedPlace().or(this::assumption).or(() -> missing.map("the run ended without "::concat));
+        }
+
+        private Optional<String> missedPlace() {
+            var type = MissedPlace.class.getName();
+            return run.failure()
+                    .filter(thrown -> thrown instanceof MissedPlace
+                            || (thrown instanceof RemoteThrowable remote && remote.type().equals(type)))
+                    .map(thrown -> thrown.toString().replace(type + ": ", ""));
+        }
+
+        /** In a class with several tests, the aborted one may be the test that the plan was saved for. */
+        private Optional<String> assumption() {
+            return Stream.concat(run.failure().stream(),
+                    run.tests().values().stream().flatMap(verdict -> verdict.failure().stream()))
+                    .filter(TestAbortedException.class::isInstance).findFirst()
+                    .map(aborted -> "it was aborted: " + aborted.getMessage());
+        }
     }
 }

@@ -22,7 +22,8 @@ public final class DetsimEngine implements TestEngine {
             EngineDiscoveryRequestResolver.<TestDescriptor>builder()
                     .addClassContainerSelectorResolver(Simulations::isIn)
                     .addSelectorResolver(
-                            context -> new SimulationResolver(context.getClassNameFilter(), context.getIssueReporter()))
+                            context -> new SimulationResolver(context.getEngineDescriptor().getUniqueId(),
+                                    context.getClassNameFilter(), context.getIssueReporter()))
                     .addTestDescriptorVisitor(_ -> TestDescriptor::prune)
                     .build();
 

@@ -1,6 +1,7 @@
 package dev.detsim.junit.engine;
 
 import dev.detsim.junit.knob.Knobs;
+import java.util.stream.Collectors;
 import org.junit.platform.engine.EngineExecutionListener;
 import org.junit.platform.engine.ExecutionRequest;
 import org.junit.platform.engine.TestDescriptor;
@@ -50,6 +51,14 @@ final class Execution {
 
     private TestExecutionResult result(SimulationDescriptor simulation) {
         try {
+            var mistakes = ClassRules.of(simulation.test().type(), simulation.test().test());
+            if (!mistakes.isEmpty()) {
+                var error = new IllegalArgumentException(
+                        mistakes.stream().map(Mistake::message).collect(Collectors.joining("\n")));
+                error.setStackTrace(new StackTraceElement[0]);
+                runner.reject(simulation.test(), error);
+                return TestExecutionResult.failed(error);
+            }
             return runner.run(simulation.test(), Defaults.of(simulation.simulation())).whole();
         } catch (ReflectiveOperationException | RuntimeException | Error thrown) {
             return TestExecutionResult.failed(thrown);

@@ -36,6 +36,10 @@ record ProofRun(Trial trial, Before before, Knobs knobs, Function<Trial, Ended> 
             print(Proof.failsStill(test, before, old.sweep));
             return old.verdicts;
         }
+        if (old.sweep.testedNothing()) {
+            print("detsim: %s: the fix is not verified: all seeds that failed before are aborted now".formatted(test));
+            return old.verdicts;
+        }
         var count = knobs.count(Knob.SEEDS).orElse(before.seeds());
         var now =
                 runner.apply(trial.with(trial.plan().with(Seeds.range(before.next(), count), trial.plan().failures())));

@@ -19,8 +19,13 @@ final class Refusals {
 
     /** The first of the seeds that failed; empty for a simulation, which is written for worlds. */
     static Optional<String> first(Subject subject, SweepResult result) {
-        return result.failures().stream().filter(_ -> subject.isOrdinary()).flatMap(Refusals::failures)
-                .flatMap(failure -> refusal(subject, failure).stream()).findFirst();
+        return result.failures().stream().flatMap(run -> of(subject, run).stream()).findFirst();
+    }
+
+    /** The same for one run. */
+    static Optional<String> of(Subject subject, RunResult run) {
+        return failures(run).filter(_ -> subject.isOrdinary()).flatMap(failure -> refusal(subject, failure).stream())
+                .findFirst();
     }
 
     /** A test that fails does not end the run of the others. */

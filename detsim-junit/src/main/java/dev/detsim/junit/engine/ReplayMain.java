@@ -60,7 +60,9 @@ public final class ReplayMain {
     private static Optional<SimulationMethod> simulation(String type, String name) {
         try {
             var loaded = Class.forName(type, false, ReplayMain.class.getClassLoader());
-            return Simulations.of(loaded).stream().filter(method -> method.getName().equals(name)).findFirst()
+            return Simulations.of(loaded).stream()
+                    .filter(method -> method.getName().equals(name) || SimulationDescriptor.id(method).equals(name))
+                    .findFirst()
                     .map(method -> new SimulationMethod(loaded, method));
         } catch (ClassNotFoundException gone) {
             return Optional.empty();

@@ -8,7 +8,10 @@ import dev.detsim.junit.sweep.Subject;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.opentest4j.TestAbortedException;
 
 /**
  * A method annotated with {@link dev.detsim.junit.Simulation}.
@@ -20,6 +23,18 @@ record SimulationMethod(Class<?> type, Method test) implements Subject {
     @Override
     public Optional<String> method() {
         return Optional.of(test.getName());
+    }
+
+    @Override
+    public String id() {
+        return type.getName() + "." + SimulationDescriptor.id(test);
+    }
+
+    @Override
+    public Map<String, List<String>> replayed() {
+        var isOverloaded =
+                Simulations.of(type).stream().filter(one -> one.getName().equals(test.getName())).count() > 1;
+        return isOverloaded ? Map.of(type.getName(), List.of(SimulationDescriptor.id(test))) : selected();
     }
 
     @Override
@@ -62,8 +77,14 @@ record SimulationMethod(Class<?> type, Method test) implements Subject {
                 }
                 invoke(test, instance, sim);
             } catch (Throwable thrown) {
+                if (thrown instanceof TestAbortedException) {
+                    Worlds.beforeTeardown(); // A failed assumption must not hide a violation in the same step.
+                }
                 Worlds.failing(thrown);
                 throw thrown;
+            }
+            if (!lifecycle.after().isEmpty()) {
+                Worlds.beforeTeardown();
             }
         }
 

@@ -1,12 +1,12 @@
 package dev.detsim.junit.engine;
 
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.platform.commons.support.ReflectionSupport;
 import org.junit.platform.engine.DiscoveryIssue;
 import org.junit.platform.engine.DiscoverySelector;
@@ -22,14 +22,16 @@ import org.junit.platform.engine.support.discovery.DiscoveryIssueReporter;
 import org.junit.platform.engine.support.discovery.SelectorResolver;
 
 /**
- * Turns what an IDE or a build tool selects into descriptors. A class with a mistake is reported and has no descriptor:
- * the platform then fails the engine, and nothing is passed over in silence.
+ * Turns what an IDE or a build tool selects into descriptors. A simulation that cannot be run gets a descriptor too, and fails when it
+ * is executed: an error during discovery would stop every test of the module.
  */
 final class SimulationResolver implements SelectorResolver {
+    private final UniqueId engine;
     private final Predicate<String> names;
     private final DiscoveryIssueReporter issues;
 
-    SimulationResolver(Predicate<String> names, DiscoveryIssueReporter issues) {
+    SimulationResolver(UniqueId engine, Predicate<String> names, DiscoveryIssueReporter issues) {
+        this.engine = engine;
         this.names = names;
         this.issues = issues;
     }
@@ -37,14 +39,14 @@ final class SimulationResolver implements SelectorResolver {
     @Override
     public Resolution resolve(ClassSelector selector, Context context) {
         var type = selector.getJavaClass();
-        if (!names.test(type.getName())) {
+        if (!names.test(type.getName()) && !Simulations.isInner(type)) {
             return Resolution.unresolved();
         }
         Simulations.strays(type).forEach(this::warn);
-        return Simulations.isIn(type) && isRunnable(type) ? classResolution(type, context) : Resolution.unresolved();
+        return Simulations.isIn(type) ? classResolution(type, context) : Resolution.unresolved();
     }
 
-    /** An inner class cannot be run as a simulation; it is reported as any other class would be. */
+    /** An inner class cannot be run; it is resolved like any other class, so that its simulations fail. */
     @Override
     public Resolution resolve(NestedClassSelector selector, Context context) {
         return resolve(DiscoverySelectors.selectClass(selector.getNestedClass()), context);
@@ -80,14 +82,18 @@ final class SimulationResolver implements SelectorResolver {
         };
     }
 
+    /** Every class is a child of the engine, also an inner class that is found through its outer class. */
     private Resolution classResolution(Class<?> type, Context context) {
-        return context.addToParent(parent -> Optional.of(new ClassDescriptor(parent.getUniqueId(), type)))
-                .map(descriptor -> Match.exact(descriptor, () -> methods(type))).map(Resolution::match)
+        return context.addToParent(() -> DiscoverySelectors.selectUniqueId(engine),
+                parent -> Optional.of(new ClassDescriptor(parent.getUniqueId(), type)))
+                .map(descriptor -> Match.exact(descriptor, () -> members(type))).map(Resolution::match)
                 .orElseGet(Resolution::unresolved);
     }
 
-    private static Set<? extends DiscoverySelector> methods(Class<?> type) {
-        return Simulations.of(type).stream().map(method -> DiscoverySelectors.selectMethod(type, method))
+    private static Set<? extends DiscoverySelector> members(Class<?> type) {
+        return Stream.<DiscoverySelector>concat(
+                Simulations.all(type).map(method -> DiscoverySelectors.selectMethod(type, method)),
+                Simulations.inner(type).map(DiscoverySelectors::selectClass))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
@@ -99,10 +105,7 @@ final class SimulationResolver implements SelectorResolver {
         if (Simulations.isStray(method)) {
             warn(method);
         }
-        if (Simulations.misplaced(type).anyMatch(method::equals)) {
-            isRunnable(type);
-        }
-        if (!Simulations.of(type).contains(method) || !isSound(method)) {
+        if (Simulations.all(type).noneMatch(method::equals)) {
             return Resolution.unresolved();
         }
         return context.addToParent(() -> DiscoverySelectors.selectClass(type),
@@ -110,24 +113,12 @@ final class SimulationResolver implements SelectorResolver {
                 .map(descriptor -> Resolution.match(Match.exact(descriptor))).orElseGet(Resolution::unresolved);
     }
 
-    private boolean isRunnable(Class<?> type) {
-        var mistakes = ClassRules.of(type);
-        mistakes.forEach(mistake -> issues.reportIssue(mistake.issue(DiscoveryIssue.Severity.ERROR)));
-        return mistakes.isEmpty() && !Modifier.isAbstract(type.getModifiers()) && !Simulations.of(type).isEmpty();
-    }
-
-    private boolean isSound(Method method) {
-        var mistakes = MethodRules.simulation(method).toList();
-        mistakes.forEach(mistake -> issues.reportIssue(mistake.issue(DiscoveryIssue.Severity.ERROR)));
-        return mistakes.isEmpty();
-    }
-
     private static Optional<Class<?>> classNamed(UniqueId id) {
         return ReflectionSupport.tryToLoadClass(id.getLastSegment().getValue()).toOptional();
     }
 
     private static Optional<Method> method(Class<?> type, UniqueId id) {
-        return Simulations.of(type).stream()
+        return Simulations.all(type)
                 .filter(method -> SimulationDescriptor.id(method).equals(id.getLastSegment().getValue())).findFirst();
     }
 }

@@ -13,6 +13,7 @@ import dev.detsim.junit.jvm.SeedProcesses;
 import dev.detsim.junit.knob.Knob;
 import dev.detsim.junit.knob.Knobs;
 import dev.detsim.junit.report.CheckReport;
+import dev.detsim.junit.report.Failure;
 import dev.detsim.junit.report.FailureReport;
 import dev.detsim.junit.report.Fingerprint;
 import dev.detsim.junit.report.Fingerprints;
@@ -21,6 +22,7 @@ import dev.detsim.junit.report.Progress;
 import dev.detsim.junit.report.Summary;
 import dev.detsim.junit.report.TestReport;
 import dev.detsim.junit.report.WriteNotice;
+import dev.detsim.junit.sweep.FailureLog;
 import dev.detsim.junit.sweep.Listener;
 import dev.detsim.junit.sweep.SeedRunner;
 import dev.detsim.junit.sweep.Subject;
@@ -42,6 +44,8 @@ import org.junit.platform.engine.TestExecutionResult;
 /** One simulation: its sweep, what is printed, and the verdict. */
 final class SimulationRun {
     private static final Duration PROGRESS = Duration.ofSeconds(10);
+    /** Number of failing seeds that a flaky-test search names for each class; it may find thousands. */
+    private static final int NAMED_IN_HUNT = 10;
 
     private final Trial trial;
     private final Subject subject;
@@ -53,6 +57,9 @@ final class SimulationRun {
     private @Nullable SweepResult swept;
     /** What other jobs have found under its seeds. */
     private @Nullable MergedUnits merged;
+    private @Nullable Consumer<List<TestReport>> interim;
+    private Optional<Throwable> earlierFailure = Optional.empty();
+    private int named;
 
     SimulationRun(Trial trial, Budget budget, Knobs knobs) {
         this.trial = trial;
@@ -72,6 +79,18 @@ final class SimulationRun {
         return this;
     }
 
+    /** Hands the entries of the failures so far to {@code sink} whenever a seed fails. */
+    SimulationRun saving(Consumer<List<TestReport>> sink) {
+        interim = sink;
+        return this;
+    }
+
+    /** Makes the verdict this failure if the sweep finds none. */
+    SimulationRun failingAtLeastBy(Throwable failure) {
+        earlierFailure = Optional.of(failure);
+        return this;
+    }
+
     Trial trial() {
         return trial;
     }
@@ -80,10 +99,11 @@ final class SimulationRun {
         return knobs;
     }
 
-    /** Runs the seeds, whose results {@code each} gets in their order, and judges nothing. */
-    SweepResult sweep(SeedProcesses jvms, Consumer<RunResult> each, Predicate<Tally> enough) {
+    /** Runs the seeds, whose results {@code each} gets in their order, and judges nothing; {@code failed} gets those that fail. */
+    SweepResult sweep(SeedProcesses jvms, Consumer<RunResult> each, Consumer<RunResult> failed,
+            Predicate<Tally> enough) {
         var progress = progress(subject.spoken(), plan.seeds().count());
-        return sweep(jvms, new Told(listener(progress), each), progress, enough);
+        return logged(jvms, log(new Told(listener(progress), each), failed), progress, enough);
     }
 
     /** Runs it, in JVMs of {@code jvms} if there are to be others. */
@@ -93,7 +113,7 @@ final class SimulationRun {
         var share = knobs.share(Knob.CHECK);
         var progress = progress(subject.spoken(), plan.seeds().count());
         var ledger = new Ledger(share.orElse(0), listener(progress));
-        var result = sweep(jvms, ledger, progress, enough);
+        var result = logged(jvms, log(ledger, this::announce), progress, enough);
         swept = result;
         var refusal = Refusals.first(subject, result);
         if (refusal.isPresent()) {
@@ -104,7 +124,8 @@ final class SimulationRun {
             around.console().err().println(Summary.of(subject, plan.seeds(), result));
             warnOfSharedStatics();
         }
-        var whole = judge.whole(result, plan.seeds().count()).orElseGet(() -> check(jvms, ledger, enough));
+        var whole = earlierFailure.filter(_ -> result.passed()).map(TestExecutionResult::failed)
+                .or(() -> judge.whole(result, plan.seeds().count())).orElseGet(() -> check(jvms, ledger, enough));
         return new Verdicts(whole, judge.tests(result.tally()), result.tally().seeds(), refusal);
     }
 
@@ -125,6 +146,28 @@ final class SimulationRun {
                     + " classes were loaded before the agent and share their static state between all seeds and nodes: "
                     + String.join(", ", names) + ". Start the JVM with -javaagent:<path of detsim-agent.jar>");
         }
+    }
+
+    private FailureLog log(Listener next, Consumer<RunResult> failed) {
+        var reports = new TestReports(trial, knobs, Instant.now(), judge);
+        return new FailureLog(next, run -> Refusals.of(subject, run).isEmpty(), failed, soFar -> {
+            if (interim != null) {
+                interim.accept(reports.interim(soFar));
+            }
+        });
+    }
+
+    /** A single seed prints its own result. */
+    private void announce(RunResult failed) {
+        if (!isSingle() && (!isHunt() || named++ < NAMED_IN_HUNT)) {
+            around.console().err().println("detsim: " + Failure.inBrief(subject, failed));
+        }
+    }
+
+    private SweepResult logged(SeedProcesses jvms, FailureLog log, Progress progress, Predicate<Tally> enough) {
+        var result = sweep(jvms, log, progress, enough);
+        log.flush();
+        return result;
     }
 
     private SweepResult sweep(SeedProcesses jvms, Listener listener, Progress progress, Predicate<Tally> enough) {

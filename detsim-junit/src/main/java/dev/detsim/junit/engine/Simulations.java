@@ -21,8 +21,7 @@ final class Simulations {
 
     /** Whether the class has something to look at, be it well-formed or not. */
     static boolean isIn(Class<?> type) {
-        return isReadable(type)
-                && (misplaced(type).findAny().isPresent() || !of(type).isEmpty() || inner(type).findAny().isPresent());
+        return isReadable(type) && (hasSimulations(type) || inner(type).findAny().isPresent());
     }
 
     /** Whether all that its methods refer to is there. If that of an ordinary class is missing, it is for other engines to say so. */
@@ -50,9 +49,25 @@ final class Simulations {
                 .filter(method -> isSimulation(method) && isMisplaced(method));
     }
 
-    /** Its inner classes with simulations. */
+    /** Returns all methods that get a verdict, runnable or not. An abstract class leaves the runnable ones to its subclasses. */
+    static Stream<Method> all(Class<?> type) {
+        return Stream.concat(Modifier.isAbstract(type.getModifiers()) ? Stream.empty() : of(type).stream(),
+                misplaced(type));
+    }
+
+    /** Returns its inner classes with simulations, including those that an outer class inherits. */
     static Stream<Class<?>> inner(Class<?> type) {
-        return Arrays.stream(nested(type)).filter(nested -> isInner(nested) && isIn(nested));
+        // An inner class may extend its outer class, and would then contain itself.
+        return isInner(type) ? declaredInner(type) : lineage(type).flatMap(Simulations::declaredInner);
+    }
+
+    private static Stream<Class<?>> declaredInner(Class<?> type) {
+        return Arrays.stream(nested(type)).filter(nested -> isInner(nested) && isReadable(nested)
+                && (hasSimulations(nested) || declaredInner(nested).findAny().isPresent()));
+    }
+
+    private static boolean hasSimulations(Class<?> type) {
+        return misplaced(type).findAny().isPresent() || !of(type).isEmpty();
     }
 
     /** None if one of them needs a library that is not there: such a class is for those who have it. */

@@ -6,13 +6,11 @@ import dev.detsim.junit.jvm.SeedProcessPool;
 import dev.detsim.junit.knob.Knob;
 import dev.detsim.junit.knob.Knobs;
 import dev.detsim.junit.prove.EarlierReport;
+import dev.detsim.junit.report.Failure;
 import dev.detsim.junit.report.Fingerprints;
 import dev.detsim.junit.report.NeverHeld;
-import dev.detsim.junit.report.ReportFile;
-import dev.detsim.junit.report.TestReport;
 import dev.detsim.junit.sweep.Subject;
 import dev.detsim.junit.sweep.Tally;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -22,12 +20,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.ConfigurationParameters;
+import org.opentest4j.AssertionFailedError;
 
 /** Runs subjects, one after the other, as the knobs say: those of this engine, and classes that Jupiter has found. */
 public final class SubjectRunner implements AutoCloseable {
+    private static final String UNSTEADY =
+            """
+                    the corpus plan [%s] failed, but not when it was run again: %s. The failure is real, and something outside of the \
+                    simulation has a part in it; detsim.check=all looks for that""";
+
     private final Surroundings around;
     private Knobs knobs;
     private final BooleanSupplier cancelled;
@@ -36,7 +40,8 @@ public final class SubjectRunner implements AutoCloseable {
     /** The same for all tests, so that their worlds begin on the same date. */
     private Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     private Optional<Units> units = Optional.empty();
-    private Optional<ReportFile> report = Optional.empty();
+    private @Nullable ResultFiles files;
+    private Optional<Corpus> corpus = Optional.empty();
     private Optional<EarlierReport> earlier = Optional.empty();
     private boolean hasBegun;
     private boolean swept;
@@ -75,8 +80,12 @@ public final class SubjectRunner implements AutoCloseable {
     /** The same, until it is {@code enough}, by what has been seen so far. */
     public Verdicts run(Subject subject, Defaults defaults, Predicate<Tally> enough)
             throws ReflectiveOperationException {
-        begin();
-        return run(subject, defaults, enough, units);
+        return run(subject, defaults, enough, true);
+    }
+
+    /** Records in the report that a subject cannot be run. */
+    void reject(Subject subject, Throwable error) {
+        files().failed(subject, error);
     }
 
     /**
@@ -85,26 +94,36 @@ public final class SubjectRunner implements AutoCloseable {
      */
     public Verdicts runRest(Subject subject, Defaults defaults) throws ReflectiveOperationException {
         return units.flatMap(Units::own).isPresent() ? Verdicts.NONE
-                : run(subject, defaults, _ -> cancelled.getAsBoolean(), Optional.empty());
+                : run(subject, defaults, _ -> cancelled.getAsBoolean(), false);
     }
 
-    private Verdicts run(Subject subject, Defaults defaults, Predicate<Tally> enough, Optional<Units> jobs)
+    private Verdicts run(Subject subject, Defaults defaults, Predicate<Tally> enough, boolean inUnits)
             throws ReflectiveOperationException {
-        var trial = new Trial(subject, subject.body(), Plans.of(subject, defaults, knobs, now), around);
+        files().started(subject);
+        try {
+            begin();
+            var trial = new Trial(subject, subject.body(), Plans.of(subject, defaults, knobs, now), around);
+            return run(trial, defaults, enough, units.filter(_ -> inUnits));
+        } catch (ReflectiveOperationException | RuntimeException | Error error) {
+            reject(subject, error);
+            throw error;
+        }
+    }
+
+    private Verdicts run(Trial trial, Defaults defaults, Predicate<Tally> enough, Optional<Units> jobs) {
         var rules = Plans.races(defaults, knobs);
         if (jobs.flatMap(Units::own).isPresent()) {
-            return jobs.get().run(trial, budget, jvms, enough);
+            return jobs.get().run(trial, budget, jvms, enough, run -> files().attach(run, Optional.empty()));
         }
-        var kept = corpus().flatMap(corpus -> failing(corpus, trial, defaults))
-                .map(plan -> run(new SimulationRun(planned(trial, defaults, plan), budget,
-                        knobs.with(Knob.PLAN, plan.toString())), rules, enough))
-                .filter(again -> !again.verdicts().areFine());
-        if (kept.isPresent()) {
-            return kept.get().verdicts();
+        for (var failed : failingPlans(trial, defaults)) {
+            var verdicts = run(replay(trial, defaults, failed), rules, enough).verdicts();
+            if (!verdicts.areFine()) {
+                return verdicts;
+            }
         }
         hasSeeds |= knobs.text(Knob.SEED).isEmpty();
         swept |= knobs.text(Knob.SEED).isEmpty() && knobs.text(Knob.FORKS).isEmpty();
-        var before = earlier.flatMap(report -> report.of(subject.qualified()));
+        var before = earlier.flatMap(report -> report.of(trial.subject().qualified()));
         return before.isEmpty() ? run(all(trial, jobs), rules, enough).verdicts()
                 : new ProofRun(trial, before.get(), knobs,
                         seeds -> run(new SimulationRun(seeds, budget, knobs), rules, enough)).run();
@@ -114,15 +133,21 @@ public final class SubjectRunner implements AutoCloseable {
         return jobs.map(all -> all.merged(trial, budget)).orElseGet(() -> new SimulationRun(trial, budget, knobs));
     }
 
-    /** The plans that are kept for sweeps: an only run has none, nor has a search for what is wrong now and then. */
-    private Optional<Corpus> corpus() {
-        return Corpus.of(knobs).filter(_ -> Stream.of(Knob.SEED, Knob.PLAN, Knob.HUNT).map(knobs::text)
-                .allMatch(Optional::isEmpty));
+    /** Runs the corpus of a test and returns the plans that fail. Replays and flaky-test searches skip the corpus. */
+    private List<CorpusRun.Failed> failingPlans(Trial trial, Defaults defaults) {
+        return corpus
+                .filter(_ -> Stream.of(Knob.SEED, Knob.PLAN, Knob.HUNT).map(knobs::text).allMatch(Optional::isEmpty))
+                .map(plans -> new CorpusRun(plans, trial, plan -> planned(trial, defaults, plan),
+                        LocalDate.ofInstant(now, ZoneOffset.UTC)).failing(jvms, knobs.count(Knob.FORKS)))
+                .orElse(List.of());
     }
 
-    private Optional<Path> failing(Corpus corpus, Trial trial, Defaults defaults) {
-        return new CorpusRun(corpus, trial, plan -> planned(trial, defaults, plan),
-                LocalDate.ofInstant(now, ZoneOffset.UTC)).firstFailing(jvms, knobs.count(Knob.FORKS));
+    /** Returns the run that reports the failure of a corpus plan. */
+    private SimulationRun replay(Trial trial, Defaults defaults, CorpusRun.Failed failed) {
+        var text = UNSTEADY.formatted(failed.plan(), Failure.inBrief(trial.subject(), failed.run()));
+        return new SimulationRun(planned(trial, defaults, failed.plan()), budget,
+                knobs.with(Knob.PLAN, failed.plan().toString()))
+                .failingAtLeastBy(new AssertionFailedError(text, failed.run().failure().orElse(null)));
     }
 
     /** The trial of a plan instead of the seeds. */
@@ -137,42 +162,32 @@ public final class SubjectRunner implements AutoCloseable {
     private ProofRun.Ended run(SimulationRun run, RaceRules rules, Predicate<Tally> enough) {
         var began = Instant.now();
         var trial = run.trial();
+        var plans = corpus.filter(_ -> run.knobs().text(Knob.PLAN).isEmpty());
+        files().started(trial.subject());
         var before = around.clocks().cpuNanos();
-        var found = run.run(jvms, enough);
+        var found = files().attach(run, plans).run(jvms, enough);
         run.swept().ifPresent(sweep -> NeverHeld.note(sweep.tally()));
         var nanos = (around.clocks().cpuNanos() - before) / Math.max(1, found.seeds());
         PlannedRun.sign(run.knobs(), () -> Fingerprints.of(trial.subject().type(), around.system()));
         var races = new RaceSearch(trial, rules, nanos);
         var verdicts = knobs.duration(Knob.HUNT).isEmpty() ? found.butFor(() -> races.run(jvms)) : found;
-        write(trial, () -> run.reports(began, verdicts, races.found()),
-                Corpus.of(knobs).filter(_ -> run.knobs().text(Knob.PLAN).isEmpty() && !verdicts.areFine()));
+        files().finished(trial, () -> run.reports(began, verdicts, races.found()), plans);
         return new ProofRun.Ended(verdicts, run.swept().orElseThrow());
     }
 
-    /** A verdict is worth more than its report. */
-    private void write(Trial trial, Supplier<List<TestReport>> reports, Optional<Corpus> corpus) {
-        if (report.isPresent() || knobs.text(Knob.STEPS_TO).isPresent() || corpus.isPresent()) {
-            var tests = reports.get();
-            try {
-                RunFiles.addSteps(knobs, trial.subject().type(), tests);
-                report.ifPresent(file -> file.add(tests));
-                corpus.ifPresent(plans -> tests.forEach(test -> plans.add(test, trial).ifPresent(file -> print(
-                        "detsim: the plan of this failure is in %s: commit it, and each sweep runs it first"
-                                .formatted(file)))));
-            } catch (IllegalArgumentException | UncheckedIOException e) {
-                print("detsim: " + e.getMessage());
-            }
+    /** Where no test runs, nothing is drawn, and no file is made. */
+    private ResultFiles files() {
+        if (files == null) {
+            knobs = knobs.randomBase() ? drawn() : knobs;
+            files = new ResultFiles(knobs, Build.around().start(), this::print);
         }
+        return files;
     }
 
-    /** Where no test runs, nothing is drawn, and no file is made. */
     private void begin() {
         if (!hasBegun) {
-            knobs = knobs.randomBase() ? drawn() : knobs;
-            var build = Build.around();
-            RunFiles.makeAnew(knobs, build);
-            report = knobs.text(Knob.REPORT).map(file -> new ReportFile(file, build.start()));
-            report.ifPresent(file -> file.add(List.of()));
+            RunFiles.makeAnew(knobs, Build.around());
+            corpus = Corpus.of(knobs);
             earlier = knobs.text(Knob.PROVE)
                     .map(file -> new EarlierReport(file, Build.module(Path.of("").toAbsolutePath())));
             units = Units.of(knobs, around);
@@ -190,6 +205,7 @@ public final class SubjectRunner implements AutoCloseable {
     @Override
     public void close() {
         jvms.close();
+        earlier.flatMap(EarlierReport::unused).ifPresent(this::print);
         var missing = BuggifyCoverage.missing();
         if (swept && !missing.isEmpty()) {
             print("detsim: no simulation has come yet to Detsim.buggify() at " + String.join(", ", missing));

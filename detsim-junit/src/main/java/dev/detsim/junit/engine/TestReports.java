@@ -1,19 +1,24 @@
 package dev.detsim.junit.engine;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.detsim.Race;
 import dev.detsim.RunResult;
+import dev.detsim.junit.knob.Knob;
 import dev.detsim.junit.knob.Knobs;
 import dev.detsim.junit.knob.Setting;
 import dev.detsim.junit.report.Failure.Again;
 import dev.detsim.junit.report.SeedReport;
 import dev.detsim.junit.report.TestReport;
 import dev.detsim.junit.report.TestReport.Verdict;
+import dev.detsim.junit.sweep.Subject;
 import dev.detsim.junit.sweep.SweepResult;
 import dev.detsim.junit.sweep.Tally;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +39,28 @@ record TestReports(Trial trial, Knobs knobs, Instant began, Judge judge) {
     /** Of a test that always fails, a hunt finds thousands. */
     private static final int MOST_FAILURES = 1000;
     private static final int NANO_DIGITS = 9;
+
+    /** Returns the entry of a subject of which no seed has a result. */
+    static TestReport withoutSeeds(Subject subject, Knobs knobs, Verdict verdict, String message) {
+        return new TestReport(subject.qualified(), subject.qualified(), Build.module(Path.of("").toAbsolutePath()),
+                verdict, Optional.of(message), Instant.now(), BigDecimal.ZERO,
+                new TestReport.Seeds(0, Optional.empty(), 0, 0, 0), settings(knobs), "", List.of(), List.of());
+    }
+
+    /** Returns the entries of the tests that have failed so far in a sweep that is still running. */
+    List<TestReport> interim(SweepResult soFar) {
+        var failed = TestExecutionResult.failed(null);
+        var tally = soFar.tally();
+        var tests = new LinkedHashMap<String, Verdicts.Verdict>();
+        tally.tests().forEach((test, run) -> {
+            if (Tally.hasFailed(run)) {
+                var about = requireNonNull(run.tests().get(test)).about();
+                tests.put(test, new Verdicts.Verdict(failed, about, run, tally.failures(test)));
+            }
+        });
+        return of(soFar, new Verdicts(failed, tests, tally.seeds(), Optional.empty()), List.of()).stream()
+                .map(TestReport::asUnfinished).toList();
+    }
 
     /** Those of a sweep that has ended so; the races are what was found besides. */
     List<TestReport> of(SweepResult sweep, Verdicts verdicts, Collection<Race> races) {
@@ -81,14 +108,17 @@ record TestReports(Trial trial, Knobs knobs, Instant began, Judge judge) {
         var seeds = trial.plan().seeds();
         var planned = Optional.of(seeds.count()).filter(count -> count < Integer.MAX_VALUE);
         var ran = sweep.tally().seeds() + sweep.all().lost().size();
-        return new TestReport(name, trial.subject().qualified(), Build.module(Path.of("").toAbsolutePath()), verdict,
-                message, began,
-                BigDecimal.valueOf(sweep.cost().wallNanos(), NANO_DIGITS),
-                new TestReport.Seeds(seeds.at(0), planned, ran, 0, planned.isPresent() ? seeds.next() : ran),
-                settings(), judge.fingerprint().toString(), List.<SeedReport>of(), List.of());
+        var report =
+                new TestReport(name, trial.subject().qualified(), Build.module(Path.of("").toAbsolutePath()), verdict,
+                        message, began,
+                        BigDecimal.valueOf(sweep.cost().wallNanos(), NANO_DIGITS),
+                        new TestReport.Seeds(seeds.at(0), planned, ran, 0, planned.isPresent() ? seeds.next() : ran),
+                        settings(knobs), judge.fingerprint().toString(), List.<SeedReport>of(), List.of());
+        // A flaky-test search is cancelled when its time is used up, which is its normal end.
+        return sweep.cancelled() && knobs.text(Knob.HUNT).isEmpty() ? report.asUnfinished() : report;
     }
 
-    private Map<String, String> settings() {
+    private static Map<String, String> settings(Knobs knobs) {
         return knobs.settings().stream().collect(
                 Collectors.toMap(setting -> setting.knob().key(), Setting::text, (one, _) -> one, TreeMap::new));
     }

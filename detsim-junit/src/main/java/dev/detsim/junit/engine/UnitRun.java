@@ -43,10 +43,7 @@ final class UnitRun {
         var began = Instant.now();
         var seen = Verdicts.NONE;
         try (var writer = new UnitWriter(results, unit, name, seed -> trial.plan().options(seed).plan().date())) {
-            var result = run.sweep(jvms, one -> {
-                writer.write(one);
-                name(one);
-            }, tally -> enough.test(tally) || isNeedless());
+            var result = run.sweep(jvms, writer::write, this::name, tally -> enough.test(tally) || isNeedless());
             var ran = "%s of %s".formatted(Figures.count(result.tally().seeds()), trial.plan().seeds());
             if (isNeedless && result.cancelled()) {
                 print("stopped after " + ran + ", since enough seeds before these have failed");
@@ -73,9 +70,7 @@ final class UnitRun {
 
     /** At once: the report is made when all units are done. */
     private void name(RunResult result) {
-        if (Tally.hasFailed(result)) {
-            print(Failure.inBrief(trial.subject(), result));
-        }
+        print(Failure.inBrief(trial.subject(), result));
     }
 
     private void print(String text) {

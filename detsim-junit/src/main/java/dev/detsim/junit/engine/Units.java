@@ -14,6 +14,7 @@ import dev.detsim.junit.unit.Unit;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -55,15 +56,16 @@ record Units(int count, String directory, Optional<Unit> own, Knobs knobs) {
         return Results.date(directory, now);
     }
 
-    /** Runs the own unit of a test. */
-    Verdicts run(Trial all, Budget budget, SeedProcesses jvms, Predicate<Tally> enough) {
+    /** Runs the own unit of a test; {@code prepare} gets the run of its seeds first. */
+    Verdicts run(Trial all, Budget budget, SeedProcesses jvms, Predicate<Tally> enough,
+            UnaryOperator<SimulationRun> prepare) {
         var unit = own.orElseThrow();
         var seeds = unit.of(all.plan().seeds());
         if (seeds.count() == 0) {
             return Verdicts.NONE;
         }
         var run = new SimulationRun(all.with(all.plan().with(seeds, all.plan().failures())), budget, knobs);
-        return new UnitRun(run, unit, results(all), name(all)).run(jvms, enough);
+        return new UnitRun(prepare.apply(run), unit, results(all), name(all)).run(jvms, enough);
     }
 
     /** A run of a test that takes the results of its seeds from all units. */
@@ -74,7 +76,7 @@ record Units(int count, String directory, Optional<Unit> own, Knobs knobs) {
     }
 
     private Results results(Trial all) {
-        return new Results(directory, all.subject().qualified());
+        return new Results(directory, all.subject());
     }
 
     /** What all units of a test have in common. */

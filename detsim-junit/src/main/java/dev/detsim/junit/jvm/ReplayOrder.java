@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * What the JVM of a replay is told that options cannot say; travels as words that people can read.
  *
  * @param isOrdinary whether the tests are those of another engine
- * @param tests      names of methods by their class, as {@link Subject#selected} has them
+ * @param tests      names of methods by their class, as {@link Subject#replayed} has them
  * @param assertions of the tests' class loader
  * @param platform   of the loader of the platform
  * @param classPath  what the program sees as its class path, which need not be where classes come from
@@ -26,7 +26,7 @@ public record ReplayOrder(boolean isOrdinary, Map<String, List<String>> tests, A
     private static final String CLASS_PATH = "java.class.path";
 
     static ReplayOrder of(ThisJvm here, Subject test) {
-        return new ReplayOrder(test.isOrdinary(), test.selected(), AssertionStatus.of(here.test()),
+        return new ReplayOrder(test.isOrdinary(), test.replayed(), AssertionStatus.of(here.test()),
                 AssertionStatus.of(ClassLoader.getPlatformClassLoader()),
                 here.properties().getProperty(CLASS_PATH, ""), EarlyClasses.names());
     }

@@ -1,5 +1,6 @@
 package dev.detsim.junit.jvm;
 
+import dev.detsim.junit.sweep.FileNames;
 import dev.detsim.junit.sweep.Subject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +27,6 @@ import java.util.stream.Stream;
 public final class ReplayScripts implements Replays {
     private static final Set<String> OUTPUT = Set.of("target", "build", "out", "bin");
     private static final Pattern VARIABLES = Pattern.compile("DETSIM_AGENT_.*|MAVEN_PROJECTBASEDIR|LANG|LC_.*|TZ");
-    private static final int LONGEST = 150;
     private static final String SCRIPT =
             """
                     #!/bin/sh
@@ -60,7 +60,7 @@ public final class ReplayScripts implements Replays {
             var folder = output(test.type()).map(output -> output.resolve("detsim"));
             if (folder.isPresent()) {
                 Files.createDirectories(folder.get());
-                return Optional.of(write(folder.get().resolve(name(test, seed)), test, seed, settings));
+                return Optional.of(write(folder.get().resolve(FileNames.of(test) + "-" + seed), test, seed, settings));
             }
             return Optional.empty();
         } catch (IOException | RuntimeException noPlace) {
@@ -98,13 +98,6 @@ public final class ReplayScripts implements Replays {
                 .flatMap(classes -> Stream.iterate(classes, one -> one.getFileName() != null, Path::getParent));
         var here = Stream.of("target", "build").map(name -> Path.of(name).toAbsolutePath()).filter(Files::isDirectory);
         return Stream.concat(around.filter(one -> OUTPUT.contains(one.getFileName().toString())), here).findFirst();
-    }
-
-    /** Plain letters, so that it can be typed; a test with a long name, or with a strange one, is told from others by a hash. */
-    private static String name(Subject test, long seed) {
-        var plain = test.qualified().replace('$', '.').replaceAll("[^\\w.+-]", "_");
-        return (plain.length() <= LONGEST ? plain
-                : plain.substring(0, LONGEST) + "_" + Integer.toHexString(test.qualified().hashCode())) + "-" + seed;
     }
 
     private static String oneLine(String text) {

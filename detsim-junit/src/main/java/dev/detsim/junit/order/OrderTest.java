@@ -4,6 +4,7 @@ import dev.detsim.DeadlockError;
 import dev.detsim.junit.report.SeedReport;
 import dev.detsim.junit.report.SeedReport.Cause;
 import dev.detsim.junit.report.TestReport;
+import dev.detsim.junit.sweep.FileNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
@@ -42,13 +43,31 @@ public final class OrderTest {
     private final SeedReport failure;
     private final String name;
 
-    private OrderTest(Class<?> type, List<String> calls, SeedReport failure) {
+    private OrderTest(Class<?> type, List<String> calls, SeedReport failure, Path steps) {
         this.type = type;
         this.calls = calls;
         this.failure = failure;
-        var method = calls.getLast();
-        name = type.getName().substring(type.getPackageName().length()).replaceAll("[.$]", "")
-                + method.substring(0, 1).toUpperCase(Locale.ROOT) + method.substring(1) + "OrderTest";
+        name = className(type, calls.getLast(), Objects.requireNonNull(steps.toAbsolutePath().getParent()));
+    }
+
+    /** Returns the name of the generated class; it contains a hash if the folder has the file of another test under the plain name. */
+    static String className(Class<?> type, String method, Path folder) {
+        var plain = type.getName().substring(type.getPackageName().length()).replaceAll("[.$]", "")
+                + method.substring(0, 1).toUpperCase(Locale.ROOT) + method.substring(1);
+        try (var files = Files.list(folder)) {
+            for (var file : files.filter(one -> one.getFileName().toString().equalsIgnoreCase(plain + "OrderTest.java"))
+                    .toList()) {
+                var source = Files.readString(file);
+                if (!source.contains(" new " + type.getCanonicalName() + "();")
+                        || !source.contains(" void " + method + "() throws")) {
+                    return plain + "_" + FileNames.hash(type.getName() + "." + method) + "OrderTest";
+                }
+            }
+            return plain + "OrderTest";
+        } catch (IOException e) {
+            throw new UncheckedIOException("detsim.stepsTo: expected a folder that can be read: [%s]".formatted(folder),
+                    e);
+        }
     }
 
     /**
@@ -64,7 +83,7 @@ public final class OrderTest {
                 .filter(failure -> test.test().equals(type.getName() + "." + method) && Turns.isAll(failure.events())
                         && failure.seconds().compareTo(MOST_SECONDS) < 0)
                 .flatMap(failure -> new OrderTest(type, Stream.concat(before.stream(), Stream.of(method)).toList(),
-                        failure).write(steps));
+                        failure, steps).write(steps));
     }
 
     private Optional<Path> write(Path steps) {

@@ -24,10 +24,12 @@ import java.util.stream.Stream;
 /**
  * The file of {@code detsim.report}. A build may run its tests in several JVMs, also at the same time, and each adds what became of its
  * own. What earlier builds have left is taken out: all of it, or, where nobody knows when this build began, what they say of the same test.
+ * An unfinished entry stays until the next entry for the same subject replaces it.
  */
 public final class ReportFile {
     /** What is written here can be read with the schema of this number, whatever members come to it later. */
     static final int VERSION = 1;
+    private static final String UNFINISHED = "unfinished";
     /** The tests of which this JVM has written something, and where. */
     private static final Set<String> OWN = ConcurrentHashMap.newKeySet();
 
@@ -55,14 +57,16 @@ public final class ReportFile {
         }
     }
 
-    /** All at once, so that there is no half of a file to read. */
+    /** Writes once, padded with spaces to the old length: the file is valid JSON even if the JVM is killed before it is truncated. */
     private static void write(FileChannel open, String text) throws IOException {
-        var bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
+        var length = text.getBytes(StandardCharsets.UTF_8).length;
+        var padding = " ".repeat(Math.toIntExact(Math.max(0, open.size() - length)));
+        var bytes = ByteBuffer.wrap((text + padding).getBytes(StandardCharsets.UTF_8));
         open.position(0);
         while (bytes.hasRemaining()) {
             open.write(bytes);
         }
-        open.truncate(bytes.limit());
+        open.truncate(length);
     }
 
     private List<Map<String, Object>> kept(String text, List<TestReport> reports) {
@@ -85,6 +89,11 @@ public final class ReportFile {
         throw new IllegalArgumentException("it has no list of tests");
     }
 
+    /** Returns whether an entry that {@link #read} has returned belongs to a sweep that has not come to its end. */
+    public static boolean isUnfinished(Map<String, Object> test) {
+        return Boolean.TRUE.equals(test.get(UNFINISHED));
+    }
+
     private String text(String old, List<TestReport> reports) {
         var kept = kept(old, reports);
         reports.forEach(report -> OWN.add(key(report.module(), report.test())));
@@ -94,12 +103,20 @@ public final class ReportFile {
         var whole = new LinkedHashMap<String, Object>();
         whole.put("detsim", Fingerprints.version());
         whole.put("version", VERSION);
+        if (kept.stream().anyMatch(ReportFile::isUnfinished)
+                || reports.stream().anyMatch(report -> report.unfinished().isPresent())) {
+            whole.put(UNFINISHED, true);
+        }
         whole.put("failed", failed.distinct().toList());
         whole.put("tests", Stream.concat(kept.stream(), reports.stream()).toList());
         return JsonWriter.write(whole) + "\n";
     }
 
     private boolean isKept(Map<String, Object> test, List<TestReport> reports) {
+        if (isUnfinished(test) && reports.stream().anyMatch(report -> report.module().equals(test.get("module"))
+                && report.subject().equals(test.get("subject")))) {
+            return false;
+        }
         if (start.isPresent()) {
             return !Instant.parse(String.valueOf(test.get("began"))).isBefore(start.get());
         }

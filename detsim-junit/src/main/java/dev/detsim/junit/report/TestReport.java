@@ -24,11 +24,20 @@ import java.util.Optional;
  * @param fingerprint what its runs depend on besides
  * @param failures    the seeds that failed it, the first of them explained
  * @param races       data races that were looked for and found, whether it failed or not
+ * @param unfinished  true if its sweep has not come to its end; otherwise empty
  */
 public record TestReport(String test, String subject, String module, Verdict verdict, Optional<String> message,
         Instant began,
         BigDecimal seconds, Seeds seeds, Map<String, String> knobs, String fingerprint,
-        List<SeedReport> failures, Collection<Race> races) {
+        List<SeedReport> failures, Collection<Race> races, Optional<Boolean> unfinished) {
+    /** The report of a finished sweep. */
+    public TestReport(String test, String subject, String module, Verdict verdict, Optional<String> message,
+            Instant began, BigDecimal seconds, Seeds seeds, Map<String, String> knobs, String fingerprint,
+            List<SeedReport> failures, Collection<Race> races) {
+        this(test, subject, module, verdict, message, began, seconds, seeds, knobs, fingerprint, failures, races,
+                Optional.empty());
+    }
+
     /** How a test ended. */
     public enum Verdict {
         /** No seed has failed it. */
@@ -56,7 +65,13 @@ public record TestReport(String test, String subject, String module, Verdict ver
     public TestReport failing(int count, List<SeedReport> explained) {
         return new TestReport(test, subject, module, verdict, message, began, seconds,
                 new Seeds(seeds.first, seeds.planned, seeds.ran, count, seeds.next), knobs, fingerprint, explained,
-                races);
+                races, unfinished);
+    }
+
+    /** Returns a copy that is marked as unfinished. */
+    public TestReport asUnfinished() {
+        return new TestReport(test, subject, module, verdict, message, began, seconds, seeds, knobs, fingerprint,
+                failures, races, Optional.of(true));
     }
 
     /** What failed it, in plain words that fit into an issue; empty if no seed has. */
@@ -67,8 +82,7 @@ public record TestReport(String test, String subject, String module, Verdict ver
     /** The same with data races. */
     public TestReport having(Collection<Race> found) {
         return new TestReport(test, subject, module, verdict, message, began, seconds, seeds, knobs, fingerprint,
-                failures,
-                found);
+                failures, found, unfinished);
     }
 
     /**

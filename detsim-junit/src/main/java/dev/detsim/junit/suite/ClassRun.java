@@ -112,7 +112,7 @@ final class ClassRun {
     /** What failed the sweep as a whole, where that was none of the tests. */
     Optional<Throwable> failure() {
         return Optional.ofNullable(verdicts).filter(_ -> tests().values().stream()
-                .allMatch(verdict -> verdict.result().getThrowable().isEmpty()))
+                .noneMatch(verdict -> verdict.result().getStatus() == TestExecutionResult.Status.FAILED))
                 .map(Verdicts::whole).filter(whole -> whole.getStatus() == TestExecutionResult.Status.FAILED)
                 .flatMap(TestExecutionResult::getThrowable);
     }

@@ -54,6 +54,11 @@ record SuiteClass(Framework framework, Class<?> type, List<String> tests, Map<St
         return selected.isEmpty() ? Subject.super.selected() : selected;
     }
 
+    @Override
+    public String id() {
+        return qualified() + tests;
+    }
+
     /** Jupiter puts the types of the parameters behind a name, if only to say that there are none. */
     @Override
     public Optional<String> qualified(String test, Record about) {

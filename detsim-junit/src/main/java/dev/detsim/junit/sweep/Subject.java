@@ -41,6 +41,16 @@ public interface Subject {
         return type().getName() + method().map(name -> "." + name).orElse("");
     }
 
+    /** Returns a text that no other subject has, not even one with the same {@link #qualified} name. */
+    default String id() {
+        return qualified();
+    }
+
+    /** Returns {@link #selected} for a replay script, which can also tell overloaded simulations apart. */
+    default Map<String, List<String>> replayed() {
+        return selected();
+    }
+
     /**
      * {@code pkg.OrdersTest.pays(int)[2]}: what files call one of its tests, of which it says {@code about}; empty if that only contains
      * tests.

@@ -74,6 +74,7 @@ public final class Sweep {
     private void count(RunResult result) {
         if (LostSeed.is(result)) {
             lost.add(result);
+            listener.lost(result);
         } else {
             ended(result);
         }

@@ -1,5 +1,7 @@
 package dev.detsim.junit.unit;
 
+import dev.detsim.junit.sweep.FileNames;
+import dev.detsim.junit.sweep.Subject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -18,18 +20,15 @@ import java.util.regex.Pattern;
  */
 public final class Results {
     private static final Pattern NAME = Pattern.compile("unit-(\\d+)-(\\d+)-failed-[0-9a-f]{16}\\.txt");
-    private static final int LONGEST = 150;
     private static final String DATE = "date.txt";
 
     private final Path all;
     private final Path own;
 
     /** Those of a test in this directory. */
-    public Results(String directory, String test) {
+    public Results(String directory, Subject test) {
         all = Path.of(directory).toAbsolutePath();
-        var plain = test.replace('$', '.').replaceAll("[^\\w.+-]", "_");
-        own = all.resolve(plain.length() <= LONGEST ? plain
-                : plain.substring(0, LONGEST) + "_" + Integer.toHexString(test.hashCode()));
+        own = all.resolve(FileNames.of(test));
     }
 
     /**

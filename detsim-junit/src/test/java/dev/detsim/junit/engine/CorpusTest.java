@@ -3,6 +3,8 @@ package dev.detsim.junit.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
+import dev.detsim.Leftover;
+import dev.detsim.RunResult;
 import dev.detsim.core.plan.MissedPlace;
 import dev.detsim.tests.junit.Samples;
 import java.io.IOException;
@@ -13,10 +15,13 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.TestExecutionResult;
+import org.opentest4j.TestAbortedException;
 
 /** The plans that a team keeps. The test here fails from seed 7 on. */
 class CorpusTest {
@@ -108,6 +113,66 @@ class CorpusTest {
                 : bench.worlds.run(options, body);
         assertThat(run()).isEmpty();
         assertThat(bench.err()).contains("\n  " + plan + " tests nothing any more: it never came to that\n");
+    }
+
+    private void changeSeedFive(UnaryOperator<RunResult> change) {
+        bench.parameters.put("detsim.seeds", "2");
+        bench.runner = (options, body) -> options.seed() == 5 ? change.apply(bench.worlds.run(options, body))
+                : bench.worlds.run(options, body);
+    }
+
+    @Test
+    void anAbortedPlanHidesNoFailingOneAndDoesNotPass() throws IOException {
+        var aborted = keep("a.txt", "# passes since 2020-02-29\nseed 5\n");
+        keep("b.txt", "seed 8\n");
+        changeSeedFive(run -> run.failedBy(new TestAbortedException("no quorum")));
+        assertThat(run()).get().asString().startsWith("seed 8 failed");
+        assertThat(bench.err()).contains("ran 2 plans of the corpus first, 1 failed",
+                aborted + " tests nothing any more: it was aborted: no quorum");
+        assertThat(aborted).hasContent("seed 5\n");
+    }
+
+    @Test
+    void aPlanThatFailsOnlyOnceFailsTheTest() throws IOException {
+        var plan = keep("once.txt", "seed 5\n");
+        var first = new AtomicBoolean(true);
+        changeSeedFive(run -> first.getAndSet(false) ? run.failedBy(new AssertionError("once")) : run);
+        assertThat(run()).get().asString().contains("[" + plan + "] failed, but not when it was run again", "once");
+    }
+
+    @Test
+    void aPlanThatLeavesAThreadBehindFails() throws IOException {
+        var plan = keep("thread.txt", "seed 5\n");
+        changeSeedFive(run -> new RunResult(run.seed(), run.failure(), run.steps(), run.nanos(), run.hash(),
+                run.recording(), run.counters(), List.of(new Leftover("n1/worker", "running")), run.tests()));
+        assertThat(run()).get().asString().contains("left a thread behind");
+        assertThat(plan).hasContent("seed 5\n");
+    }
+
+    @Test
+    void aPlanWhoseFaultDoesNotHappenDoesNotPass() throws IOException {
+        var fault = keep("fault.txt", "seed 3\nfaults listed\nfault kill server at 500s for 1s\n");
+        var engine = new RealEngine();
+        engine.knobs.putAll(Map.of("detsim.corpus", corpus.toString(), "detsim.seeds", "1"));
+        assertThat(engine.run(Samples.Outcomes.class, "failsFromSevenOn")).isEmpty();
+        assertThat(engine.err()).contains(fault + " tests nothing any more: the run ended without [fault kill server");
+        assertThat(fault).content().startsWith("seed 3");
+    }
+
+    @Test
+    void aPlanForAllTestsDoesNotPassWhileItFailsOne() throws IOException {
+        var plan = keep("all.txt", "seed 8\n");
+        bench.run(selectMethod(Samples.Outcomes.class, "failsFromSevenOn", "dev.detsim.Sim"),
+                selectMethod(Samples.Outcomes.class, "passes", "dev.detsim.Sim"));
+        assertThat(plan).hasContent("seed 8\n");
+    }
+
+    @Test
+    void aNewFailureOverwritesNoPlan() throws IOException {
+        var old = keep("dev.detsim.tests.junit.Samples.Outcomes.failsFromSevenOn-7.txt", "seed 3\n");
+        assertThat(run()).get().asString().startsWith("seed 7 failed");
+        assertThat(old).content().endsWith("\nseed 3\n");
+        assertThat(corpus.toFile().list()).hasSize(2);
     }
 
     @Test

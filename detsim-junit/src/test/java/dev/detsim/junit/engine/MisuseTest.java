@@ -6,16 +6,23 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMetho
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectNestedMethod;
 
 import dev.detsim.junit.Golden;
+import dev.detsim.junit.Simulation;
 import dev.detsim.junit.knob.Knob;
 import dev.detsim.tests.junit.Misuses;
 import dev.detsim.tests.junit.scan.ScannedSample;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.platform.engine.DiscoverySelector;
+import org.junit.platform.engine.TestExecutionResult;
 
 /** What is refused, and in which words: all of them stand in one golden file. */
 class MisuseTest {
@@ -31,8 +38,55 @@ class MisuseTest {
         for (var type : misuses()) {
             text.append(type.getSimpleName()).append('\n');
             bench.messages(selectClass(type)).forEach(message -> text.append("  ").append(message).append('\n'));
+            failures(selectClass(type)).forEach(message -> text.append("  FAILED: ").append(message).append('\n'));
         }
         return text.toString();
+    }
+
+    private List<String> failures(DiscoverySelector selector) {
+        return bench.run(selector).testEvents().failed()
+                .map(event -> event.getRequiredPayload(TestExecutionResult.class))
+                .map(result -> result.getThrowable().orElseThrow().getMessage()).toList();
+    }
+
+    /** Sound simulations beside each kind of mistake. */
+    static class Mixed extends MixedBase {
+        @Simulation(seeds = 1)
+        void sound() {
+            // passes
+        }
+
+        @Timeout(1)
+        @Simulation
+        void annotated() {
+            // is never run
+        }
+
+        @Simulation
+        static void misplaced() {
+            // is never run
+        }
+    }
+
+    abstract static class MixedBase {
+        @Nested
+        class Inherited extends MixedBase {
+            @Simulation
+            void inner() {
+                // is never run
+            }
+        }
+    }
+
+    @Test
+    void aMisuseFailsOnlyItsOwnSimulation(@TempDir Path directory) {
+        var report = directory.resolve("report.json");
+        bench.parameters.put("detsim.report", report.toString());
+        var selectors = new DiscoverySelector[] {selectClass(Mixed.class), selectClass(Misuses.AroundAll.class),
+            selectClass(ScannedSample.class)};
+        assertThat(bench.issues(selectors)).isEmpty();
+        bench.run(selectors).testEvents().assertStatistics(tests -> tests.succeeded(2).failed(4));
+        assertThat(report).content().contains("[@Timeout] is not honoured", "[@BeforeAll] is not honoured");
     }
 
     private static List<? extends Class<?>> misuses() {
@@ -42,11 +96,11 @@ class MisuseTest {
 
     @Test
     void aMisuseIsReportedForASelectedMethodToo() {
-        assertThat(bench.messages(selectMethod(Misuses.NoSeeds.class, "test"))).hasSize(1);
-        assertThat(bench.messages(selectMethod(Misuses.PrivateMethod.class, "test"))).hasSize(1);
-        assertThat(bench.messages(selectMethod(Misuses.Extended.class, "test"))).hasSize(1);
+        assertThat(failures(selectMethod(Misuses.NoSeeds.class, "test"))).hasSize(1);
+        assertThat(failures(selectMethod(Misuses.PrivateMethod.class, "test"))).hasSize(1);
+        assertThat(failures(selectMethod(Misuses.Extended.class, "test"))).hasSize(1);
         var inner = Misuses.Outer.class.getDeclaredClasses()[0];
-        assertThat(bench.messages(selectNestedMethod(List.of(Misuses.Outer.class), inner, "test")))
+        assertThat(failures(selectNestedMethod(List.of(Misuses.Outer.class), inner, "test")))
                 .anyMatch(message -> message.contains("simulations in an [inner] class"));
     }
 

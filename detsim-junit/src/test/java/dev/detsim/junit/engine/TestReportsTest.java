@@ -41,13 +41,13 @@ class TestReportsTest {
                 .replaceAll("(\"at\": \\[)\\s*(\"[^\"]+\")[^]]*", "$1$2");
     }
 
-    private static List<String> mistakes(String schema, String report) {
+    static List<String> mistakes(String schema, String report) {
         return SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12).getSchema(schema)
                 .validate(report, InputFormat.JSON).stream().map(Object::toString).toList();
     }
 
     /** The schema allows members of later versions; those of this one it has to describe. */
-    private static String strict() throws IOException {
+    static String strict() throws IOException {
         return Files.readString(SCHEMA).replace("\"properties\": {",
                 "\"additionalProperties\": false, \"properties\": {");
     }

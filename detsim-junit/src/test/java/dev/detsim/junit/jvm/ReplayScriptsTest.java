@@ -34,8 +34,9 @@ class ReplayScriptsTest {
         var environment = Map.of("TOKEN", "hush", "DETSIM_AGENT_POINTS", "off", "DETSIM_SEEDS", "9", "LANG", "it's");
         var script = new ReplayScripts(ReplayMain.class, system(), environment).leave(TEST, 7, List.of("detsim.seed=7"))
                 .orElseThrow();
-        assertThat(script).hasFileName("dev.detsim.junit.Named.it_s_a_test_.x-7").hasParentRaw(Path.of("target/detsim")
-                .toAbsolutePath());
+        assertThat(script).hasFileName("dev.detsim.junit.Named.it_s_a_test_.x_7727b2999904-7")
+                .hasParentRaw(Path.of("target/detsim")
+                        .toAbsolutePath());
         assertThat(script).content().startsWith("#!/bin/sh\n").contains("\nexport DETSIM_AGENT_POINTS='off'\n",
                 "\nexport LANG='it'\\''s'\n").doesNotContain("hush", "DETSIM_SEEDS");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(script))).isEqualTo("rwx------");

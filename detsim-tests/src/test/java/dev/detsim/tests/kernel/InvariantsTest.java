@@ -2,7 +2,12 @@ package dev.detsim.tests.kernel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.InvariantViolation;
 import dev.detsim.RunResult;
+import dev.detsim.SimBody;
+import dev.detsim.api.Detsim;
+import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.run.Worlds;
 import org.junit.jupiter.api.Test;
 
 /** When the loop checks what must always hold. */
@@ -19,5 +24,44 @@ class InvariantsTest {
             }
         });
         assertThat(checks[0]).isBetween((long) NAPS, run.steps());
+    }
+
+    private static void assertViolated(SimBody body) {
+        for (int seed = 0; seed < 10; seed++) {
+            assertThat(Worlds.run(RunOptions.of(seed), body).failure()).get().isInstanceOf(InvariantViolation.class);
+        }
+    }
+
+    @Test
+    void theLastStepIsChecked() {
+        assertViolated(sim -> {
+            boolean[] ok = {true};
+            sim.always("ok", () -> ok[0]);
+            ok[0] = false;
+        });
+    }
+
+    @Test
+    void aPeriodicInvariantIsCheckedAtTheEnd() {
+        assertViolated(sim -> {
+            boolean[] ok = {true};
+            sim.always("ok", 1000, () -> ok[0]);
+            Thread other = Thread.ofPlatform().start(() -> ok[0] = false);
+            other.join();
+        });
+    }
+
+    @Test
+    void anInlineInvariantCountsInTheLastStep() {
+        assertViolated(_ -> Detsim.always(false, "ok"));
+    }
+
+    @Test
+    void killingTheNodesAtTheEndViolatesNothing() {
+        assertThat(Worlds.run(RunOptions.of(1), sim -> {
+            var server = sim.node("server").main(() -> Thread.sleep(Long.MAX_VALUE)).start();
+            sim.always("the server runs", server::isRunning);
+            Thread.sleep(1);
+        }).failure()).isEmpty();
     }
 }
