@@ -142,7 +142,12 @@ final class HolderWriter {
             touch(code, model.superName, parent);
         }
         List<ClassModel> interfaces = facts.initializedInterfaces(model);
-        interfaces.forEach(parentInterface -> touch(code, parentInterface.name, parentInterface));
+        for (ClassModel inherited : interfaces) {
+            // The interface may be inaccessible from this package, but its holder is public.
+            code.visitMethodInsn(Opcodes.INVOKESTATIC, Names.holder(inherited.name), Names.HOLDER_GET,
+                    Names.getter(inherited.name), false);
+            code.visitInsn(Opcodes.POP);
+        }
         end(code, Opcodes.RETURN);
     }
 
