@@ -82,6 +82,24 @@ public final class DetsimDefinedClassHooks {
         }
     }
 
+    /** Guard of {@link #loadInRealMode}. */
+    public static boolean isLauncher(ClassLoader loader) {
+        return loader == DetsimStartup.loader && DetsimMode.inWorld();
+    }
+
+    /** {@code ClassLoader.loadClass} of the loader that has loaded detsim and the tests. */
+    public static Class<?> loadInRealMode(ClassLoader loader, String name, boolean resolve)
+            throws ClassNotFoundException {
+        Class<?> found;
+        DetsimMode.enterReal();
+        try {
+            found = loader.loadClass(name, resolve);
+        } finally {
+            DetsimMode.exitReal();
+        }
+        return own(found);
+    }
+
     /** Result of {@code ClassLoader.findLoadedClass}. */
     public static Class<?> loaded(Class<?> type) {
         return isOnlyOfOthers(type) ? null : type;

@@ -17,10 +17,13 @@ public final class DetsimKillHooks {
         return c.inside != null && c.current != null && c.current.dead;
     }
 
-    /** Called where an exception handler of the program begins: a killed thread goes on to the next handler. */
-    public static void pass(Throwable caught) {
-        if (isDying()) {
-            DetsimKillHooks.<RuntimeException>goOn(caught);
+    /**
+     * Called where an exception handler of the program begins: a killed thread goes on to the next handler. Some compilers also jump there
+     * with an ordinary value.
+     */
+    public static void pass(Object caught) {
+        if (isDying() && caught instanceof Throwable thrown) {
+            DetsimKillHooks.<RuntimeException>goOn(thrown);
         }
     }
 

@@ -6,6 +6,8 @@ public final class DetsimStartup {
     public static volatile String failure;
     /** Makes sure that no class of the JDK is left as it was. To be run once, before the first world. */
     public static volatile Runnable completion;
+    /** The class loader to which the agent has opened the JDK, besides that of the class path. */
+    public static volatile ClassLoader loader;
 
     private DetsimStartup() {
     }

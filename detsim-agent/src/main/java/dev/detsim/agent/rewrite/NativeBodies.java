@@ -24,6 +24,8 @@ public final class NativeBodies {
     private static final Set<String> CLASSES = Set.of("org/sqlite/core/NativeDB", "com/kenai/jffi/Foreign");
     private static final String ROCKS_DB = "org/rocksdb/";
     private static final String HOOKS = "java/lang/DetsimNativeCalls";
+    /** The offset of the major version in a class file. */
+    private static final int MAJOR = 6;
     private static final int OF_THE_BODY = Opcodes.ACC_PUBLIC | Opcodes.ACC_PROTECTED | Opcodes.ACC_SYNCHRONIZED;
 
     private NativeBodies() {
@@ -38,16 +40,18 @@ public final class NativeBodies {
     public static byte[] add(byte[] classFile) {
         ClassReader reader = new ClassReader(classFile);
         ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
-        reader.accept(new Adder(writer, reader.getClassName()), 0);
+        reader.accept(new Adder(writer, reader.getClassName(), reader.readUnsignedShort(MAJOR) >= Opcodes.V1_6), 0);
         return writer.toByteArray();
     }
 
     private static final class Adder extends ClassVisitor {
         private final String owner;
+        private final boolean hasFrames;
 
-        Adder(ClassWriter writer, String owner) {
+        Adder(ClassWriter writer, String owner, boolean hasFrames) {
             super(Opcodes.ASM9, writer);
             this.owner = owner;
+            this.hasFrames = hasFrames;
         }
 
         @Override
@@ -79,11 +83,15 @@ public final class NativeBodies {
             leave(code);
             code.visitInsn(Type.getReturnType(descriptor).getOpcode(Opcodes.IRETURN));
             code.visitLabel(handler);
-            code.visitFrame(Opcodes.F_FULL, 0, new Object[0], 1, new Object[] {"java/lang/Throwable"});
+            if (hasFrames) {
+                code.visitFrame(Opcodes.F_FULL, 0, new Object[0], 1, new Object[] {"java/lang/Throwable"});
+            }
             leave(code);
             code.visitInsn(Opcodes.ATHROW);
             code.visitLabel(real);
-            frameOfArguments(code, isStatic, descriptor);
+            if (hasFrames) {
+                frameOfArguments(code, isStatic, descriptor);
+            }
             call(code, isStatic, PREFIX + name, descriptor);
             code.visitInsn(Type.getReturnType(descriptor).getOpcode(Opcodes.IRETURN));
             code.visitMaxs(0, 0);

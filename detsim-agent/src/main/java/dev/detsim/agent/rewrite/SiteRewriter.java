@@ -3,7 +3,9 @@ package dev.detsim.agent.rewrite;
 import dev.detsim.agent.table.Hook;
 import dev.detsim.agent.table.RewriteTable;
 import dev.detsim.agent.table.Row;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ConstantDynamic;
 import org.objectweb.asm.Handle;
@@ -17,18 +19,39 @@ final class SiteRewriter extends MethodVisitor {
 
     private final RewriteTable table;
     private final MethodContext method;
+    private final Setting setting;
     private int extraStack;
 
-    SiteRewriter(RewriteTable table, MethodContext method, @Nullable MethodVisitor next) {
+    /**
+     * What the rewriter must know besides the method.
+     *
+     * @param superName the superclass of the method's class
+     * @param mayGrow   false if the method is so large that only calls can be replaced
+     * @param references the same object for both passes over the class
+     */
+    record Setting(@Nullable String superName, boolean mayGrow, SerializedReferences references) {
+    }
+
+    SiteRewriter(RewriteTable table, MethodContext method, Setting setting, @Nullable MethodVisitor next) {
         super(Opcodes.ASM9, next);
         this.table = table;
         this.method = method;
+        this.setting = setting;
+    }
+
+    @Override
+    public void visitCode() {
+        super.visitCode();
+        if (mv != null && setting.mayGrow() && SerializedReferences.isDeserializer(method)) {
+            setting.references().restore(method.owner(), mv);
+            extraStack = SerializedReferences.STACK;
+        }
     }
 
     @Override
     public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
         MethodUse use = MethodUse.of(opcode, owner, name, descriptor);
-        HookCall instead = instead(use);
+        HookCall instead = mayReachOverride(use) ? null : instead(use);
         if (instead == null) {
             precede(use);
             super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
@@ -36,11 +59,16 @@ final class SiteRewriter extends MethodVisitor {
             instead.emit(mv);
         }
         for (Row.Site row : table.sites(name)) {
-            if (row instanceof Row.After && use.isNamedBy(row) && isInScope(row)
+            if (row instanceof Row.After && setting.mayGrow() && use.isNamedBy(row) && isInScope(row)
                     && (instead == null || !row.isForAnyOwner())) {
                 onValue(row, Type.getReturnType(descriptor));
             }
         }
+    }
+
+    /** A call by super starts its search at the direct superclass, whichever class it names. Such a call stays if a hook can precede it. */
+    private boolean mayReachOverride(MethodUse use) {
+        return use.way() == MethodUse.Way.SPECIAL && !use.owner().equals(setting.superName()) && preceding(use) != null;
     }
 
     /** The first row that fits decides. */
@@ -57,16 +85,23 @@ final class SiteRewriter extends MethodVisitor {
 
     /** Shows the object of a call by super, which is on top of the stack, to the hook of a row for any owner. */
     private void precede(MethodUse use) {
+        Row.Call row = preceding(use);
+        if (row != null) {
+            method.applied().accept(row);
+            super.visitInsn(Opcodes.DUP);
+            method.fit(row, Objects.requireNonNull(row.superHook()), use.shape()).emit(mv);
+            super.visitInsn(Opcodes.POP);
+            extraStack = Math.max(extraStack, 1);
+        }
+    }
+
+    private Row.@Nullable Call preceding(MethodUse use) {
         for (Row.Site row : table.sites(use.name())) {
-            if (row instanceof Row.Call call && use.isPrecededBy(call) && isInScope(row)) {
-                method.applied().accept(row);
-                super.visitInsn(Opcodes.DUP);
-                method.fit(row, call.superHook(), use.shape()).emit(mv);
-                super.visitInsn(Opcodes.POP);
-                extraStack = Math.max(extraStack, 1);
-                return;
+            if (row instanceof Row.Call call && setting.mayGrow() && use.isPrecededBy(call) && isInScope(row)) {
+                return call;
             }
         }
+        return null;
     }
 
     private boolean isInScope(Row.Site row) {
@@ -80,11 +115,11 @@ final class SiteRewriter extends MethodVisitor {
 
     @Override
     public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
-        if (opcode == Opcodes.PUTSTATIC) {
+        if (opcode == Opcodes.PUTSTATIC && setting.mayGrow()) {
             owned(owner, name, descriptor).forEach(this::write);
         }
         super.visitFieldInsn(opcode, owner, name, descriptor);
-        if (opcode == Opcodes.GETSTATIC) {
+        if (opcode == Opcodes.GETSTATIC && setting.mayGrow()) {
             read(owner, name, descriptor);
         }
     }
@@ -130,22 +165,40 @@ final class SiteRewriter extends MethodVisitor {
         for (int i = 0; i < arguments.length; i++) {
             rewritten[i] = constant(arguments[i]);
         }
-        super.visitInvokeDynamicInsn(name, held(descriptor, bootstrap, arguments, rewritten), bootstrap, rewritten);
-    }
-
-    /** The receiver that a method reference holds must have the very type of the hook's parameter, or it does not link. */
-    private static String held(String descriptor, Handle bootstrap, Object[] before, Object[] after) {
-        if (!bootstrap.getOwner().equals("java/lang/invoke/LambdaMetafactory") || before[1] == after[1]
-                || Type.getArgumentCount(descriptor) == 0) {
-            return descriptor;
+        boolean isRedirected =
+                bootstrap.getOwner().equals("java/lang/invoke/LambdaMetafactory") && arguments[1] != rewritten[1];
+        if (isRedirected && SerializedReferences.isDeserializer(method)) {
+            setting.references().add(descriptor, arguments, rewritten);
         }
-        Type parameter = Type.getArgumentTypes(((Handle) after[1]).getDesc())[0];
-        return Type.getMethodDescriptor(Type.getReturnType(descriptor), parameter);
+        super.visitInvokeDynamicInsn(name, isRedirected ? held(descriptor, (Handle) rewritten[1]) : descriptor,
+                bootstrap, rewritten);
     }
 
+    /** The values that a method reference holds must have the very types of the hook's parameters, or it does not link. */
+    private static String held(String descriptor, Handle hook) {
+        Type[] parameters = Type.getArgumentTypes(hook.getDesc());
+        return Type.getMethodDescriptor(Type.getReturnType(descriptor),
+                Arrays.copyOf(parameters, Type.getArgumentCount(descriptor)));
+    }
+
+    /** A handle keeps its type although the hook may take any object: {@code invokeExact} would fail otherwise. */
     @Override
     public void visitLdcInsn(Object value) {
-        super.visitLdcInsn(constant(value));
+        Object rewritten = constant(value);
+        super.visitLdcInsn(rewritten);
+        if (value instanceof Handle before && rewritten instanceof Handle after && setting.mayGrow()
+                && !after.equals(before) && !after.getDesc().equals(type(before))) {
+            super.visitLdcInsn(Type.getMethodType(type(before)));
+            super.visitMethodInsn(Opcodes.INVOKEVIRTUAL, "java/lang/invoke/MethodHandle", "asType",
+                    "(Ljava/lang/invoke/MethodType;)Ljava/lang/invoke/MethodHandle;", false);
+            extraStack = Math.max(extraStack, 1);
+        }
+    }
+
+    private String type(Handle handle) {
+        String receiver = handle.getTag() == Opcodes.H_INVOKESPECIAL ? method.owner() : handle.getOwner();
+        return HookCall.Shape.ofMethod(handle.getTag() == Opcodes.H_INVOKESTATIC ? null : Type.getObjectType(receiver),
+                handle.getDesc()).descriptor();
     }
 
     /** A method handle that names a target names the hook instead, however deep it stands. */

@@ -1,8 +1,12 @@
 package dev.detsim.agent.rewrite;
 
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.MethodTooLargeException;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -38,17 +42,23 @@ public final class WriteHooks {
         this.fields = fields;
     }
 
-    /** The class with its hooks; null if it writes no such field. */
-    public static byte @Nullable [] insert(byte[] classFile, Fields fields) {
-        WriteHooks hooks = new WriteHooks(classFile, fields);
-        hooks.type.methods.stream().filter(method -> (method.access & UNTOUCHABLE) == 0).forEach(hooks::insert);
-        return hooks.changed ? hooks.write() : null;
-    }
-
-    private byte[] write() {
-        ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
-        type.accept(writer);
-        return writer.toByteArray();
+    /** The class with its hooks; null if it writes no such field. A method that would become too large gets none, and {@code gaps} is told. */
+    public static byte @Nullable [] insert(byte[] classFile, Fields fields, Consumer<String> gaps) {
+        Set<String> tooLarge = new TreeSet<>();
+        while (true) {
+            WriteHooks hooks = new WriteHooks(classFile, fields);
+            hooks.type.methods.stream().filter(method -> (method.access & UNTOUCHABLE) == 0)
+                    .filter(method -> !tooLarge.contains(method.name + method.desc)).forEach(hooks::insert);
+            try {
+                return hooks.changed ? ClassBytes.of(hooks.type,
+                        new ClassWriter(new ClassReader(classFile), ClassWriter.COMPUTE_MAXS)) : null;
+            } catch (MethodTooLargeException e) {
+                if (!tooLarge.add(e.getMethodName() + e.getDescriptor())) {
+                    throw e;
+                }
+                gaps.accept(Gap.UNWATCHED.in(hooks.type.name, e.getMethodName()));
+            }
+        }
     }
 
     private void insert(MethodNode method) {

@@ -2,16 +2,34 @@ package dev.detsim.agent.start;
 
 import java.io.File;
 import java.io.IOException;
+import java.lang.instrument.Instrumentation;
 import java.util.jar.JarFile;
 
 /** The class path of the application. */
 final class ClassPath {
+    private static final String ATTACHES = "dev.detsim.core.run.Agents";
+    private static volatile ClassLoader loader = ClassLoader.getSystemClassLoader();
+
     private ClassPath() {
+    }
+
+    /** A launcher may load detsim and the tests with a class loader of its own. The class that has started the agent shows which. */
+    static void find(Instrumentation instrumentation) {
+        for (Class<?> loaded : instrumentation.getAllLoadedClasses()) {
+            if (loaded.getName().equals(ATTACHES) && loaded.getClassLoader() instanceof ClassLoader launcher) {
+                loader = launcher;
+            }
+        }
+    }
+
+    /** Returns the class loader of detsim's core and of the tests. */
+    static ClassLoader loader() {
+        return loader;
     }
 
     /** Whether there is such a resource, or a directory if the name ends with a slash. */
     static boolean has(String name) {
-        return ClassLoader.getSystemResource(name) != null || name.endsWith("/") && isInSomeJar(name);
+        return loader.getResource(name) != null || name.endsWith("/") && isInSomeJar(name);
     }
 
     /** Jars need no entries for directories. */

@@ -22,12 +22,12 @@ final class JavaBase {
     }
 
     /**
-     * Opens java.base to the unnamed module of the class path, where the JVM puts the agent's jar and where detsim's
-     * core lives; and, for the {@link SecondAgent}, the code that starts agents. Returns the packages that were not open before.
+     * Opens java.base to the unnamed module of the class path, where the JVM puts the agent's jar, and to that of detsim's
+     * core, which is mostly the same; and, for the {@link SecondAgent}, the code that starts agents. Returns the packages that were not open before.
      */
     static Collection<String> open(Instrumentation instrumentation) {
         Module own = JavaBase.class.getModule();
-        Set<Module> to = Set.of(own);
+        Set<Module> to = modules();
         Map<String, Set<Module>> packages = new HashMap<>();
         for (String name : OPENED) {
             if (!BASE.isOpen(name, own)) {
@@ -42,7 +42,13 @@ final class JavaBase {
 
     /** Closes to reflection what was opened: the code under test is in the same module. */
     static void closeToReflection(Collection<String> opened) throws ReflectiveOperationException {
-        DetsimModules.closeToReflection(BASE, opened, JavaBase.class.getModule());
+        for (Module module : modules()) {
+            DetsimModules.closeToReflection(BASE, opened, module);
+        }
+    }
+
+    private static Set<Module> modules() {
+        return Set.copyOf(List.of(JavaBase.class.getModule(), ClassPath.loader().getUnnamedModule()));
     }
 
     /**

@@ -6,7 +6,9 @@ import dev.detsim.agent.classfile.ApiCalls;
 import dev.detsim.agent.classfile.Relevance;
 import dev.detsim.agent.rewrite.ClassRewriter;
 import dev.detsim.agent.rewrite.ClassRewriter.Rewritten;
+import dev.detsim.agent.rewrite.Fallbacks;
 import dev.detsim.agent.rewrite.InheritedMethods;
+import dev.detsim.agent.rewrite.JdkRaceHooks;
 import dev.detsim.agent.rewrite.NativeBodies;
 import dev.detsim.agent.statics.StaticsTransformer;
 import dev.detsim.agent.statics.StaticsTransformer.Origin;
@@ -97,7 +99,7 @@ final class Rewriting implements ClassFileTransformer {
         }
         try {
             StaticsTransformer own = statics;
-            byte[] changed = own == null ? byTable(name, classFile, relevance.concerns(name, classFile))
+            byte[] changed = own == null ? byTableAlone(name, classFile, relevance.concerns(name, classFile))
                     : own.rewriteHidden(loader, name, classFile);
             return changed == null ? null : log.changed(name, changed);
         } catch (Throwable e) {
@@ -134,7 +136,8 @@ final class Rewriting implements ClassFileTransformer {
             grown.add(name);
         }
         byte[] whole = more == null ? classFile : more;
-        byte[] changed = own == null ? ofApplication(name, whole) : own.rewrite(from, name, redefined, whole);
+        byte[] changed = own == null ? byTableAlone(name, whole, relevance.concernsApplication(name, whole))
+                : own.rewrite(from, name, redefined, whole);
         byte[] made = withBodies(name, redefined, changed == null ? more : changed, classFile);
         WatchedFields fields = watched;
         byte[] result = fields == null ? made : fields.told(from, classFile, made);
@@ -151,12 +154,21 @@ final class Rewriting implements ClassFileTransformer {
     }
 
     /** Rewrites a class outside the JDK by the table. */
-    byte @Nullable [] ofApplication(String name, byte[] classFile) {
-        return byTable(name, classFile, relevance.concernsApplication(name, classFile));
+    byte @Nullable [] ofApplication(String name, byte[] classFile, Fallbacks fallbacks) {
+        return byTable(name, classFile, relevance.concernsApplication(name, classFile), fallbacks);
     }
 
-    private byte @Nullable [] byTable(String name, byte[] classFile, boolean concerned) {
-        Rewritten rewritten = concerned ? rewriterOf(name).rewrite(name, classFile) : null;
+    /** For {@code statics=off}, where no other rewriting comes first. */
+    private byte @Nullable [] byTableAlone(String name, byte[] classFile, boolean concerned) {
+        Fallbacks fallbacks = new Fallbacks(name);
+        byte[] made = fallbacks.retry(() -> byTable(name, classFile, concerned, fallbacks));
+        DetsimClasses.gaps.addAll(fallbacks.gaps());
+        return made;
+    }
+
+    private byte @Nullable [] byTable(String name, byte[] classFile, boolean concerned, Fallbacks fallbacks) {
+        Rewritten rewritten = concerned || JdkRaceHooks.concern(name)
+                ? rewriterOf(name).rewrite(name, classFile, fallbacks) : null;
         return rewritten == null ? null : rewritten.classFile();
     }
 

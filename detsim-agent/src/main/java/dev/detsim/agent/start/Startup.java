@@ -6,6 +6,7 @@ import dev.detsim.agent.cache.JdkCache;
 import dev.detsim.agent.classfile.Relevance;
 import dev.detsim.agent.jdk.JdkNeeds;
 import dev.detsim.agent.rewrite.ClassRewriter;
+import dev.detsim.agent.rewrite.Gap;
 import dev.detsim.agent.rewrite.HookMethods;
 import dev.detsim.agent.rewrite.InheritedMethods;
 import dev.detsim.agent.rewrite.NativeBodies;
@@ -88,11 +89,13 @@ public final class Startup {
 
     private static void start(AgentOptions options, CacheDirectory directory, Instrumentation instrumentation)
             throws Exception {
+        ClassPath.find(instrumentation);
         Collection<String> opened = JavaBase.open(instrumentation);
         JavaBase.fixOrderOfImmutableCollections();
         Log log = new Log(options.debug() ? directory.debug() : null);
         AgentJar jar = AgentJar.own();
         HookClasses.define(jar.hooks());
+        DetsimStartup.loader = ClassPath.loader();
         ClassHashes.begin(instrumentation);
         log.step("hooks defined");
         BackgroundStep<Optional<JdkCache>> known = BackgroundStep.begin(() -> directory.find(jar.digest()));
@@ -122,6 +125,8 @@ public final class Startup {
             new StaticsActivation(instrumentation, rewriting, shared.result(), statics,
                     options.points()).begin();
             log.step("static state per process");
+        } else {
+            DetsimClasses.gaps.add(Gap.STATICS_OFF.in("any class"));
         }
         install(instrumentation, rewriting, new Retransformation(instrumentation, cache, relevance), log);
         SecondAgent.begin(jar.path(), rewriting);

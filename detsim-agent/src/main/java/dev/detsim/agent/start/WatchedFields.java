@@ -58,7 +58,7 @@ final class WatchedFields {
 
     private static boolean holdsObject(String field) {
         int dot = field.lastIndexOf('.');
-        return outline(ClassLoader.getSystemClassLoader(), field.substring(0, dot).replace('.', '/')).stream()
+        return outline(ClassPath.loader(), field.substring(0, dot).replace('.', '/')).stream()
                 .flatMap(type -> type.fields().stream()).filter(one -> one.name().equals(field.substring(dot + 1)))
                 .anyMatch(one -> one.descriptor().startsWith("Ljava/util/"));
     }
@@ -81,7 +81,7 @@ final class WatchedFields {
         return classFile == null || wanted.concern(classFile, OwnClasses.contain(loaded.getProtectionDomain()));
     }
 
-    private static byte @Nullable [] classFile(@Nullable ClassLoader loader, String name) {
+    static byte @Nullable [] classFile(@Nullable ClassLoader loader, String name) {
         try (InputStream in = loader == null ? null : loader.getResourceAsStream(name + ".class")) {
             return in == null ? null : in.readAllBytes();
         } catch (IOException | RuntimeException | LinkageError | StackOverflowError e) {
@@ -109,7 +109,7 @@ final class WatchedFields {
             public @Nullable String watched(String owner, String name) {
                 return now.names.contains(name) ? declared(now.fields, from.loader(), owner, name) : null;
             }
-        });
+        }, DetsimClasses.gaps::add);
         return told == null ? rewritten : told;
     }
 

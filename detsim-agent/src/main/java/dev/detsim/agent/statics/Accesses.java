@@ -13,6 +13,7 @@ import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.LabelNode;
+import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TypeInsnNode;
@@ -54,6 +55,42 @@ final class Accesses {
             method.instructions.insert(first);
         }
         return changed;
+    }
+
+    /** Rewrites each access in place, without a variable for the holder. Returns whether the method has changed. */
+    boolean rewritePlainly() {
+        rewriteAll();
+        return changed;
+    }
+
+    /**
+     * Rewrites a method that would become too large. Returns whether it has changed.
+     *
+     * @param outlined takes the accesses to static fields; null if the class cannot get more methods
+     * @param mayGrow  whether classes are still initialised before constructors and native methods that cannot do it themselves
+     */
+    boolean rewriteCompactly(@Nullable OutlinedAccesses outlined, boolean mayGrow) {
+        for (AbstractInsnNode i : method.instructions.toArray()) {
+            if (i instanceof FieldInsnNode field && isStatic(field)) {
+                if (outlined == null || isForAll()) {
+                    rewriteField(field);
+                } else {
+                    changed |= outlined.replace(method, field);
+                }
+            } else if (mayGrow && i instanceof TypeInsnNode made && made.getOpcode() == Opcodes.NEW
+                    && !isInitializedByConstructors(made.desc)) {
+                rewriteNew(made);
+            } else if (mayGrow && i instanceof MethodInsnNode call && call.getOpcode() == Opcodes.INVOKESTATIC) {
+                rewriteCall(call);
+            }
+        }
+        relabelFrames();
+        return changed;
+    }
+
+    private boolean isInitializedByConstructors(String type) {
+        ClassModel model = site.facts().initialized(site.classOf(type));
+        return model == null || model.constructors.stream().allMatch(c -> StaticsRewriter.initializes(model, c));
     }
 
     /** Whether it asks for the holder of its class before all else. */
@@ -112,7 +149,7 @@ final class Accesses {
         if (!site.facts().isShared(declaring, key)) {
             replace(field, key, declaring);
         } else if (!declaring.isConstant(key) && mustInitialize(declaring)) {
-            insertBefore(field, site.initialize(field.owner, declaring));
+            insertBefore(field, initialize(field.owner, declaring));
         }
     }
 
@@ -153,10 +190,34 @@ final class Accesses {
 
     private InsnList holder(String owner, ClassModel declaring) {
         if (own < 0 || declaring != site.model()) {
-            return site.load(owner, declaring);
+            return isHidden(owner, declaring) ? loadHidden(owner, declaring) : site.load(owner, declaring);
         }
         InsnList code = new InsnList();
         code.add(new VarInsnNode(Opcodes.ALOAD, own));
+        return code;
+    }
+
+    private InsnList initialize(String owner, ClassModel declaring) {
+        if (!isHidden(owner, declaring)) {
+            return site.initialize(owner, declaring);
+        }
+        InsnList code = loadHidden(owner, declaring);
+        code.add(new InsnNode(Opcodes.POP));
+        return code;
+    }
+
+    /** Returns whether a field is inherited from an interface that this class may not be allowed to name. */
+    private static boolean isHidden(String owner, ClassModel declaring) {
+        return declaring.isInterface() && (declaring.access & Opcodes.ACC_PUBLIC) == 0 && !owner.equals(declaring.name);
+    }
+
+    /** The class literal loads the interface, which defines its holder. Holders are public. */
+    private static InsnList loadHidden(String owner, ClassModel declaring) {
+        InsnList code = new InsnList();
+        code.add(new LdcInsnNode(Type.getObjectType(owner)));
+        code.add(new InsnNode(Opcodes.POP));
+        code.add(new MethodInsnNode(Opcodes.INVOKESTATIC, Names.holder(declaring.name), Names.HOLDER_GET,
+                Names.getter(declaring.name), false));
         return code;
     }
 

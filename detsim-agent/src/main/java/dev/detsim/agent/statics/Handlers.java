@@ -8,6 +8,7 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
@@ -36,11 +37,12 @@ final class Handlers {
         return changed;
     }
 
-    /** Looks at the code from the handler to where it ends or jumps away. */
+    /** Looks at the code from the handler to where it ends or jumps away, and at the subroutines that it calls. */
     private static boolean unlocks(LabelNode handler) {
         for (AbstractInsnNode i = handler; i != null && !leaves(i); i = i.getNext()) {
             if (i.getOpcode() == Opcodes.MONITOREXIT
-                    || i instanceof MethodInsnNode call && call.name.equals("unlock") && call.desc.equals("()V")) {
+                    || i instanceof MethodInsnNode call && call.name.equals("unlock") && call.desc.equals("()V")
+                    || i.getOpcode() == Opcodes.JSR && unlocks(((JumpInsnNode) i).label)) {
                 return true;
             }
         }
@@ -49,14 +51,15 @@ final class Handlers {
 
     private static boolean leaves(AbstractInsnNode i) {
         int code = i.getOpcode();
-        return code == Opcodes.ATHROW || code == Opcodes.GOTO || code >= Opcodes.IRETURN && code <= Opcodes.RETURN;
+        return code == Opcodes.ATHROW || code == Opcodes.RET || code == Opcodes.GOTO
+                || code >= Opcodes.IRETURN && code <= Opcodes.RETURN;
     }
 
     private void pass(LabelNode handler) {
         LabelNode after = new LabelNode();
         InsnList code = new InsnList();
         code.add(new InsnNode(Opcodes.DUP));
-        code.add(new MethodInsnNode(Opcodes.INVOKESTATIC, Names.DEATH, "pass", "(Ljava/lang/Throwable;)V", false));
+        code.add(new MethodInsnNode(Opcodes.INVOKESTATIC, Names.DEATH, "pass", "(Ljava/lang/Object;)V", false));
         code.add(after);
         AbstractInsnNode first = firstInstruction(handler);
         uncover(handler, first, after);

@@ -22,8 +22,9 @@ final class InitializerSplit {
     private InitializerSplit() {
     }
 
-    /** Replaces the initialiser of the class; returns the part for each process, which is not yet in the class. */
-    static MethodNode split(Site site, MethodNode initializer) {
+    /** Replaces the initialiser of the class; returns the part for each process, which is not yet in the class. Unless it keeps its
+     * argument, the holder, its local variables keep their numbers: the instructions for higher ones are longer. */
+    static MethodNode split(Site site, MethodNode initializer, boolean keepsHolder) {
         ClassNode node = site.node();
         List<Slice> found = SliceFinder.find(site.model(), initializer);
         List<Slice> slices = site.facts().sharedSlices(site.model(), found);
@@ -34,7 +35,11 @@ final class InitializerSplit {
         initializer.name = Names.INITIALIZER;
         initializer.desc = "(L" + Names.holder(node.name) + ";)V";
         initializer.access = Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC | Opcodes.ACC_SYNTHETIC;
-        Locals.shift(initializer, Names.holder(node.name));
+        if (keepsHolder) {
+            Locals.shift(initializer, Names.holder(node.name));
+        } else {
+            initializer.maxLocals = Math.max(1, initializer.maxLocals);
+        }
         return initializer;
     }
 

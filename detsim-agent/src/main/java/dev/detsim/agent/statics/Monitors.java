@@ -1,5 +1,8 @@
 package dev.detsim.agent.statics;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
@@ -23,6 +26,8 @@ final class Monitors {
             "java/lang/Byte", "java/lang/Number", "java/lang/Comparable", "java/lang/CharSequence",
             "java/io/Serializable", "java/lang/reflect/Type", "java/lang/reflect/GenericDeclaration",
             "java/lang/reflect/AnnotatedElement", "java/lang/constant/Constable");
+    private static final Set<String> WITHOUT_ARGUMENTS = Set.of("notify", "notifyAll", "wait");
+    private static final Set<String> THREADS = Set.of("java/lang/Thread", "java/util/concurrent/ForkJoinWorkerThread");
     private final Site site;
     private final MethodNode method;
     private boolean changed;
@@ -33,23 +38,44 @@ final class Monitors {
     }
 
     boolean rewrite() {
+        List<AbstractInsnNode> entries = new ArrayList<>();
         for (AbstractInsnNode i : method.instructions.toArray()) {
             if (i.getOpcode() == Opcodes.MONITORENTER) {
-                rewriteEntry(i);
+                entries.add(i);
             } else if (i instanceof MethodInsnNode call) {
                 rewriteCall(call);
             }
         }
+        if (entries.stream().allMatch(this::isLikeJavac)) {
+            entries.forEach(this::rewriteEntry);
+        } else {
+            new MonitorVariables(method).rewrite();
+            changed = true;
+        }
         return changed;
     }
 
-    private void rewriteEntry(AbstractInsnNode enter) {
-        AbstractInsnNode store = real(enter, false);
-        AbstractInsnNode copy = store == null ? null : real(store, false);
-        if (store == null || store.getOpcode() != Opcodes.ASTORE || copy == null
-                || copy.getOpcode() != Opcodes.DUP) {
-            return;
+    /** Returns whether a copy of the lock is kept in a variable that only serves to leave the monitor. */
+    private boolean isLikeJavac(AbstractInsnNode enter) {
+        if (!(real(enter, false) instanceof VarInsnNode store) || !storesCopy(store)) {
+            return false;
         }
+        for (AbstractInsnNode i = enter; i != null && !isStore(i, store.var); i = i.getNext()) {
+            if (i.getOpcode() == Opcodes.ALOAD && ((VarInsnNode) i).var == store.var
+                    && Objects.requireNonNull(real(i, true)).getOpcode() != Opcodes.MONITOREXIT) {
+                return false;
+            }
+        }
+        return !site.hasFrames() || typeInFrames(enter, store.var) != null;
+    }
+
+    static boolean storesCopy(VarInsnNode store) {
+        AbstractInsnNode copy = real(store, false);
+        return store.getOpcode() == Opcodes.ASTORE && copy != null && copy.getOpcode() == Opcodes.DUP;
+    }
+
+    private void rewriteEntry(AbstractInsnNode enter) {
+        AbstractInsnNode store = Objects.requireNonNull(real(enter, false));
         int variable = ((VarInsnNode) store).var;
         if (site.hasFrames()) {
             String type = typeInFrames(enter, variable);
@@ -58,7 +84,7 @@ final class Monitors {
             }
             widen(enter, variable, type);
         }
-        method.instructions.insertBefore(copy, lock());
+        method.instructions.insertBefore(real(store, false), lock());
         changed = true;
     }
 
@@ -67,7 +93,7 @@ final class Monitors {
                 false);
     }
 
-    private static @Nullable AbstractInsnNode real(AbstractInsnNode from, boolean forward) {
+    static @Nullable AbstractInsnNode real(AbstractInsnNode from, boolean forward) {
         AbstractInsnNode i = from;
         do {
             i = forward ? i.getNext() : i.getPrevious();
@@ -103,27 +129,29 @@ final class Monitors {
         }
     }
 
+    /**
+     * A compiler may name any class or interface as the owner of a final method of Object. A call by {@code super} stays as it is: its
+     * receiver is {@code this}, which is neither a class object nor a constant.
+     */
     private void rewriteCall(MethodInsnNode call) {
-        if (isOn(call, OBJECT, "notify", "()V") || isOn(call, OBJECT, "notifyAll", "()V")
-                || isOn(call, OBJECT, "wait", "()V")
-                || isOn(call, "java/lang/Thread", "holdsLock", "(Ljava/lang/Object;)Z")) {
+        boolean isVirtual = call.getOpcode() == Opcodes.INVOKEVIRTUAL || call.getOpcode() == Opcodes.INVOKEINTERFACE;
+        if (isVirtual && call.desc.equals("()V") && WITHOUT_ARGUMENTS.contains(call.name)) {
             method.instructions.insertBefore(call, lock());
-            if (call.getOpcode() == Opcodes.INVOKEVIRTUAL) {
-                call.owner = OBJECT;
-            }
+            method.instructions.set(call, new MethodInsnNode(Opcodes.INVOKEVIRTUAL, OBJECT, call.name, "()V", false));
             changed = true;
-        } else if (call.getOpcode() == Opcodes.INVOKEVIRTUAL && call.name.equals("wait")
-                && (call.desc.equals("(J)V") || call.desc.equals("(JI)V"))) {
+        } else if (isVirtual && call.name.equals("wait") && (call.desc.equals("(J)V") || call.desc.equals("(JI)V"))) {
             method.instructions.set(call, new MethodInsnNode(Opcodes.INVOKESTATIC, Names.LOCKS, "wait",
                     "(" + Type.getDescriptor(Object.class) + call.desc.substring(1), false));
+            changed = true;
+        } else if (call.getOpcode() == Opcodes.INVOKESTATIC && call.name.equals("holdsLock")
+                && call.desc.equals("(Ljava/lang/Object;)Z") && isThread(call.owner)) {
+            method.instructions.insertBefore(call, lock());
             changed = true;
         }
     }
 
-    /** A compiler may name the class of the object, or Object, as the owner of its final methods. */
-    private static boolean isOn(MethodInsnNode call, String owner, String name, String descriptor) {
-        return call.name.equals(name) && call.desc.equals(descriptor)
-                && (call.owner.equals(owner)
-                        || call.getOpcode() == Opcodes.INVOKEVIRTUAL && !name.equals("holdsLock"));
+    private boolean isThread(String type) {
+        ClassModel model = site.classOf(type);
+        return model == null ? THREADS.contains(type) : model.superName != null && isThread(model.superName);
     }
 }

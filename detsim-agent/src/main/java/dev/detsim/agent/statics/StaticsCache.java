@@ -4,6 +4,7 @@ import dev.detsim.agent.cache.CacheFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -47,8 +48,10 @@ public final class StaticsCache {
      * @param depends   the fingerprints of the classes on which the rewriting depended
      * @param classFile the rewritten class, or null if nothing changes
      * @param holder    the class of its holders, or null if it has none
+     * @param gaps      notes on what the rewriting left out
      */
-    record Entry(long original, Map<String, Long> depends, byte @Nullable [] classFile, byte @Nullable [] holder) {
+    record Entry(long original, Map<String, Long> depends, byte @Nullable [] classFile, byte @Nullable [] holder,
+            List<String> gaps) {
         boolean isOf(byte[] original) {
             return this.original == Fingerprints.of(original);
         }
@@ -106,7 +109,7 @@ public final class StaticsCache {
             StaticsRewriter.Rewritten made) {
         Map<String, Long> depends = new TreeMap<>();
         asked.forEach(other -> depends.put(other, fingerprints.applyAsLong(other)));
-        Entry entry = new Entry(Fingerprints.of(classFile), depends, made.classFile(), made.holder());
+        Entry entry = new Entry(Fingerprints.of(classFile), depends, made.classFile(), made.holder(), made.gaps());
         entries.put(name, entry);
         changed = true;
         return entry;

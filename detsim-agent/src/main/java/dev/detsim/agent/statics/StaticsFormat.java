@@ -76,6 +76,10 @@ final class StaticsFormat {
         }
         write(out, entry.classFile());
         write(out, entry.holder());
+        out.writeInt(entry.gaps().size());
+        for (String gap : entry.gaps()) {
+            out.writeUTF(gap);
+        }
     }
 
     private static void write(DataOutputStream out, byte @Nullable [] classFile) throws IOException {
@@ -131,7 +135,15 @@ final class StaticsFormat {
         for (int n = in.readInt(); n > 0; n--) {
             depends.put(names.get(in.readInt()), in.readLong());
         }
-        return new StaticsCache.Entry(original, depends, bytes(in), bytes(in));
+        return new StaticsCache.Entry(original, depends, bytes(in), bytes(in), gaps(in));
+    }
+
+    private static List<String> gaps(DataInputStream in) throws IOException {
+        List<String> gaps = new ArrayList<>();
+        for (int n = in.readInt(); n > 0; n--) {
+            gaps.add(in.readUTF());
+        }
+        return List.copyOf(gaps);
     }
 
     private static byte @Nullable [] bytes(DataInputStream in) throws IOException {

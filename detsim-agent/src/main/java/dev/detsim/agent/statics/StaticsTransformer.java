@@ -1,6 +1,11 @@
 package dev.detsim.agent.statics;
 
+import dev.detsim.agent.classfile.Relevance;
 import dev.detsim.agent.rewrite.AccessLevel;
+import dev.detsim.agent.rewrite.Fallbacks;
+import dev.detsim.agent.rewrite.Gap;
+import dev.detsim.agent.statics.StaticsRewriter.Rewritten;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -8,6 +13,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import jdk.internal.access.SharedSecrets;
@@ -19,8 +26,11 @@ import org.jspecify.annotations.Nullable;
 public final class StaticsTransformer {
     private static final String KEPT = "/";
     private static final ToLongFunction<String> NO_OTHERS = name -> 0;
+    private static final Rewritten UNCHANGED = new Rewritten(null, null, List.of());
     private final Predicate<String> ignored;
     private final Set<String> loadedBefore;
+    private final Set<String> earlyMonitors;
+    private final Consumer<String> gaps;
     private final Predicate<String> shared;
     private final Levels levels;
     private final StaticsCache cache;
@@ -31,7 +41,7 @@ public final class StaticsTransformer {
     /** The rewriting that follows, by the table. */
     public interface Next {
         /** The class file that comes of it, or null if nothing changes. */
-        byte @Nullable [] rewrite(String name, byte[] classFile);
+        byte @Nullable [] rewrite(String name, byte[] classFile, Fallbacks fallbacks);
     }
 
     /** Which accesses in the code of a class are scheduling points. */
@@ -54,8 +64,14 @@ public final class StaticsTransformer {
      *
      * @param made what its classes became. They are to become the same when they are rewritten again, though the cache may have a class of another
      *             loader by that name, and their files may be gone
+     * @param unshared the same classes, as if none kept its static state
      */
-    private record Loader(ClassStore store, Facts.Answers answers, Map<String, StaticsCache.Entry> made) {
+    private record Loader(ClassStore store, Facts.Answers answers, Map<String, StaticsCache.Entry> made,
+            ClassStore unshared) {
+        Facts asIfLate() {
+            return new Facts(new Hierarchy(unshared, new TreeSet<>()), new Facts.Answers());
+        }
+
         Facts facts() {
             return new Facts(new Hierarchy(store, new TreeSet<>()), answers);
         }
@@ -68,10 +84,14 @@ public final class StaticsTransformer {
      * @param wishes    what is wished of classes by their names
      * @param cache     what was made earlier
      * @param next      what else is done to a class afterwards
+     * @param gaps      receives a note on everything that the rewriting of a class leaves out, also if the class comes from the cache
      */
-    public StaticsTransformer(Predicate<String> untouched, Wishes wishes, StaticsCache cache, Next next) {
+    public StaticsTransformer(Predicate<String> untouched, Wishes wishes, StaticsCache cache, Next next,
+            Consumer<String> gaps) {
         this.ignored = name -> JdkPackages.contains(name) || untouched.test(name);
         this.loadedBefore = Set.copyOf(wishes.loadedBefore());
+        this.earlyMonitors = Set.copyOf(wishes.earlyMonitors());
+        this.gaps = gaps;
         this.shared = wishes.shared();
         this.levels = wishes.levels();
         this.cache = cache;
@@ -82,11 +102,12 @@ public final class StaticsTransformer {
      * What is wished of classes, by their internal names.
      *
      * @param loadedBefore those that were loaded as they are, and keep their static state for the whole JVM
+     * @param earlyMonitors the names of the synchronized methods of those of them that are the project's own
      * @param shared       those that the product or the user lets keep it
      * @param levels       which accesses are scheduling points; none in classes that keep their static state, as the first world
      *                     finds there what no other does
      */
-    public record Wishes(Set<String> loadedBefore, Predicate<String> shared, Levels levels) {
+    public record Wishes(Set<String> loadedBefore, Set<String> earlyMonitors, Predicate<String> shared, Levels levels) {
     }
 
     /** The rewritten class, or null if nothing changes. The class of its holders is defined on the way. */
@@ -96,16 +117,41 @@ public final class StaticsTransformer {
             return byTable(name, classFile);
         }
         Loader known = of(loader);
+        AccessLevel level = levels.of(name, from.isOwn());
         if (redefined && loadedBefore.contains(name)) {
-            Facts facts = known.facts();
-            return finished(name, classFile,
-                    StaticsRewriter.rewriteCode(facts, model(facts, name, classFile), classFile));
+            return rewriteEarly(from, known, level, name, classFile);
         }
-        StaticsCache.Entry entry = entry(known, levels.of(name, from.isOwn()), name, classFile);
+        StaticsCache.Entry entry = entry(known, level, name, classFile);
         if (entry.holder() != null && !redefined) {
             define(loader, Names.holder(name), entry.holder());
         }
+        entry.gaps().forEach(gaps);
         return entry.classFile();
+    }
+
+    /**
+     * A class that was loaded before the agent keeps its static state. Libraries fill caches there, so that points in their code would make
+     * the first run of a seed differ from later ones. The project's own classes get points in any case: their races are what is looked for.
+     */
+    private boolean isTooEarly(Origin from, Loader known, AccessLevel level, String name) {
+        return loadedBefore.contains(name) && level != AccessLevel.NONE && level != AccessLevel.KEPT && !from.isOwn()
+                && isChangeable(known.asIfLate(), name);
+    }
+
+    private byte @Nullable [] rewriteEarly(Origin from, Loader known, AccessLevel level, String name,
+            byte[] classFile) {
+        boolean isLeftOut = isTooEarly(from, known, level, name);
+        if (isLeftOut) {
+            gaps.accept(Gap.EARLY.in(name));
+        }
+        Facts facts = known.facts();
+        return reported(finished(isLeftOut ? AccessLevel.NONE : level, name, classFile,
+                request -> StaticsRewriter.rewriteCode(facts, model(facts, name, classFile), classFile, request)));
+    }
+
+    private byte @Nullable [] reported(Rewritten made) {
+        made.gaps().forEach(gaps);
+        return made.classFile();
     }
 
     /**
@@ -115,56 +161,59 @@ public final class StaticsTransformer {
     private byte @Nullable [] byTable(String name, byte[] classFile) {
         StaticsCache.Entry found = cache.find(KEPT + name, classFile, NO_OTHERS);
         if (found != null) {
+            found.gaps().forEach(gaps);
             return found.classFile();
         }
-        byte[] made = next.rewrite(name, classFile);
-        if (made != null) {
-            cache.put(KEPT + name, classFile, Set.of(), NO_OTHERS, new StaticsRewriter.Rewritten(made, null));
+        Rewritten made = finished(AccessLevel.NONE, name, classFile, request -> UNCHANGED);
+        if (made.classFile() != null) {
+            cache.put(KEPT + name, classFile, Set.of(), NO_OTHERS, made);
         }
-        return made;
+        return reported(made);
     }
 
     private StaticsCache.Entry entry(Loader known, AccessLevel level, String name, byte[] classFile) {
-        String kept = level.nameInCache(name);
+        boolean mayCallEarly = !earlyMonitors.isEmpty() && Relevance.mentions(classFile, earlyMonitors);
+        String kept = level.nameInCache(name) + (mayCallEarly ? "@" + earlyMonitors.hashCode() : "");
         StaticsCache.Entry before = known.made.get(kept);
         if (before != null && before.isOf(classFile)) {
             return before;
         }
-        StaticsCache.Entry found = cache.find(kept, classFile, known.store::fingerprint);
-        StaticsCache.Entry entry = found == null ? make(known, level, name, classFile) : found;
+        StaticsCache.Entry entry = cache.find(kept, classFile, known.store::fingerprint);
+        if (entry == null) {
+            Facts facts = known.facts();
+            Rewritten made = finished(level, name, classFile,
+                    request -> StaticsRewriter.rewrite(facts, model(facts, name, classFile), classFile, request));
+            entry = cache.put(kept, classFile, facts.classes().asked(), known.store::fingerprint, made);
+        }
         known.made.put(kept, entry);
         return entry;
     }
 
-    private StaticsCache.Entry make(Loader known, AccessLevel level, String name, byte[] classFile) {
-        Facts facts = known.facts();
-        StaticsRewriter.Rewritten own =
-                StaticsRewriter.rewrite(facts, model(facts, name, classFile), classFile, level);
-        byte[] result = finished(name, classFile, own.classFile());
-        return cache.put(level.nameInCache(name), classFile, facts.classes().asked(), known.store::fingerprint,
-                new StaticsRewriter.Rewritten(result, own.holder()));
-    }
-
-    private byte @Nullable [] finished(String name, byte[] classFile, byte @Nullable [] own) {
-        byte[] more = next.rewrite(name, own == null ? classFile : own);
-        return more == null ? own : more;
+    /** Applies a rewriting and then the table. Both are repeated with fallbacks until the class fits into a class file. */
+    private Rewritten finished(AccessLevel level, String name, byte[] classFile,
+            Function<ClassPoints.Request, Rewritten> first) {
+        Fallbacks fallbacks = new Fallbacks(name);
+        return fallbacks.retry(() -> {
+            Rewritten own = first.apply(new ClassPoints.Request(level, earlyMonitors, fallbacks));
+            byte[] more = next.rewrite(name, own.classFile() == null ? classFile : own.classFile(), fallbacks);
+            List<String> notes = new ArrayList<>(own.gaps());
+            notes.addAll(fallbacks.gaps());
+            return new Rewritten(more == null ? own.classFile() : more, own.holder(), List.copyOf(notes));
+        });
     }
 
     /** The same for a hidden class, which has no name that others could use: its own statics stay. */
     public byte @Nullable [] rewriteHidden(@Nullable ClassLoader loader, String name, byte[] classFile) {
-        byte[] own = loader == null || ignored.test(name) ? null
-                : StaticsRewriter.rewrite(of(loader).facts(), ModelReader.read(classFile, true), classFile,
-                        AccessLevel.NONE)
-                        .classFile();
-        return finished(name, classFile, own);
+        return reported(finished(AccessLevel.NONE, name, classFile, request -> loader == null || ignored.test(name)
+                ? UNCHANGED
+                : StaticsRewriter.rewrite(of(loader).facts(), ModelReader.read(classFile, true), classFile, request)));
     }
 
     /** Returns the class that the JDK has generated for a lambda or proxy of {@code host} with scheduling points, or null if it needs none. */
     public byte @Nullable [] rewriteLambda(Origin from, String host, byte[] classFile) {
         ClassLoader loader = Objects.requireNonNullElse(from.loader(), ClassLoader.getPlatformClassLoader());
-        AccessLevel level = ignored.test(host) || loadedBefore.contains(host) ? AccessLevel.NONE
-                : levels.of(host, from.isOwn());
-        return level == AccessLevel.NONE ? null
+        AccessLevel level = ignored.test(host) ? AccessLevel.NONE : levels.of(host, from.isOwn());
+        return level == AccessLevel.NONE || isTooEarly(from, of(loader), level, host) ? null
                 : LambdaPoints.insert(classFile, level, of(loader).facts().classes());
     }
 
@@ -173,11 +222,14 @@ public final class StaticsTransformer {
      * and which are on no list.
      */
     public List<String> changeable(Set<String> names, ClassLoader loader) {
-        ClassStore store = new ClassStore(new LoaderSource(loader, ignored, name -> false, cache::classPath));
-        Facts facts = new Facts(new Hierarchy(store, new TreeSet<>()), new Facts.Answers());
-        return names.stream().filter(name -> !shared.test(name)).map(facts.classes()::get).filter(Objects::nonNull)
-                .filter(model -> model.statics.keySet().stream().anyMatch(field -> !facts.isShared(model, field)))
-                .map(model -> model.name.replace('/', '.')).toList();
+        Facts facts = of(loader).asIfLate();
+        return names.stream().filter(name -> !shared.test(name) && isChangeable(facts, name))
+                .map(name -> name.replace('/', '.')).toList();
+    }
+
+    private static boolean isChangeable(Facts facts, String name) {
+        ClassModel model = facts.classes().get(name);
+        return model != null && model.statics.keySet().stream().anyMatch(field -> !facts.isShared(model, field));
     }
 
     private static boolean isDescription(String name) {
@@ -187,7 +239,8 @@ public final class StaticsTransformer {
     private Loader of(ClassLoader loader) {
         synchronized (loaders) {
             return loaders.computeIfAbsent(loader, l -> new Loader(new ClassStore(new LoaderSource(l, ignored,
-                    this::isKept, cache::classPath)), new Facts.Answers(), new ConcurrentHashMap<>()));
+                    this::isKept, cache::classPath)), new Facts.Answers(), new ConcurrentHashMap<>(),
+                    new ClassStore(new LoaderSource(l, ignored, name -> false, cache::classPath))));
         }
     }
 

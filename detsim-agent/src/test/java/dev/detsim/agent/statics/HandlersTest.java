@@ -67,6 +67,21 @@ class HandlersTest {
     }
 
     @Test
+    void aHandlerThatLeavesAMonitorInASubroutineIsRun() {
+        MethodNode method = guarded(start);
+        Label subroutine = new Label();
+        method.instructions.remove(method.instructions.getLast());
+        method.visitJumpInsn(Opcodes.JSR, subroutine);
+        method.visitInsn(Opcodes.ATHROW);
+        method.visitLabel(subroutine);
+        method.visitVarInsn(Opcodes.ASTORE, 1);
+        method.visitVarInsn(Opcodes.ALOAD, 0);
+        method.visitInsn(Opcodes.MONITOREXIT);
+        method.visitVarInsn(Opcodes.RET, 1);
+        assertThat(new Handlers(method).rewrite()).isFalse();
+    }
+
+    @Test
     void whoLeavesAMonitorIsRun() {
         MethodNode method = guarded(handler, Opcodes.ACONST_NULL, Opcodes.MONITOREXIT, Opcodes.ATHROW);
         List<TryCatchBlockNode> before = List.copyOf(method.tryCatchBlocks);

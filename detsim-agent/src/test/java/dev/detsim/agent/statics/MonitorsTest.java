@@ -3,8 +3,10 @@ package dev.detsim.agent.statics;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.detsim.agent.rewrite.AccessLevel;
+import dev.detsim.agent.rewrite.Fallbacks;
 import java.lang.invoke.MethodHandles;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -50,7 +52,8 @@ class MonitorsTest {
         };
         Facts facts = new Facts(new Hierarchy(new ClassStore(source), new TreeSet<>()), new Facts.Answers());
         return Objects.requireNonNull(
-                StaticsRewriter.rewrite(facts, ModelReader.read(classFile, false), classFile, AccessLevel.NONE)
+                StaticsRewriter.rewrite(facts, ModelReader.read(classFile, false), classFile,
+                        new ClassPoints.Request(AccessLevel.NONE, Set.of(), new Fallbacks("any")))
                         .classFile());
     }
 

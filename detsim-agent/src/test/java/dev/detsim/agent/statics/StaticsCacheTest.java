@@ -25,8 +25,9 @@ class StaticsCacheTest {
     void fill() {
         StaticsCache cache = open("build");
         cache.put("a/Child", ORIGINAL, Set.of("a/Parent"), fingerprints::get,
-                new StaticsRewriter.Rewritten(new byte[] {4}, new byte[] {5, 6}));
-        cache.put("a/Plain", ORIGINAL, Set.of(), fingerprints::get, new StaticsRewriter.Rewritten(null, null));
+                new StaticsRewriter.Rewritten(new byte[] {4}, new byte[] {5, 6}, List.of()));
+        cache.put("a/Plain", ORIGINAL, Set.of(), fingerprints::get,
+                new StaticsRewriter.Rewritten(null, null, List.of()));
         cache.store();
     }
 
@@ -97,7 +98,7 @@ class StaticsCacheTest {
     @Test
     void whatCannotBeStoredIsSaid() throws IOException {
         StaticsCache cache = open("build");
-        cache.put("a/New", ORIGINAL, Set.of(), fingerprints::get, new StaticsRewriter.Rewritten(null, null));
+        cache.put("a/New", ORIGINAL, Set.of(), fingerprints::get, new StaticsRewriter.Rewritten(null, null, List.of()));
         Files.delete(file());
         Files.delete(directory);
         cache.store();

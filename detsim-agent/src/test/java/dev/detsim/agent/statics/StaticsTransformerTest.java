@@ -3,10 +3,14 @@ package dev.detsim.agent.statics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.agent.rewrite.AccessLevel;
+import dev.detsim.agent.rewrite.Gap;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.objectweb.asm.MethodTooLargeException;
 
 class StaticsTransformerTest {
     private static final byte[] PROXY = {1, 2, 3};
@@ -27,13 +31,33 @@ class StaticsTransformerTest {
         assertThat(rewritten).hasSize(2);
     }
 
+    @Test
+    void whatWasLeftOutIsReportedForAClassFromTheStoredCache(@TempDir Path directory) {
+        List<String> gaps = new ArrayList<>();
+        for (int jvm = 0; jvm < 2; jvm++) {
+            StaticsCache stored = StaticsCache.open(directory, "build", message -> {});
+            new StaticsTransformer(n -> false,
+                    new StaticsTransformer.Wishes(Set.of(), Set.of(), n -> false, (n, isOwn) -> AccessLevel.NONE),
+                    stored, (name, bytes, fallbacks) -> {
+                        if (!fallbacks.areInUse()) {
+                            rewritten.add(name);
+                            throw new MethodTooLargeException(name, "large", "()V", 70_000);
+                        }
+                        return new byte[] {9};
+                    }, gaps::add).rewrite(new StaticsTransformer.Origin(null, false), "a/B", false, PROXY);
+            stored.store();
+        }
+        assertThat(rewritten).containsExactly("a/B");
+        assertThat(gaps).containsExactly(Gap.COMPACT.in("a/B", "large"), Gap.COMPACT.in("a/B", "large"));
+    }
+
     /** By another JVM's rewriter: all that they share is the cache. The boot loader's classes keep their static state. */
     private byte[] rewrite(String name, byte[] classFile) {
         return new StaticsTransformer(n -> false,
-                new StaticsTransformer.Wishes(Set.of(), n -> false, (n, isOwn) -> AccessLevel.NONE), cache,
-                (n, bytes) -> {
+                new StaticsTransformer.Wishes(Set.of(), Set.of(), n -> false, (n, isOwn) -> AccessLevel.NONE), cache,
+                (n, bytes, fallbacks) -> {
                     rewritten.add(n);
                     return new byte[] {9};
-                }).rewrite(new StaticsTransformer.Origin(null, false), name, false, classFile);
+                }, gap -> {}).rewrite(new StaticsTransformer.Origin(null, false), name, false, classFile);
     }
 }

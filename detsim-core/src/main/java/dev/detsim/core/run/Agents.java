@@ -33,11 +33,11 @@ final class Agents {
 
     /** Starts the agent that came with the JVM if it waits for that, or else attaches it if it is missing. */
     static synchronized void require() {
-        requireClassPath(Agents.class.getClassLoader());
         if (!isPresent()) {
             come();
             EarlyClasses.note();
         }
+        requireAccess(Agents.class.getClassLoader());
     }
 
     private static void come() {
@@ -56,9 +56,9 @@ final class Agents {
         }
     }
 
-    /** The agent opens the JDK to the class path only, and rewrites what others load. */
-    private static void requireClassPath(ClassLoader own) {
-        if (!CLASS_PATH.equals(own.getName())) {
+    /** The agent opens the JDK to the class path, and to the one class loader whose copy of detsim has started it. */
+    private static void requireAccess(ClassLoader own) {
+        if (!CLASS_PATH.equals(own.getName()) && own != Started.loader()) {
             throw new IllegalStateException("detsim was loaded by [" + own
                     + "]: expected the class path with which the JVM was"
                     + " started. Name it by java -cp, and not to a launcher; Surefire does so unless forkCount or"
@@ -103,5 +103,12 @@ final class Agents {
     private static IllegalStateException missing(String why, @Nullable Exception cause) {
         return new IllegalStateException("the detsim agent is missing in this JVM, and " + why
                 + ": start the JVM with -javaagent:<path of detsim-agent.jar>", cause);
+    }
+
+    /** A separate class, because the hooks exist only once the agent has started. */
+    private static final class Started {
+        static ClassLoader loader() {
+            return DetsimStartup.loader;
+        }
     }
 }

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 import jdk.internal.misc.Unsafe;
 import jdk.internal.misc.VM;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out whether this JVM has a debugger, or another agent that follows virtual threads: it must be told of each
@@ -24,8 +25,9 @@ public final class Debugger {
         return FOLLOWS_VIRTUAL_THREADS == 0 ? MAY_BE_PRESENT : U.getByte(FOLLOWS_VIRTUAL_THREADS) != 0;
     }
 
-    /** Where the VM does not say what an agent has asked for, each one in C that came with the JVM is taken for a debugger. */
-    static boolean came(String... arguments) {
-        return Arrays.stream(arguments).anyMatch(argument -> AGENT.matcher(argument).lookingAt());
+    /** Where the VM does not say what an agent has asked for, each one in C that came with the JVM is taken for a debugger.
+     * The arguments are null if the JVM was started without any option. */
+    static boolean came(String @Nullable... arguments) {
+        return arguments != null && Arrays.stream(arguments).anyMatch(argument -> AGENT.matcher(argument).lookingAt());
     }
 }

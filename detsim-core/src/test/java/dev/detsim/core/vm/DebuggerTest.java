@@ -16,6 +16,11 @@ class DebuggerTest {
     }
 
     @Test
+    void aJvmWithoutOptionsHasNone() {
+        assertThat(Debugger.came((String[]) null)).isFalse();
+    }
+
+    @Test
     void anAgentInJavaDoesNot() {
         assertThat(Debugger.came("-Xmx2g", "-javaagent:detsim-agent.jar")).isFalse();
     }

@@ -2,6 +2,7 @@ package dev.detsim.junit.jvm;
 
 import dev.detsim.core.run.AssertionPlaces;
 import dev.detsim.core.run.EarlyClasses;
+import dev.detsim.core.run.RewriteGaps;
 import dev.detsim.core.run.RewrittenClasses;
 import dev.detsim.core.run.Worlds;
 import dev.detsim.core.world.Causes;
@@ -29,6 +30,8 @@ final class ChildMain {
     private final AtomicInteger told = new AtomicInteger();
     private final ExecutorService workers = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("detsim-sweep-", 1).factory());
+
+    private int toldGaps;
 
     private ChildMain(Line line) {
         this.line = line;
@@ -87,6 +90,7 @@ final class ChildMain {
             var result = Worlds.run(order.options(), order.subject().body());
             result.failure().filter(ChildMain::isOutOfMemory).ifPresent(this::die);
             tellPlaces();
+            tellGaps();
             say(new Message.Ended(order.id(), result));
         } catch (ReflectiveOperationException | RuntimeException | LinkageError impossible) {
             say(new Message.Refused(order.id(), NOT_BEGUN + Causes.told(impossible)));
@@ -99,6 +103,15 @@ final class ChildMain {
         var places = AssertionPlaces.all();
         if (told.getAndSet(places.size()) != places.size()) {
             say(new Message.Asserting(new TreeMap<>(places)));
+        }
+    }
+
+    /** Synchronized, so that no result overtakes the notes that another thread is sending. */
+    private synchronized void tellGaps() {
+        var gaps = RewriteGaps.count();
+        if (gaps != toldGaps) {
+            toldGaps = gaps;
+            say(new Message.Gaps(RewriteGaps.all()));
         }
     }
 

@@ -3,6 +3,7 @@ package dev.detsim.junit.jvm;
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.run.AssertionPlaces;
+import dev.detsim.core.run.RewriteGaps;
 import dev.detsim.junit.jvm.ChildProcesses.Printed;
 import dev.detsim.junit.sweep.Subject;
 import java.io.BufferedReader;
@@ -122,6 +123,7 @@ final class ChildProcess implements SeedProcess {
             case Message.Begun begun -> jobs.get(begun.id()).begun = true;
             case Message.Ended ended -> jobs.remove(ended.id()).result.complete(ended.result());
             case Message.Asserting asserting -> AssertionPlaces.learn(asserting.places());
+            case Message.Gaps gaps -> RewriteGaps.learn(gaps.notes());
             case Message.Refused refused -> jobs.remove(refused.id()).result
                     .completeExceptionally(new IllegalStateException(refused.why()));
             case Message.Dying dying -> lastWords = dying.why() + "; it ";

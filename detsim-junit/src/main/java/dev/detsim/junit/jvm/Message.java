@@ -39,6 +39,10 @@ sealed interface Message {
     record Asserting(Map<String, StackTraceElement> places) implements Message {
     }
 
+    /** The other JVM has loaded code that is simulated less closely than usual. */
+    record Gaps(List<String> notes) implements Message {
+    }
+
     /** No world can be run. */
     record Refused(long id, String why) implements Message {
     }

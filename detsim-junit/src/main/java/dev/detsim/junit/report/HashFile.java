@@ -76,7 +76,7 @@ public final class HashFile implements Listener {
 
     @Override
     public void ran(RunResult result) {
-        var line = Summary.ofSeed(result).substring("detsim: ".length());
+        var line = Summary.lineOfSeed(result).substring("detsim: ".length());
         change(open -> append(open, "detsim: " + test + ": " + line + "\n"));
         next.ran(result);
     }

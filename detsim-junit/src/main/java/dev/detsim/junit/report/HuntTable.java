@@ -54,6 +54,7 @@ public final class HuntTable {
             rows.stream().map(HuntTable::line).forEach(text::add);
         }
         worlds.forEach((name, had) -> text.add("  worlds of " + name + ": " + had));
+        GapNotice.lines().forEach(text::add);
         return text.toString();
     }
 

@@ -37,6 +37,7 @@ public final class Summary {
         neverFired(result.tally()).ifPresent(text::add);
         NeverHeld.line(result.tally()).ifPresent(text::add);
         Novelty.line(result.tally()).ifPresent(text::add);
+        GapNotice.lines().forEach(text::add);
         return text.toString();
     }
 
@@ -110,8 +111,14 @@ public final class Summary {
                 : Optional.of("  buggify never fired at " + String.join(", ", places));
     }
 
-    /** The line of a single run: seed, outcome, steps, virtual time and hash, whether it passed or failed. */
+    /** The summary of a single run, without a line break at its end. */
     public static String ofSeed(RunResult result) {
+        return Stream.concat(Stream.of(lineOfSeed(result)), GapNotice.lines().stream())
+                .collect(Collectors.joining("\n"));
+    }
+
+    /** The line of a single run: seed, outcome, steps, virtual time and hash, whether it passed or failed. */
+    static String lineOfSeed(RunResult result) {
         var outcome = result.passed() ? "passed" : "failed";
         return "detsim: seed %d %s: %s, %s simulated, hash %s".formatted(result.seed(), outcome,
                 Figures.count(result.steps(), "step"), Figures.seconds(result.nanos()), Figures.hash(result.hash()));

@@ -48,11 +48,16 @@ final class Bench {
     }
 
     String out() {
-        return out.toString(StandardCharsets.UTF_8);
+        return withoutGaps(out.toString(StandardCharsets.UTF_8));
     }
 
     String err() {
-        return err.toString(StandardCharsets.UTF_8);
+        return withoutGaps(err.toString(StandardCharsets.UTF_8));
+    }
+
+    /** The samples are in {@code detsim.share}. Which of them a summary names depends on the tests that this JVM has run before. */
+    private static String withoutGaps(String printed) {
+        return printed.replaceAll("(?m)^  no scheduling points .*\\R", "");
     }
 
     EngineTestKit.Builder kit(DiscoverySelector... selectors) {

@@ -1,9 +1,7 @@
 package dev.detsim.tests.jvm;
 
-import java.io.PrintStream;
 import java.lang.classfile.ClassBuilder;
 import java.lang.classfile.ClassFile;
-import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.attribute.RuntimeVisibleAnnotationsAttribute;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
@@ -12,13 +10,6 @@ import java.util.function.Consumer;
 
 /** Classes that the JVM takes and the rewriter cannot. */
 enum BrokenClass {
-    /** Each read of {@code System.out} becomes longer, until the method has more than 64 KB. */
-    TOO_LARGE("Method too large: broken/TOO_LARGE.method ()V") {
-        @Override
-        byte[] classFile() {
-            return build(b -> b.withMethodBody("method", VOID, ClassFile.ACC_STATIC, BrokenClass::manyReads));
-        }
-    },
     /** The JVM looks into annotations only when somebody asks for them. */
     CORRUPTED_ATTRIBUTE("ArrayIndexOutOfBoundsException") {
         @Override
@@ -34,8 +25,6 @@ enum BrokenClass {
     private static final MethodTypeDesc VOID = MethodTypeDesc.of(ConstantDescs.CD_void);
     private static final MethodTypeDesc NANO_TIME = MethodTypeDesc.of(ConstantDescs.CD_long);
     private static final ClassDesc SYSTEM = ClassDesc.of("java.lang.System");
-    private static final ClassDesc STREAM = PrintStream.class.describeConstable().orElseThrow();
-    private static final int READS = 16_000;
 
     private final String cause;
 
@@ -58,13 +47,6 @@ enum BrokenClass {
     /** Makes a class of this name. */
     byte[] build(Consumer<ClassBuilder> members) {
         return ClassFile.of().build(ClassDesc.ofInternalName(internalName()), members);
-    }
-
-    private static void manyReads(CodeBuilder code) {
-        for (int i = 0; i < READS; i++) {
-            code.getstatic(SYSTEM, "out", STREAM).pop();
-        }
-        code.return_();
     }
 
     /** The attribute comes last and has no annotations: now it says that it has many. */

@@ -1,0 +1,117 @@
+package dev.detsim.agent.statics;
+
+import dev.detsim.agent.rewrite.AccessLevel;
+import dev.detsim.agent.rewrite.Fallbacks;
+import dev.detsim.agent.rewrite.Gap;
+import dev.detsim.agent.rewrite.RaceHooks;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+
+/** Decides which scheduling points each method of a class gets, has them inserted, and notes those that are left out. */
+final class ClassPoints {
+    /** Instructions from which a method gets no points at plain memory by default: HotSpot compiles none above 8,000 bytes. */
+    private static final int LONG = 2_500;
+    private static final List<String> CONCURRENT = List.of("java/util/concurrent/atomic/",
+            "java/util/concurrent/locks/", "java/util/concurrent/Concurrent");
+    private final Site site;
+    private final Request request;
+    private final List<MethodNode> withPoints = new ArrayList<>();
+    private final Set<String> gaps = new TreeSet<>();
+
+    /**
+     * How a class is to be rewritten.
+     *
+     * @param level        the points of the class
+     * @param earlyMonitors the names of the synchronized methods of the project's classes that were loaded before the agent
+     * @param fallbacks    the methods that have been too large
+     */
+    record Request(AccessLevel level, Set<String> earlyMonitors, Fallbacks fallbacks) {
+    }
+
+    ClassPoints(Site site, Request request) {
+        this.site = site;
+        this.request = request;
+    }
+
+    /** Returns whether a class that is being loaded gets points. One that keeps its static state has none by default. */
+    boolean areWanted() {
+        return request.level() != AccessLevel.NONE && (!site.model().keptShared || request.level() == AccessLevel.KEPT);
+    }
+
+    /** Inserts the points into a class that is being loaded. Returns whether it has changed. */
+    boolean insert() {
+        if (areWanted()) {
+            return insertAll();
+        }
+        if (request.level() != AccessLevel.NONE && site.node().methods.stream().anyMatch(ClassPoints::isConcurrent)) {
+            gaps.add(Gap.GENERATED.in(site.node().name));
+        }
+        return false;
+    }
+
+    /** Inserts the points into a class that was loaded before the agent. Returns whether it has changed. */
+    boolean insertLate() {
+        if (request.level() == AccessLevel.NONE) {
+            return false;
+        }
+        EarlyCode early = new EarlyCode(site);
+        boolean changed = insertAll();
+        if (early.removeAdditions() || site.node().methods.stream().anyMatch(SynchronizedMethods::concerns)) {
+            gaps.add(Gap.EARLY_IN_PART.in(site.node().name));
+        }
+        if (RaceHooks.ON) {
+            withPoints.forEach(early::insertRaceHooks);
+        }
+        return changed || RaceHooks.ON;
+    }
+
+    /** Returns the notes on points that were left out. */
+    Set<String> gaps() {
+        return gaps;
+    }
+
+    private boolean insertAll() {
+        boolean changed = request.fallbacks().allowPoints() && PointInserter.insert(site, this::assignLevel);
+        if (!request.earlyMonitors().isEmpty()) {
+            for (MethodNode method : withPoints) {
+                changed |= EarlyCode.insertPointsBeforeCalls(method, request.earlyMonitors());
+            }
+        }
+        return changed;
+    }
+
+    private AccessLevel assignLevel(MethodNode method) {
+        Fallbacks.Step step = request.fallbacks().of(method.name, method.desc);
+        if (step == Fallbacks.Step.NO_POINTS || step == Fallbacks.Step.MINIMAL) {
+            return AccessLevel.NONE;
+        }
+        withPoints.add(method);
+        AccessLevel level = request.level();
+        if (step == Fallbacks.Step.NO_PLAIN_POINTS) {
+            return level == AccessLevel.KEPT ? level : AccessLevel.SHARED;
+        }
+        if (level == AccessLevel.OWN && method.instructions.size() > LONG) {
+            gaps.add(Gap.LONG.in(site.node().name, method.name));
+            return AccessLevel.SHARED;
+        }
+        return level;
+    }
+
+    /** Most generated classes are proxies that only forward calls. Those are not worth a line in the summary. */
+    private static boolean isConcurrent(MethodNode method) {
+        for (AbstractInsnNode i : method.instructions) {
+            if (i.getOpcode() == Opcodes.MONITORENTER || (i instanceof MethodInsnNode call
+                    && call.getOpcode() != Opcodes.INVOKESPECIAL && !call.name.equals(method.name)
+                    && CONCURRENT.stream().anyMatch(call.owner::startsWith))) {
+                return true;
+            }
+        }
+        return SynchronizedMethods.concerns(method);
+    }
+}
