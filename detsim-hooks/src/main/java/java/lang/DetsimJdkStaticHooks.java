@@ -88,7 +88,10 @@ public final class DetsimJdkStaticHooks {
 
     /** Called by such an initialiser when it sets a field. */
     public static void initialize(Object value, String field) {
-        DetsimWorld.current().process().initialize(field, value);
+        DetsimProcess owner = DetsimWorld.current().ownerOf(field);
+        if (owner != null) {
+            owner.initialize(field, value);
+        }
     }
 
     /** Hook of writes: in a world the process keeps the value, and the real field keeps what it has. */

@@ -3,6 +3,7 @@ package dev.detsim.core.process;
 import dev.detsim.core.random.Draws;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A class initialiser that runs inside a world. It runs once in a JVM, in whatever world comes first, so that what it draws
@@ -17,6 +18,7 @@ public final class Initializer {
     private final String className;
     private final DetsimHolderTable caller;
     private final int accesses;
+    private @Nullable DetsimProcess scratch;
 
     /** The initialiser of a class, called by that of another one or null; {@code caller} has used the class first. */
     public Initializer(Initializer outer, String className, DetsimHolderTable caller, int accesses) {
@@ -45,6 +47,22 @@ public final class Initializer {
     /** Whether it is that of a class, given by its internal name. */
     public boolean isOf(String type) {
         return className.replace('.', '/').equals(type);
+    }
+
+    /** Returns the process whose static fields of the JDK this initializer uses when a thread of {@code running} runs it. */
+    public DetsimProcess fieldsIn(SimProcess running) {
+        if (isPerProcess()) {
+            return outer == null ? running : outer.fieldsIn(running);
+        }
+        if (scratch == null) {
+            scratch = running.scratch();
+        }
+        return scratch;
+    }
+
+    /** {@link Statics} computes first values in each process, under names such as {@code java/lang/System.props} that no class has. */
+    private boolean isPerProcess() {
+        return className.indexOf('/') >= 0 && className.indexOf('.') >= 0;
     }
 
     /** The next 64 random bits for a purpose. */

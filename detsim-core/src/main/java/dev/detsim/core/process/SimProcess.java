@@ -71,6 +71,11 @@ public final class SimProcess extends DetsimProcess implements Owner {
         fields.write(field, value);
     }
 
+    /** Returns throwaway static fields for a class initializer that this process triggers. */
+    DetsimProcess scratch() {
+        return new ScratchProcess(this, fields.scratch());
+    }
+
     /** The wall clock of its node. */
     public NodeClock clock() {
         return clock;

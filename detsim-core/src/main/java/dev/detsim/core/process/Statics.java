@@ -4,11 +4,13 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
 
 /** The static fields of the JDK in one process, each from its first read or write on. */
 final class Statics {
     private static final Object NULL = new Object();
+    private static final String PROPERTIES = "java/lang/System.props";
     /** Never iterated. */
     private final Map<String, Object> values = Collections.synchronizedMap(new HashMap<>());
     /** The classes whose initialisers have run again in this process, or run now. */
@@ -19,6 +21,15 @@ final class Statics {
 
     Statics(FirstValues first) {
         this.first = first;
+    }
+
+    /** Returns the fields of a new process that has a copy of this one's system properties. */
+    Statics scratch() {
+        Statics scratch = new Statics(first);
+        if (values.get(PROPERTIES) instanceof Properties properties) {
+            scratch.values.put(PROPERTIES, properties.clone());
+        }
+        return scratch;
     }
 
     Object read(String field, Object real, int begin) {

@@ -20,6 +20,11 @@ public final class Processes {
         this.world = world;
     }
 
+    /** Returns the process of the test body. */
+    public SimProcess body() {
+        return world.nodes().test();
+    }
+
     /** The process of the caller; in the loop the one that threads are being made for. */
     public SimProcess current() {
         SimThread t = world.running();
@@ -28,14 +33,16 @@ public final class Processes {
 
     /**
      * The process whose value of a static field of the JDK the caller has. An initialiser has the fields of its own class as they are
-     * outside, and the loggers: its class may keep one for all worlds.
+     * outside, and the loggers: its class may keep one for all worlds. It has throwaway copies of all other fields.
      */
     @Nullable
-    SimProcess ownerOf(String field) {
+    DetsimProcess ownerOf(String field) {
         SimThread t = world.running();
-        boolean outside = t != null && t.initializer() != null
-                && (field.startsWith(LOGGERS) || t.initializes(field.substring(0, field.lastIndexOf('.'))));
-        return outside ? null : current();
+        if (t == null || t.initializer() == null) {
+            return current();
+        }
+        boolean outside = field.startsWith(LOGGERS) || t.initializes(field.substring(0, field.lastIndexOf('.')));
+        return outside ? null : t.initializer().fieldsIn(current());
     }
 
     /** Makes the threads that {@code action} makes belong to a process. */

@@ -275,7 +275,7 @@ public final class WorldHooks extends DetsimWorld implements HasInbox {
     }
 
     @Override
-    public SimProcess ownerOf(String field) {
+    public DetsimProcess ownerOf(String field) {
         return world.processes.ownerOf(field);
     }
 
