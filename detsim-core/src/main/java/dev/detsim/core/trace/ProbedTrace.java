@@ -72,6 +72,6 @@ public final class ProbedTrace extends Trace {
     /** The findings. */
     @Override
     public Folds folds() {
-        return new Folds(count, marks.marks(), List.copyOf(close));
+        return new Folds(count, marks.marks(), List.copyOf(close), super.folds().outline());
     }
 }

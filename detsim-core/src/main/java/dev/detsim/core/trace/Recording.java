@@ -57,6 +57,12 @@ public record Recording(List<TraceEvent> events, long count, Folds folds, List<P
         return new Recording(events, count, folds, printed, waiting, dated, strikes, switches, last);
     }
 
+    /** Returns a copy whose outline keeps at most {@code most} events. */
+    public Recording thinned(int most) {
+        var thin = new Folds(folds.count(), folds.marks(), folds.close(), folds.outline().thinned(most));
+        return new Recording(events, count, thin, printed, waiting, dated, strikes, switches, writes);
+    }
+
     /** The same, up to where a test failed. */
     public Recording until(Moment failed) {
         return new Recording(failed.events(), failed.count(), folds, printed, failed.waiting(), dated, strikes,

@@ -11,6 +11,7 @@ import jdk.internal.misc.Unsafe;
 public class Trace {
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
     private static final long GAMMA = 0x9E3779B97F4A7C15L;
+    private final Outline outline = new Outline();
     private long hash;
     private boolean closed;
 
@@ -19,11 +20,15 @@ public class Trace {
         if (!closed) {
             long h = (hash ^ value + kind.ordinal()) * GAMMA;
             hash = h ^ h >>> 29;
+            outline.add(kind, hash);
         }
     }
 
     /** Folds two values, in their order. */
     public void fold(Kind kind, long first, long second) {
+        if (kind == Kind.STEP) {
+            outline.step(first);
+        }
         fold(kind, first * 31 + Draws.mix(second));
     }
 
@@ -56,8 +61,8 @@ public class Trace {
         return closed;
     }
 
-    /** The findings of the probe; nothing without one. */
+    /** The outline of the run, and the findings of the probe if there is one. */
     public Folds folds() {
-        return Folds.NONE;
+        return new Folds(0, Folds.NONE.marks(), Folds.NONE.close(), outline);
     }
 }

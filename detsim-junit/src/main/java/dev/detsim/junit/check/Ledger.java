@@ -1,6 +1,7 @@
 package dev.detsim.junit.check;
 
 import dev.detsim.RunResult;
+import dev.detsim.junit.compare.Outlines;
 import dev.detsim.junit.sweep.Listener;
 import dev.detsim.junit.sweep.Seeds;
 import dev.detsim.junit.sweep.Tally;
@@ -11,10 +12,16 @@ import java.util.Map;
 
 /** Records the runs of an evenly spread share of the seeds, and passes everything on to another listener. */
 public final class Ledger implements Listener {
+    /** Number of events, of eight bytes each, that are kept in full. The first seeds get them: they run while the JVM is cold. */
+    private static final long FULL_EVENTS = Math.min(1 << 24, Runtime.getRuntime().maxMemory() / 128);
+    /** Number of events that are kept of each later seed. */
+    private static final int THINNED_EVENTS = 128;
+
     private final double share;
     private final Listener next;
     private final Map<Long, RunResult> noted = new LinkedHashMap<>();
     private long seen;
+    private long events;
 
     /** Notes the first seed and as many more as make up {@code share} of all. */
     public Ledger(double share, Listener next) {
@@ -25,7 +32,8 @@ public final class Ledger implements Listener {
     @Override
     public void ran(RunResult result) {
         if (Math.ceil((seen + 1) * share) > Math.ceil(seen * share)) {
-            noted.put(result.seed(), result);
+            events += Outlines.of(result).size();
+            noted.put(result.seed(), events <= FULL_EVENTS ? result : Outlines.thinned(result, THINNED_EVENTS));
         }
         seen++;
         next.ran(result);

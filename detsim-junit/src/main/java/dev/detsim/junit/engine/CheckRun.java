@@ -4,6 +4,7 @@ import dev.detsim.RunResult;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.junit.check.Ledger;
 import dev.detsim.junit.compare.Divergence;
+import dev.detsim.junit.compare.Outlines;
 import dev.detsim.junit.jvm.Conditions;
 import dev.detsim.junit.jvm.Forks;
 import dev.detsim.junit.jvm.SeedProcesses;
@@ -81,14 +82,16 @@ final class CheckRun {
         return result.all().failed().stream().findFirst().map(failed -> {
             var ran = different.get(failed.seed());
             return new CheckReport.Mismatch(trial.subject(), ledger.first(failed.seed()), ran.result(),
-                    ran.conditions().name(), divergence(ran));
+                    ran.conditions().name(), divergence(ledger.first(failed.seed()), ran));
         });
     }
 
     /** Both JVMs have a history, which may be what matters; or it may be that they have one, and a fresh JVM shows it. */
-    private Optional<Divergence> divergence(Forks.Ran ran) {
+    private Optional<Divergence> divergence(RunResult first, Forks.Ran ran) {
         var sides = new Sides(trial, ran.result().seed());
         return Sides.search(sides.here(), sides.used(ran.conditions().name(), ran.fork()))
-                .or(() -> Sides.search(sides.fresh(), sides.here())).or(sides::searchInCrowds);
+                .or(() -> Sides.search(sides.fresh(), sides.here())).or(sides::searchInCrowds)
+                .or(() -> Outlines.difference(new Outlines.Run("this sweep", first),
+                        new Outlines.Run(ran.conditions().name(), ran.result()), List.of(sides.here())));
     }
 }

@@ -8,6 +8,8 @@ import dev.detsim.core.trace.Moment;
 import dev.detsim.core.trace.RecordingPlan;
 import dev.detsim.core.trace.Watch;
 import dev.detsim.junit.compare.Divergence;
+import dev.detsim.junit.compare.Outlines;
+import dev.detsim.junit.compare.Side;
 import dev.detsim.junit.field.ClassFiles;
 import dev.detsim.junit.field.FailingLines;
 import dev.detsim.junit.jvm.ProcessDied;
@@ -117,7 +119,7 @@ final class Rerun {
             var planned = isReduced && options.planFile().isEmpty() ? options.planWrittenTo(file.name()) : options;
             var again = run(jvm, trial.subject(), planned);
             if (!isSame(first, again)) {
-                return Again.inFreshJvm(again, divergence(first));
+                return Again.inFreshJvm(again, divergence(first, again));
             }
             return Again.inFreshJvm(again, Optional.empty()).taking(
                     isReduced ? reductions(jvm, first, tests, planned) : Map.of());
@@ -157,8 +159,12 @@ final class Rerun {
     }
 
     private Again withoutJvm(RunResult first, RunOptions options, String why) {
-        return canRunHere(first) ? Again.here(runHere(options), why)
-                : Again.never(isHarmful(first) ? STUCK.formatted(why) : why);
+        if (!canRunHere(first)) {
+            return Again.never(isHarmful(first) ? STUCK.formatted(why) : why);
+        }
+        var again = runHere(options);
+        return Again.here(again, why).differing(isSame(first, again) ? Optional.empty()
+                : outlined(first, again, List.of(new Sides(trial, first.seed()).here())));
     }
 
     private boolean canRunHere(RunResult first) {
@@ -171,11 +177,17 @@ final class Rerun {
     }
 
     /** This JVM has a history, which may be what matters. */
-    private Optional<Divergence> divergence(RunResult first) {
+    private Optional<Divergence> divergence(RunResult first, RunResult again) {
         if (!canRunHere(first)) {
-            return Optional.empty();
+            return outlined(first, again, List.of());
         }
         var sides = new Sides(trial, first.seed());
-        return Sides.search(sides.here(), sides.fresh()).or(sides::searchInCrowds);
+        return Sides.search(sides.here(), sides.fresh()).or(sides::searchInCrowds)
+                .or(() -> outlined(first, again, List.of(sides.here())));
+    }
+
+    private static Optional<Divergence> outlined(RunResult first, RunResult again, List<Side> sides) {
+        return Outlines.difference(new Outlines.Run("the first run", first), new Outlines.Run("the second run", again),
+                sides);
     }
 }

@@ -1,6 +1,8 @@
 package dev.detsim.junit.jvm;
 
 import dev.detsim.EscapeError;
+import dev.detsim.RunResult;
+import dev.detsim.junit.compare.Outlines;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
@@ -24,14 +26,18 @@ import org.jspecify.annotations.Nullable;
  * types are.
  */
 public final class Codec {
+    /** Maximum number of events in the stored outline of a failed run. */
+    private static final int STORED_EVENTS = 1 << 14;
+
     private Codec() {
     }
 
-    /** The bytes of a value. */
+    /** The bytes of a value. A result outside a message is meant for a file, which keeps less of its outline. */
     public static byte[] encoded(Object value) throws IOException {
         var bytes = new ByteArrayOutputStream();
         try (var out = new Writer(bytes)) {
-            out.writeObject(value);
+            out.writeObject(value instanceof RunResult run ? Outlines.thinned(run, run.passed() ? 0 : STORED_EVENTS)
+                    : value);
         }
         return bytes.toByteArray();
     }
@@ -126,7 +132,9 @@ public final class Codec {
         @Override
         public Object value() throws ReflectiveOperationException {
             var record = named(type);
-            var types = Stream.of(record.getRecordComponents()).map(RecordComponent::getType).toArray(Class<?>[]::new);
+            // A file from before a component was added has fewer values, for which the record keeps a constructor.
+            var types = Stream.of(record.getRecordComponents()).limit(values.length).map(RecordComponent::getType)
+                    .toArray(Class<?>[]::new);
             var constructor = record.getDeclaredConstructor(types);
             constructor.setAccessible(true);
             return constructor.newInstance(values);

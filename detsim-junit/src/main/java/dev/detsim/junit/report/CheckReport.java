@@ -59,7 +59,7 @@ public final class CheckReport {
         var text = new StringJoiner("\n");
         text.add(TITLE.formatted(seed, FailureReport.course(mismatch.first()), mismatch.where(),
                 FailureReport.course(mismatch.other())));
-        text.add(mismatch.divergence().map(Parting::of).orElse(Parting.NOT_FOUND));
+        text.add(Parting.of(mismatch.divergence(), mismatch.first(), mismatch.other()));
         text.add(again(mismatch));
         text.add("fingerprint: " + fingerprint);
         text.add("knobs: " + knobs.spoken());

@@ -68,6 +68,11 @@ public record Failure(Subject test, RunResult first, Again again, List<RunResult
             return Optional.ofNullable(reductions.get(WHOLE));
         }
 
+        /** Returns a copy with the first difference from the first run. */
+        public Again differing(Optional<Divergence> found) {
+            return new Again(run, remark, found, reductions, third);
+        }
+
         /** The same, with what it takes to fail like that. */
         public Again taking(Map<String, Reduction> found) {
             return new Again(run, remark, divergence, found, third);

@@ -186,9 +186,9 @@ public final class FailureReport {
     }
 
     private static String different(RunResult first, RunResult run, Again again) {
-        var where = again.remark().isEmpty() ? " in a fresh JVM" : "";
+        var where = again.remark().map(remark -> " in this JVM, since " + remark).orElse(" in a fresh JVM");
         return DIFFERENT.formatted(first.seed(), where, course(first), course(run))
-                + "\n" + again.divergence().map(Parting::of).orElse(Parting.NOT_FOUND);
+                + "\n" + Parting.of(again.divergence(), first, run);
     }
 
     /** When and how a run ended. */

@@ -104,8 +104,8 @@ class CheckTest {
                   in this sweep: 10.000000000 s simulated, step 12,345, hash 0123456789abcdf6: it passed
                   in a JVM with -XX:+UseSerialGC -XX:TieredStopAtLevel=1 under load: 10.000000000 s simulated, \
                 step 12,345, hash 0000000000000def: it passed
-                first difference: not found, since the runs did not differ when they were looked at: look for \
-                something that happens once in a JVM, or rarely
+                first difference: one of the runs has no record of its events; run the seed with \
+                -Ddetsim.check=all
                 check again: run dev.detsim.tests.junit.Samples$Outcomes.passes with the VM options -Ddetsim.seed=7 \
                 -Ddetsim.check=all
                 fingerprint:""");

@@ -30,7 +30,8 @@ class LeaksTest {
                 selectMethod(Leaks.class, "processId"), selectMethod(Leaks.class, "raceOfRealThreads"),
                 selectMethod(Leaks.class, "realTimeThatIsSlept"), selectMethod(Leaks.class, "onceInAJvm"),
                 selectMethod(Leaks.class, "nothing"), selectMethod(Leaks.class, "failsAfterOtherSeeds", SIM),
-                selectMethod(Leaks.class, "failsHere"));
+                selectMethod(Leaks.class, "failsHere"), selectMethod(Leaks.class, "onceEver"),
+                selectMethod(Leaks.class, "failsOnceEver"));
     }
 
     /** What a check of these simulations says, by their names; nothing of those that pass. */
@@ -85,6 +86,27 @@ class LeaksTest {
                       step .* DISK \\d+ bytes "leaked true".*
                   in this JVM, after other seeds:
                       step .* DISK \\d+ bytes "leaked false".*""");
+    }
+
+    @Test
+    void differenceThatNeverRecursIsNamedByTheCheck() {
+        assertThat(reports.get("onceEver()")).containsPattern("""
+                (?s)first difference: step \\d+, value \\d+ that was folded into the hash
+                  in this sweep:
+                      step \\d+  thread number \\d+  DISK \\(this run did not recur, .*
+                      step .* DISK \\d+ bytes "leaked false"
+                        at .*Leaks\\.onceEver\\(Leaks\\.java:""");
+    }
+
+    @Test
+    void failureThatNeverRecursHasItsFirstDifferenceNamed() {
+        assertThat(reports.get("failsOnceEver()")).containsPattern("""
+                (?s)DOES NOT REPRODUCE: .*
+                first difference: step \\d+, value \\d+ that was folded into the hash
+                  in the first run:
+                      step \\d+  thread number \\d+  OUTPUT \\(this run did not recur, .*
+                  in the second run:
+                      step .*Leaks\\.failsOnceEver\\(Leaks\\.java:""");
     }
 
     @Test

@@ -131,6 +131,28 @@ public final class Leaks {
         }
     }
 
+    /** Differs in its very first run on this machine, and never again. */
+    @Simulation(seeds = 2)
+    void onceEver() throws Exception {
+        tell(() -> isFirstEver("passes"));
+    }
+
+    /** The same, in a seed that fails. */
+    @Simulation(seeds = 1)
+    void failsOnceEver() throws Exception {
+        if (Detsim.escape("planted", () -> isFirstEver("fails"))) {
+            System.out.println("first");
+            throw new AssertionError("once");
+        }
+        tell(() -> "nothing");
+    }
+
+    private static boolean isFirstEver(String name) throws Exception {
+        boolean isFirst = !Files.exists(Shared.FILE) || !Files.readString(Shared.FILE).contains(name);
+        Files.writeString(Shared.FILE, name, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        return isFirst;
+    }
+
     /** Not a leak. */
     @Simulation(seeds = 3)
     void nothing() throws Exception {
