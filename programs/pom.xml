@@ -47,6 +47,7 @@
     <rocksdb.version>10.1.3</rocksdb.version>
     <snappy.version>1.1.10.7</snappy.version>
     <spring.version>7.0.11</spring.version>
+    <spring-boot.version>4.1.3</spring-boot.version>
     <sqlite.version>3.50.3.0</sqlite.version>
     <tape.version>2.0.0-beta1</tape.version>
     <thrift.version>0.25.0</thrift.version>
@@ -140,6 +141,7 @@
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>dev.detsim</groupId><artifactId>detsim-junit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot</artifactId><version>${spring-boot.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>
 

@@ -1,6 +1,6 @@
 <configuration>
   <appender name="NOWHERE" class="ch.qos.logback.core.helpers.NOPAppender"/>
-  <!-- All worlds of a JVM share it, and its thread. -->
+  <!-- Each process starts its own, with its thread. -->
   <appender name="ASYNC" class="ch.qos.logback.classic.AsyncAppender">
     <queueSize>2</queueSize>
     <appender-ref ref="NOWHERE"/>

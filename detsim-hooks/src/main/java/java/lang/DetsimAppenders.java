@@ -38,30 +38,46 @@ final class DetsimAppenders {
         }
     }
 
-    /** A world has made an appender. */
+    /** Registers a new appender; {@code world} is null outside of worlds. */
     static void add(DetsimWorld world, Object appender) {
         DetsimHashes.identify(appender);
+        System.identityHashCode(appender); // outside of worlds, the VM assigns it
         DetsimMode.enterReal();
         try {
             for (Made gone = (Made) GONE.poll(); gone != null; gone = (Made) GONE.poll()) {
                 ALL.computeIfPresent(gone.hash, (hash, first) -> first.alive());
             }
             ALL.compute(DetsimHashes.stored(appender),
-                    (hash, first) -> new Made(appender, hash, new WeakReference<>(world), first));
+                    (hash, first) -> new Made(appender, hash, world == null ? null : new WeakReference<>(world),
+                            first));
         } finally {
             DetsimMode.exitReal();
         }
     }
 
-    /** Whether no world has made it: then it is shared with the rest of the JVM. */
+    /**
+     * Whether no world has made it: then it is shared with the rest of the JVM. An appender of a process's own Logback is unknown only
+     * if no constructor ran, as for a Mockito spy.
+     */
     static boolean isShared(Object appender) {
-        return find(appender) == null;
+        Made made = find(appender);
+        return made == null ? appender.getClass().getClassLoader() == null || isLogbackShared() : made.world == null;
+    }
+
+    /** Returns whether all processes share the static state of Logback. */
+    static boolean isLogbackShared() {
+        DetsimMode.enterReal();
+        try {
+            return DetsimClasses.kept == null || DetsimClasses.kept.test("ch/qos/logback/core/Appender");
+        } finally {
+            DetsimMode.exitReal();
+        }
     }
 
     /** Whether it was made in another world than this one, which is null for code outside of worlds. */
     static boolean isOfAnother(Object appender, DetsimWorld world) {
         Made made = find(appender);
-        return made != null && (world == null || !made.world.refersTo(world));
+        return made != null && made.world != null && (world == null || !made.world.refersTo(world));
     }
 
     private static Made find(Object appender) {

@@ -6,8 +6,7 @@ import jdk.internal.reflect.CallerSensitive;
 import jdk.internal.reflect.Reflection;
 
 /**
- * The hooks of loggers: those of {@code System.getLogger}, and those of SLF4J, which all worlds share like most
- * appenders of Logback.
+ * The hooks of loggers: those of {@code System.getLogger}, and those of SLF4J where all worlds share it.
  */
 public final class DetsimLoggerHooks {
     /** The {@code LoggerFactory} that was last set up. */
@@ -16,7 +15,7 @@ public final class DetsimLoggerHooks {
     private DetsimLoggerHooks() {
     }
 
-    /** Exit of an appender's constructor: an appender that is made in a world belongs to it. */
+    /** Exit of a constructor: an object that is made in a world belongs to it. */
     public static void made(Object appender) {
         DetsimWorld w = DetsimWorld.current();
         if (w != null) {
@@ -26,52 +25,28 @@ public final class DetsimLoggerHooks {
 
     /**
      * Head of an appender's call. Appenders that belong to no world are shared with the rest of the JVM, and work in
-     * real mode.
+     * real mode. A caller that is in real mode already nests it, because the end of the call leaves one level.
      */
     public static void enterShared(Object appender) {
-        if (DetsimAppenders.isShared(appender)) {
+        DetsimCarrier c = DetsimCarrier.current();
+        if (c != null && (c.real > 0 || DetsimAppenders.isShared(appender))) {
             DetsimMode.enterReal();
         }
     }
 
-    /**
-     * An appender of Logback is given an event. It leaves it alone if it belongs to another world than the one that logs. What one of the
-     * world's own prints is seen anyway.
-     */
-    public static boolean appended(Object appender, Object event) {
-        DetsimWorld w = DetsimWorld.current();
-        if (!DetsimAppenders.isShared(appender)) {
-            return DetsimAppenders.isOfAnother(appender, w);
-        }
-        if (w != null) {
-            w.logged(event, null);
-        }
-        return false;
-    }
-
-    /** {@code System.out} as loggers see it that print there. */
+    /** {@code System.out} as slf4j-simple sees it. */
     public static PrintStream out(PrintStream real) {
-        DetsimCarrier c = DetsimCarrier.current();
-        return isShared(c) ? DetsimConsole.of(c, c.outer.out(real), real) : DetsimOutputHooks.out(real);
+        return DetsimOutputHooks.consoleOut(real);
     }
 
     /** The same for {@code System.err}. */
     public static PrintStream err(PrintStream real) {
-        DetsimCarrier c = DetsimCarrier.current();
-        return isShared(c) ? DetsimConsole.of(c, c.outer.err(real), real) : DetsimOutputHooks.err(real);
+        return DetsimOutputHooks.consoleErr(real);
     }
 
-    /** Whether a thread of a world is in a logger that works in real mode. */
-    private static boolean isShared(DetsimCarrier c) {
-        return c != null && c.real > 0 && c.outer != null && c.current != null;
-    }
-
-    /** A logger has come back, and so have its locks. */
+    /** slf4j-simple has written a line and released its lock. */
     public static void printed() {
-        DetsimCarrier c = DetsimCarrier.current();
-        if (c != null && c.inside != null && c.current != null) {
-            DetsimConsole.deliver(c.current);
-        }
+        DetsimOutputHooks.printed();
     }
 
     /** A logger of slf4j-simple writes a line. */

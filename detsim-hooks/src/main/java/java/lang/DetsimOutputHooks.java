@@ -1,8 +1,10 @@
 package java.lang;
 
 import java.io.PrintStream;
+import jdk.internal.reflect.CallerSensitive;
+import jdk.internal.reflect.Reflection;
 
-/** The hooks of {@code System.out} and {@code System.err}. */
+/** The hooks of {@code System.out} and {@code System.err}, and those of Logback. */
 public final class DetsimOutputHooks {
     private DetsimOutputHooks() {
     }
@@ -45,5 +47,166 @@ public final class DetsimOutputHooks {
     /** Before {@code Throwable.printStackTrace} returns. */
     public static void endTrace(Throwable thrown, PrintStream on) {
         DetsimStackPrint.end(on);
+    }
+
+    // Logback
+
+    /** Exit of the constructor of an appender. One that is created in a world belongs to it. */
+    public static void made(Object appender) {
+        DetsimWorld w = DetsimWorld.current();
+        if (w != null || !DetsimAppenders.isLogbackShared()) {
+            DetsimAppenders.add(w, appender);
+        }
+        if (w != null && DetsimLogback.is(appender, DetsimLogback.FILE)) {
+            DetsimLogging.current().writesFiles = true;
+        }
+    }
+
+    /** The same for a logger's list of appenders. */
+    public static void madeList(Object list, Object[] model) {
+        made(list);
+    }
+
+    /**
+     * An appender of Logback is given an event. It leaves it alone if it belongs to another world than the one that logs. What one of the
+     * world's own prints is seen anyway.
+     */
+    public static boolean appended(Object appender, Object event) {
+        DetsimWorld w = DetsimWorld.current();
+        if (!DetsimAppenders.isShared(appender)) {
+            DetsimCarrier c = DetsimCarrier.current();
+            return DetsimAppenders.isOfAnother(appender, c == null ? null : c.home);
+        }
+        if (w != null) {
+            w.logged(event, null);
+        }
+        return false;
+    }
+
+    /** {@code System.out} as loggers see it that print there. */
+    public static PrintStream consoleOut(PrintStream real) {
+        DetsimCarrier c = DetsimCarrier.current();
+        return isShared(c) ? DetsimConsole.of(c, c.outer.out(real), real) : out(real);
+    }
+
+    /** The same for {@code System.err}. */
+    public static PrintStream consoleErr(PrintStream real) {
+        DetsimCarrier c = DetsimCarrier.current();
+        return isShared(c) ? DetsimConsole.of(c, c.outer.err(real), real) : err(real);
+    }
+
+    /** Whether a thread of a world is in a logger that works in real mode. */
+    private static boolean isShared(DetsimCarrier c) {
+        return c != null && c.real > 0 && c.outer != null && c.current != null;
+    }
+
+    /** A logger has come back, and so have its locks. */
+    public static void printed() {
+        DetsimCarrier c = DetsimCarrier.current();
+        if (c != null && c.inside != null && c.current != null) {
+            DetsimConsole.deliver(c.current);
+        }
+    }
+
+    /**
+     * Entry of {@code LoggerFactory.getILoggerFactory}. The initializer of a shared class gets the loggers of the JVM, which outlive the
+     * world and must be configured in real mode. The lock keeps SLF4J from handing out substitute loggers meanwhile.
+     */
+    @CallerSensitive
+    public static Object sharedFactory() throws NoSuchMethodException {
+        if (!DetsimMode.inWorld() || DetsimHolderTable.current() != DetsimHolderTable.OUTSIDE) {
+            return null;
+        }
+        Class<?> factory = Reflection.getCallerClass();
+        DetsimMode.enterReal();
+        try {
+            synchronized (factory) {
+                return DetsimLogback.invoke(factory.getMethod("getILoggerFactory"), null);
+            }
+        } finally {
+            DetsimMode.exitReal();
+        }
+    }
+
+    /** Result of {@code LoggerFactory.getILoggerFactory}. */
+    public static Object factory(Object factory) {
+        if (factory != null && factory.getClass().getName().equals(DetsimLogback.CONTEXT)) {
+            DetsimLogging.current().context = factory;
+        }
+        return factory;
+    }
+
+    /** Result of {@code LoggerContext.getLogger}. The hash of a logger that worlds share must not depend on which asks first. */
+    public static Object logger(Object logger) {
+        return DetsimMode.inWorld() && DetsimHolderTable.current() == DetsimHolderTable.OUTSIDE
+                ? DetsimLoggerHooks.shared(logger) : logger;
+    }
+
+    /** Exit of {@code Logger.addAppender}. */
+    public static void attached(Object logger, Object appender) {
+        DetsimMode.enterReal();
+        try {
+            DetsimLogging.current().capture(logger, appender);
+        } finally {
+            DetsimMode.exitReal();
+        }
+    }
+
+    /** Result of {@code Logger.getAppender}. Configured consoles and files never capture, since each node has its own. */
+    public static Object fetched(Object appender, Object logger) {
+        DetsimMode.enterReal();
+        try {
+            if (appender != null && !DetsimLogback.reaches(appender, DetsimLogback.STREAM)) {
+                DetsimLogging.current().capture(logger, appender);
+            }
+            return appender;
+        } finally {
+            DetsimMode.exitReal();
+        }
+    }
+
+    /** Head of {@code Logger.setLevel}. */
+    public static void levelSet(Object logger, Object level) {
+        DetsimMode.enterReal();
+        try {
+            DetsimLogging.current().levelSet(logger, level);
+        } finally {
+            DetsimMode.exitReal();
+        }
+    }
+
+    /** Entry of the turbo filters for a message with at most one argument, or an array of them. */
+    public static Object filtered(Object context, Object marker, Object logger, Object level, Object format,
+            Object argument, Object thrown) {
+        return DetsimLogCapture.isPossible() ? DetsimLogCapture.decision(logger, level) : null;
+    }
+
+    /** The same for a message with two arguments. */
+    public static Object filteredPair(Object context, Object marker, Object logger, Object level, Object format,
+            Object first, Object second, Object thrown) {
+        return filtered(context, marker, logger, level, format, first, thrown);
+    }
+
+    /** Entry of {@code Logger.callAppenders}. */
+    public static boolean captured(Object logger, Object event) {
+        return DetsimLogCapture.isPossible() && DetsimLogCapture.deliver(logger, event);
+    }
+
+    /** Exit of {@code Logger.callAppenders}. An event that goes to a file but to no console still belongs in the failure report. */
+    public static void filed(Object logger, Object event) {
+        DetsimWorld w = DetsimWorld.current();
+        if (w != null && DetsimLogging.current().writesFiles && isOnlyInFiles(logger)) {
+            w.logged(event, null);
+        }
+    }
+
+    private static boolean isOnlyInFiles(Object logger) {
+        DetsimMode.enterReal();
+        try {
+            return DetsimLogback.reaches(logger, DetsimLogback.FILE)
+                    && !DetsimLogback.reaches(logger, DetsimLogback.CONSOLE);
+        } finally {
+            DetsimMode.exitReal();
+        }
     }
 }

@@ -22,6 +22,8 @@ public abstract class DetsimProcess {
 
     /** What it has of simulated native libraries; null before it has used any. Set by the core. */
     public Object natives;
+    /** The state of its Logback. Set by the core. */
+    public DetsimLogging logging;
     /** What it does when it gets signals. */
     public final DetsimSignals signals = new DetsimSignals();
 

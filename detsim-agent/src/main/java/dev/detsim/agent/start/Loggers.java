@@ -10,12 +10,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The classes of SLF4J and Logback. All worlds share them, unless the user wants each process to have its own, or runs ordinary tests in
- * worlds: those may look at their log as if they had the JVM for themselves.
+ * The classes of SLF4J and Logback. Each process has its own, unless the user shares them. SLF4J without a provider is shared, too: it has
+ * no levels or appenders, and every process would search the class path and print the same warning.
  */
 final class Loggers {
     private static final List<String> PACKAGES = List.of("org.slf4j.", "ch.qos.logback.");
     private static final String OWN = PACKAGES.stream().map(name -> ",-" + name).collect(Collectors.joining());
+    private static final String FACTORY = "org/slf4j/LoggerFactory";
     /** The knobs that let ordinary tests run in worlds. */
     private static final List<String> KNOBS = List.of("detsim.all", "detsim.hunt");
     private static final Set<String> OFF = Set.of("false", "no", "off", "none", "0");
@@ -31,13 +32,48 @@ final class Loggers {
     }
 
     /**
-     * The value of {@code detsim.share}, with what ordinary tests need. That has to be known from the first class on: Surefire loads a test
-     * before there is an engine, and how a class is rewritten depends on those that it calls.
+     * The value of {@code detsim.share}, with the loggers taken off where processes have their own. That has to be known from the first
+     * class on: Surefire loads a test before there is an engine, and how a class is rewritten depends on those that it calls.
      */
     static @Nullable String share() {
         String asked = System.getProperty(ShareList.PROPERTY);
-        boolean isOfTheUser = asked != null && PACKAGES.stream().anyMatch(asked::contains);
-        return isOfTheUser || !hasOrdinaryTests() ? asked : Objects.toString(asked, "") + OWN;
+        if (asked != null && isSharedBy(asked)) {
+            return asked;
+        }
+        if (DetsimClasses.early.contains(FACTORY)) {
+            return shareLoaded(asked);
+        }
+        return hasOrdinaryTests() || !Provider.IS_MISSING ? Objects.toString(asked, "") + OWN : asked;
+    }
+
+    private static boolean isSharedBy(String names) {
+        for (String part : names.split(",", -1)) {
+            String name = part.strip();
+            if (contain(name) || name.endsWith(".") && PACKAGES.stream().anyMatch(own -> own.startsWith(name))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** An agent that attaches after SLF4J was loaded cannot separate it. The property tells the JVMs that run a seed again. */
+    private static String shareLoaded(@Nullable String asked) {
+        String names = (asked == null ? "" : asked + ",") + PACKAGES.stream()
+                .filter(name -> ClassPath.has(name.replace('.', '/'))).collect(Collectors.joining(","));
+        if (isSharedBy(names)) {
+            System.setProperty(ShareList.PROPERTY, names);
+        }
+        return names;
+    }
+
+    /** Nested, so that the class path is searched only once, and only if needed. */
+    private static final class Provider {
+        /** False if SLF4J itself is not visible, since another class loader may have both. */
+        static final boolean IS_MISSING = ClassPath.has(FACTORY + ".class")
+                && !ClassPath.has("META-INF/services/org.slf4j.spi.SLF4JServiceProvider")
+                && !ClassPath.has("org/slf4j/impl/StaticLoggerBinder.class")
+                && !ClassPath.has("ch/qos/logback/core/Appender.class")
+                && System.getProperty("slf4j.provider") == null;
     }
 
     private static boolean hasOrdinaryTests() {

@@ -85,12 +85,13 @@ class JdkNeedsTest {
                         + " which members it needs");
     }
 
-    /** Otherwise a name could be missing from what is checked. */
+    /** Otherwise a name could be missing from what is checked. {@code DetsimLogback} reads fields of Logback, not of the JDK. */
     @Test
     void hooksFindMembersNowhereElse() {
         Set<String> lookups = Set.of("getDeclaredField", "getDeclaredMethod");
+        Set<String> allowed = Set.of("java/lang/DetsimMembers", "java/lang/DetsimLogback");
         assertThat(ProductFiles.hooks()).allSatisfy((name, classFile) -> assertThat(callsOfClass(classFile))
-                .filteredOn(call -> !name.equals("java/lang/DetsimMembers")).doesNotContainAnyElementsOf(lookups));
+                .filteredOn(call -> !allowed.contains(name)).doesNotContainAnyElementsOf(lookups));
         assertThat(callsOfClass(ProductFiles.hooks().get("java/lang/DetsimMembers"))).contains("getDeclaredField");
     }
 

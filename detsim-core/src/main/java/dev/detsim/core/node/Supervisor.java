@@ -87,9 +87,11 @@ final class Supervisor {
 
     private SimProcess newProcess(DetsimHolderTable statics) {
         incarnations++;
-        return new SimProcess(host, incarnations, statics, settings,
+        SimProcess made = new SimProcess(host, incarnations, statics, settings,
                 new SimProcess.Birth(idOf(statics), world.numbersOf(host, incarnations), clock, world.date,
                         world.now(), files(statics)));
+        made.logging = new DetsimLogging(statics, statics == body ? null : world.processes.body().logging);
+        return made;
     }
 
     /** The test itself may open as many as it likes: it may have the clients of all nodes. */

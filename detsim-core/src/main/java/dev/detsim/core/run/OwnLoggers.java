@@ -4,9 +4,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * SLF4J and Logback as classes with static state for each process, like all others. Worlds that simulate clusters share them, since many
- * nodes would set up their loggers anew in each seed; an ordinary test may look at its log and change levels as if it had the JVM for
- * itself.
+ * Gives each ordinary test its own SLF4J, even where simulations share it because it has no provider: the test may install one, or use
+ * SLF4J's static state as if it had the JVM to itself.
  */
 public final class OwnLoggers {
     private static final String PROPERTY = "detsim.share";

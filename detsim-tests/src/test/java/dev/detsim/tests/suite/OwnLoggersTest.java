@@ -32,13 +32,13 @@ class OwnLoggersTest {
         assertThat(run(Stream.of("-Ddetsim.all=true"))).startsWith("2 tests passed, failures: []");
     }
 
-    /** The class was loaded when nobody knew that it is to run in worlds: all of its loggers are as it took them to be. */
+    /** SLF4J without a provider is shared by default, and stays so if a class was loaded before it was known to be an ordinary test. */
     @Test
     void theyAreSharedByWhomAsksTooLate() throws Exception {
-        assertThat(run(Stream.of())).last().isEqualTo("shared: ,org.slf4j.");
+        assertThat(run(Stream.of(), System.getProperty("java.class.path"))).last().isEqualTo("shared: ,org.slf4j.");
     }
 
-    /** Shared on request, as those of simulated clusters are: then the worlds are in each other's way. */
+    /** Shared on request: then the worlds are in each other's way. */
     @Test
     void whoSharesThemIsDisturbed() throws Exception {
         assertThat(run(Stream.of("-Ddetsim.share=org.slf4j.,ch.qos.logback."))).first().asString()
@@ -46,9 +46,13 @@ class OwnLoggersTest {
     }
 
     private List<String> run(Stream<String> more) throws Exception {
+        return run(more, classPath());
+    }
+
+    private List<String> run(Stream<String> more, String classPath) throws Exception {
         var configuration = Files.writeString(directory.resolve("logback.xml"), CONFIGURATION);
         var options = Stream.of(AnotherJvm.agent(), more, Stream.of("-Dlogback.configurationFile=" + configuration,
-                "-Daudit=" + directory.resolve("audit.log"), "-cp", classPath())).flatMap(part -> part).toList();
+                "-Daudit=" + directory.resolve("audit.log"), "-cp", classPath)).flatMap(part -> part).toList();
         return AnotherJvm.run(options, OwnLoggers.class, List.of()).succeeded().stream()
                 .filter(line -> line.contains("tests passed") || line.startsWith("shared: ")).toList();
     }
