@@ -1,8 +1,5 @@
 package java.lang;
 
-import java.util.Hashtable;
-import java.util.Vector;
-import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 
 /**
@@ -10,15 +7,6 @@ import jdk.internal.vm.annotation.ForceInline;
  * a number of accesses, and the world is asked when they are used up, so that all others cost a subtraction.
  */
 public final class DetsimAccessPoints {
-    private static final String CONCURRENT = "java.util.concurrent";
-    /** What all wrappers of {@code Collections.synchronizedList} and its like extend. */
-    private static final Class<?> COLLECTION = DetsimMembers.type("java.util.Collections$SynchronizedCollection");
-    private static final Class<?> MAP = DetsimMembers.type("java.util.Collections$SynchronizedMap");
-    /** Classes of objects that were called, and are made for several threads. */
-    private static final DetsimClassSet FOR_SEVERAL = new DetsimClassSet();
-    /** Those that are not. */
-    private static final DetsimClassSet FOR_ONE = new DetsimClassSet();
-
     /** Which accesses are points in this JVM, in a word. Set by the agent. */
     public static volatile String level = "off";
 
@@ -164,38 +152,6 @@ public final class DetsimAccessPoints {
     }
 
     private static boolean isShared(Object target) {
-        if (target == null) {
-            return false;
-        }
-        Class<?> type = target.getClass();
-        return !FOR_ONE.has(type) && (FOR_SEVERAL.has(type) || isForSeveral(target, type))
-                || DetsimWorld.current().hasCallPoints && DetsimObjectKinds.of(target) == DetsimObjectKinds.THREAD_SAFE;
-    }
-
-    /** Whether an object's class is made for several threads, which is remembered. */
-    @DontInline
-    private static boolean isForSeveral(Object target, Class<?> type) {
-        DetsimMode.enterReal();
-        try {
-            boolean isForSeveral = extendsShared(target);
-            DetsimHashes.identify(type);
-            (isForSeveral ? FOR_SEVERAL : FOR_ONE).add(type);
-            return isForSeveral;
-        } finally {
-            DetsimMode.exitReal();
-        }
-    }
-
-    /** Whether an object's class, or that of the JDK which it extends, is made for several threads. */
-    private static boolean extendsShared(Object target) {
-        if (target instanceof Vector || target instanceof Hashtable || COLLECTION.isInstance(target)
-                || MAP.isInstance(target)) {
-            return true;
-        }
-        Class<?> type = target.getClass();
-        while (type.getClassLoader() != null) {
-            type = type.getSuperclass();
-        }
-        return CONCURRENT.equals(type.getPackageName());
+        return target != null && DetsimObjectKinds.isThreadSafe(target, DetsimWorld.current().hasCallPoints);
     }
 }

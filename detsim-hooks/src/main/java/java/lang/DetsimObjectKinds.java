@@ -4,8 +4,10 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.Enumeration;
+import java.util.Hashtable;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.Vector;
 import java.util.function.ToIntFunction;
 import jdk.internal.misc.Unsafe;
 import jdk.internal.vm.annotation.DontInline;
@@ -28,6 +30,9 @@ public final class DetsimObjectKinds {
     public static volatile ToIntFunction<Class<?>> classifier;
 
     private static final Unsafe U = Unsafe.getUnsafe();
+    /** What all wrappers of {@code Collections.synchronizedList} and its like extend. */
+    private static final Class<?> COLLECTION = DetsimMembers.type("java.util.Collections$SynchronizedCollection");
+    private static final Class<?> MAP = DetsimMembers.type("java.util.Collections$SynchronizedMap");
     private static final int LENGTH = 1 << 14;
     /** Bounds the search through wrappers of wrappers. */
     private static final int MAX_DEPTH = 16;
@@ -38,13 +43,15 @@ public final class DetsimObjectKinds {
     private static final class Entry {
         final Class<?> type;
         final int kind;
-        /** The offsets of the fields that hold a wrapped collection. */
+        final boolean isThreadSafeInFormat1;
+        /** The offsets of the fields that may hold a thread-safe collection, or null if there are none. */
         final long[] delegates;
 
         Entry(Class<?> type, int kind, long[] delegates) {
             this.type = type;
             this.kind = kind;
             this.delegates = delegates;
+            isThreadSafeInFormat1 = isThreadSafeInFormat1(type);
         }
     }
 
@@ -53,20 +60,27 @@ public final class DetsimObjectKinds {
 
     /** Returns the kind of an object, which may be null. */
     static int of(Object target) {
-        return of(target, MAX_DEPTH);
+        return target == null ? NONE : kind(target, entry(target.getClass()), MAX_DEPTH);
     }
 
-    private static int of(Object target, int depth) {
-        if (target == null || depth == 0) {
-            return NONE;
-        }
+    /** Returns whether a collection is thread-safe; without {@code hasCallPoints}, by the narrower rule of plan format 1. */
+    static boolean isThreadSafe(Object target, boolean hasCallPoints) {
         Entry entry = entry(target.getClass());
+        return entry.isThreadSafeInFormat1 || hasCallPoints && kind(target, entry, MAX_DEPTH) == THREAD_SAFE;
+    }
+
+    private static int kind(Object target, Entry entry, int depth) {
+        return entry.delegates != null && depth > 0 && wrapsThreadSafe(target, entry, depth) ? THREAD_SAFE : entry.kind;
+    }
+
+    private static boolean wrapsThreadSafe(Object wrapper, Entry entry, int depth) {
         for (long offset : entry.delegates) {
-            if (of(U.getReference(target, offset), depth - 1) == THREAD_SAFE) {
-                return THREAD_SAFE;
+            Object wrapped = U.getReference(wrapper, offset);
+            if (wrapped != null && kind(wrapped, entry(wrapped.getClass()), depth - 1) == THREAD_SAFE) {
+                return true;
             }
         }
-        return entry.kind;
+        return false;
     }
 
     private static Entry entry(Class<?> type) {
@@ -87,7 +101,7 @@ public final class DetsimObjectKinds {
         DetsimMode.enterReal();
         try {
             int kind = classifier.applyAsInt(type);
-            Entry entry = new Entry(type, kind, kind == PLAIN ? delegates(type) : new long[0]);
+            Entry entry = new Entry(type, kind, kind == PLAIN ? delegates(type) : null);
             DetsimHashes.identify(type);
             add(entry);
             return entry;
@@ -120,12 +134,25 @@ public final class DetsimObjectKinds {
                 }
             }
         }
-        return offsets;
+        return offsets.length == 0 ? null : offsets;
     }
 
+    /** Excludes the JDK's plain collections, such as the list behind an {@code ArrayList}'s iterator. They are cloneable, and wrappers are not. */
     private static boolean mayBeThreadSafe(Class<?> declared) {
-        return Iterable.class.isAssignableFrom(declared) || Map.class.isAssignableFrom(declared)
+        boolean isCollection = Iterable.class.isAssignableFrom(declared) || Map.class.isAssignableFrom(declared)
                 || Map.Entry.class.isAssignableFrom(declared) || Iterator.class.isAssignableFrom(declared)
                 || Enumeration.class.isAssignableFrom(declared);
+        boolean isPlainCollection = Cloneable.class.isAssignableFrom(declared) && classifier.applyAsInt(declared) == PLAIN;
+        return isCollection && !isPlainCollection;
+    }
+
+    private static boolean isThreadSafeInFormat1(Class<?> type) {
+        Class<?> ofJdk = type;
+        while (ofJdk.getClassLoader() != null) {
+            ofJdk = ofJdk.getSuperclass();
+        }
+        return Vector.class.isAssignableFrom(type) || Hashtable.class.isAssignableFrom(type)
+                || COLLECTION.isAssignableFrom(type) || MAP.isAssignableFrom(type)
+                || ofJdk.getPackageName().equals("java.util.concurrent");
     }
 }

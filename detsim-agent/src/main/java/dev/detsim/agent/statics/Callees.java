@@ -30,7 +30,8 @@ final class Callees {
         if (JdkPackages.contains(call.owner)) {
             return new Callee.Jdk(call.owner);
         }
-        boolean isNeverInherited = call.name.equals(Names.INIT) || call.name.equals(Names.GET)
+        // A name that begins with $ was added by detsim or by a coverage tool, and is missing from the model.
+        boolean isNeverInherited = call.name.equals(Names.INIT) || call.name.startsWith("$")
                 || call.name.startsWith("lambda$") || Names.isHolder(call.owner);
         ClassModel owner = isNeverInherited || !hasOnlyJdkTypes(call.desc) ? null : classes.apply(call.owner);
         if (owner == null) {

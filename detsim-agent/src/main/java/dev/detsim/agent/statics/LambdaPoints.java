@@ -2,6 +2,7 @@ package dev.detsim.agent.statics;
 
 import dev.detsim.agent.rewrite.AccessLevel;
 import dev.detsim.agent.rewrite.CallPoints;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
@@ -18,6 +19,10 @@ final class LambdaPoints {
 
     /** Returns the class with its points, or null if it needs none. */
     static byte @Nullable [] insert(byte[] classFile, AccessLevel level, Hierarchy classes) {
+        // Most lambda classes only call the lambda's body. They are recognised without loading ASM, which a cached start never needs.
+        if (new String(classFile, StandardCharsets.ISO_8859_1).contains("lambda$")) {
+            return null;
+        }
         ClassNode node = new ClassNode();
         new ClassReader(classFile).accept(node, 0);
         Callees callees = new Callees(classes::get);
@@ -26,7 +31,9 @@ final class LambdaPoints {
             boolean forwards = !method.name.startsWith("<") && !method.name.equals("writeReplace");
             changed |= forwards && new CallPoints(method, level, callees::of).insertAll();
         }
-        if (!changed) {
+        int hostEnd = node.name.indexOf("$$Lambda");
+        // A host without a class file was generated at run time. It shares its static state, and so has no points.
+        if (!changed || hostEnd > 0 && classes.get(node.name.substring(0, hostEnd)) == null) {
             return null;
         }
         ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);

@@ -37,11 +37,16 @@ final class PointInserter {
                 Predicate<AbstractInsnNode> isProbe = Probes.of(method)::have;
                 CallPoints calls = new CallPoints(method, level, callees::of);
                 changed |= new AccessPoints(method, level, site::modifiers, isProbe).insert();
-                changed |= calls.insertRemaining();
+                changed |= !listsConstants(site, method) && calls.insertRemaining();
                 changed |= RaceHooks.ON && new RaceHooks(site.node(), method, level, site::modifiers, isProbe).insert();
             }
         }
         return changed;
+    }
+
+    /** The JDK calls an enum's {@code values()} once in a JVM and keeps the result, so only the first world would see a point there. */
+    private static boolean listsConstants(Site site, MethodNode method) {
+        return site.model().isEnum() && method.name.equals("values") && method.desc.startsWith("()");
     }
 
     /** Excludes the JVM's initialiser, which only the first process runs, and methods that detsim or a coverage tool added. */

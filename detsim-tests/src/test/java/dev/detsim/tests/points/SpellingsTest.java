@@ -2,8 +2,12 @@ package dev.detsim.tests.points;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.RunResult;
 import dev.detsim.SimBody;
 import dev.detsim.Simulator;
+import dev.detsim.core.plan.PlanText;
+import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.run.Worlds;
 import dev.detsim.tests.points.spellings.Spellings;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -106,14 +110,19 @@ class SpellingsTest {
         assertThat(winners(Source.JAR, "ByteBuffer", false)).containsOnly(1);
     }
 
+    /** In a new class loader, each access is a point, so any work that only the first run does changes its hash. */
     @Test
     void theFirstRunOfASeedEqualsTheSecond() throws Exception {
-        try (var fresh = new URLClassLoader(library.getURLs(), library.getParent())) {
+        URL classes = Spellings.class.getProtectionDomain().getCodeSource().getLocation();
+        var eachAccess = RunOptions.of(PlanText.parse("format 2\nswitches accesses 0 starts 0 others 0 with plain memory"));
+        try (var fresh = new URLClassLoader(new URL[] {classes}, ClassLoader.getPlatformClassLoader())) {
             Method race = fresh.loadClass(Spellings.class.getName()).getMethod("winners", String.class, boolean.class);
-            for (String name : Spellings.threadSafe()) {
+            for (String name : Stream.concat(Spellings.threadSafe().stream(), Spellings.plain().stream()).toList()) {
                 SimBody body = _ -> race.invoke(null, name, false);
+                RunResult first = Worlds.run(eachAccess, body);
 
-                assertThat(Simulator.seed(2).run(body).hash()).as(name).isEqualTo(Simulator.seed(2).run(body).hash());
+                assertThat(first.failure()).as(name).isEmpty();
+                assertThat(Worlds.run(eachAccess, body).hash()).as(name).isEqualTo(first.hash());
             }
         }
     }

@@ -22,6 +22,10 @@ final class PlainObjects {
 
     static final class Cache extends LinkedHashMap<String, String> {}
     static final class Box { int value; }
+    enum Seat {
+        AISLE, WINDOW
+    }
+
     interface Names { boolean isEmpty(); void clear(); }
     static final class NameList extends ArrayList<String> implements Names {}
 
@@ -70,6 +74,10 @@ final class PlainObjects {
             var a = EnumSet.noneOf(TimeUnit.class);
             var unit = TimeUnit.DAYS;
             return new Claim(a::isEmpty, () -> a.add(unit));
+        });
+        all.put("constants of an own enum", () -> {
+            var a = new ArrayList<Seat>();
+            return new Claim(a::isEmpty, () -> a.addAll(EnumSet.allOf(Seat.class)));
         });
         all.put("CRC32", () -> {
             var a = new CRC32();
