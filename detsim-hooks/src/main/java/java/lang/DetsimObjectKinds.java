@@ -142,7 +142,8 @@ public final class DetsimObjectKinds {
         boolean isCollection = Iterable.class.isAssignableFrom(declared) || Map.class.isAssignableFrom(declared)
                 || Map.Entry.class.isAssignableFrom(declared) || Iterator.class.isAssignableFrom(declared)
                 || Enumeration.class.isAssignableFrom(declared);
-        boolean isPlainCollection = Cloneable.class.isAssignableFrom(declared) && classifier.applyAsInt(declared) == PLAIN;
+        boolean isPlainCollection =
+                Cloneable.class.isAssignableFrom(declared) && classifier.applyAsInt(declared) == PLAIN;
         return isCollection && !isPlainCollection;
     }
 

@@ -51,7 +51,7 @@ final class CheckRun {
     /** Runs those that are in the ledger. */
     Outcome run(SeedProcesses jvms, Ledger ledger, Listener listener, Predicate<Tally> enough) {
         var seeds = ledger.reversed();
-        var others = Conditions.others();
+        var others = Conditions.others().stream().map(trial::withPlanOptions).toList();
         var conditions = others.subList(0, Math.clamp(seeds.count() / SEEDS_FOR_ANOTHER_JVM, 1, others.size()));
         try (var forks = new Forks(jvms, trial.subject(), conditions)) {
             var plan = new SweepPlan(seeds, trial.plan().each(), trial.plan().dates(),

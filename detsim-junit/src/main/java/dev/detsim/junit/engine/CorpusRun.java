@@ -35,22 +35,13 @@ record CorpusRun(Corpus corpus, Trial test, Function<Path, Trial> trials, LocalD
     record Failed(Path plan, RunResult run) {
     }
 
-    /** Runs all plans, in other JVMs if the seeds are to, and returns those that fail. */
+    /** Runs all plans, in other JVMs if the seeds are to or if a plan needs one, and returns those that fail. */
     List<Failed> failing(SeedProcesses jvms, OptionalInt forks) {
         var plans = corpus.plans(test.subject());
-        var others = test.forks(jvms, forks);
-        try {
-            return failing(plans, others.<SeedRunner>map(fork -> fork).orElse(test.around().runner()));
-        } finally {
-            others.ifPresent(fork -> fork.close());
-        }
-    }
-
-    private List<Failed> failing(List<Path> plans, SeedRunner runner) {
         var failing = new ArrayList<Failed>();
         var remarks = new ArrayList<String>();
         for (var plan : plans) {
-            var outcome = run(trials.apply(plan), runner);
+            var outcome = run(trials.apply(plan), jvms, forks);
             if (outcome.hasFailed()) {
                 failing.add(new Failed(plan, outcome.run));
             }
@@ -66,6 +57,15 @@ record CorpusRun(Corpus corpus, Trial test, Function<Path, Trial> trials, LocalD
             remarks.forEach(this::print);
         }
         return failing;
+    }
+
+    private static Outcome run(Trial trial, SeedProcesses jvms, OptionalInt forks) {
+        var others = trial.forks(jvms, forks);
+        try {
+            return run(trial, others.<SeedRunner>map(fork -> fork).orElse(trial.around().runner()));
+        } finally {
+            others.ifPresent(fork -> fork.close());
+        }
     }
 
     private static Outcome run(Trial trial, SeedRunner runner) {

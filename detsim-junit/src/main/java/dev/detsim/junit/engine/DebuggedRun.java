@@ -38,7 +38,8 @@ final class DebuggedRun implements SeedRunner {
     @Override
     public RunResult run(RunOptions options, SimBody body) {
         var port = port();
-        try (var jvm = trial.around().jvms().start(trial.subject().type(), Conditions.debuggedAt(port))) {
+        try (var jvm = trial.around().jvms().start(trial.subject().type(),
+                trial.withPlanOptions(Conditions.debuggedAt(port)))) {
             return jvm.run(trial.subject(), options.stoppingAt(when.listening(port)));
         } catch (ProcessDied death) {
             throw new IllegalStateException("the JVM that was to wait for a debugger " + death.getMessage(), death);

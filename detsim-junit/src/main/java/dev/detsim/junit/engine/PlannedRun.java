@@ -39,6 +39,11 @@ record PlannedRun(String text, SeedRunner runner, Supplier<Fingerprint> fingerpr
 
     @Override
     public RunResult run(RunOptions options, SimBody body) {
+        if (options.plan().settings().isFormat1()) {
+            err.println(
+                    "detsim: this plan has format 1, so it runs with the smaller set of scheduling points of that format."
+                            + " If you wrote it by hand, add the line [format 2]");
+        }
         try (var file = new PlanFile()) {
             var written = options.planFile().isPresent() ? options : options.planWrittenTo(file.name());
             var result = runner.run(written, body);

@@ -38,7 +38,7 @@ final class RaceSearch {
     RaceSearch(Trial trial, RaceRules rules, long nanos) {
         this.trial = trial;
         this.rules = rules;
-        conditions = nanos < LONG ? Conditions.SEES_RACES_SOON : Conditions.SEES_RACES;
+        conditions = trial.withPlanOptions(nanos < LONG ? Conditions.SEES_RACES_SOON : Conditions.SEES_RACES);
     }
 
     /** Tells of the races of the trial; the verdict is there only if they fail it, or if nobody knows whether they do. */

@@ -168,7 +168,7 @@ final class Rerun {
     }
 
     private boolean canRunHere(RunResult first) {
-        return !isHarmful(first) && !trial.hasStaleReads();
+        return !isHarmful(first) && !trial.needsOtherJvm();
     }
 
     /** Whether running it in this JVM could leave a thread behind, or end this JVM. */

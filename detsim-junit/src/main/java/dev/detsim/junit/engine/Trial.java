@@ -13,6 +13,7 @@ import dev.detsim.junit.sweep.SweepPlan;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 
 /**
  * A test, its seeds, and the environment that runs it.
@@ -23,11 +24,6 @@ import java.util.OptionalInt;
  * @param around  all that the engine takes from outside itself
  */
 record Trial(Subject subject, SimBody body, SweepPlan plan, Surroundings around) {
-    /** Whether reads may be stale: that takes JVMs whose classes tell of memory, which this one is not. */
-    boolean hasStaleReads() {
-        return plan.each().races().mode() == RaceRules.Mode.STALE;
-    }
-
     /** Returns whether its plan has options that this JVM lacks, so that every run needs another JVM. */
     boolean needsOtherJvm() {
         return !fresh().equals(Conditions.SAME);
@@ -35,14 +31,18 @@ record Trial(Subject subject, SimBody body, SweepPlan plan, Surroundings around)
 
     /** The conditions of another JVM in which its runs are the same. */
     Conditions fresh() {
-        return withPlanOptions(hasStaleReads() ? Conditions.SEES_RACES : Conditions.SAME);
+        return withPlanOptions(Conditions.SAME);
     }
 
     /** Returns these conditions with the options of the plan that this JVM lacks. */
     Conditions withPlanOptions(Conditions conditions) {
         var settings = plan.each().plan().settings();
         var assertions = AssertionStatus.of(subject.type().getClassLoader()).toString();
-        return conditions.with(new Conditions.Overrides(JvmOptions.missingProperties(settings, System.getProperties()),
+        var properties = new TreeMap<>(JvmOptions.missingProperties(settings, System.getProperties()));
+        if (plan.each().races().mode() == RaceRules.Mode.STALE) {
+            properties.put(Conditions.SEES_RACES_PROPERTY, "true");
+        }
+        return conditions.with(new Conditions.Overrides(properties,
                 settings.get(PlanSettings.Option.ASSERTIONS).filter(status -> !status.equals(assertions))));
     }
 
@@ -53,7 +53,7 @@ record Trial(Subject subject, SimBody body, SweepPlan plan, Surroundings around)
         }
         var needed = Math.min(wanted.orElse(1), plan.seeds().count());
         return Optional.of(new Forks(jvms, subject,
-                Collections.nCopies(needed, hasStaleReads() ? fresh() : withPlanOptions(Conditions.FORK))));
+                Collections.nCopies(needed, withPlanOptions(Conditions.FORK))));
     }
 
     /** The same, where something else starts JVMs. */

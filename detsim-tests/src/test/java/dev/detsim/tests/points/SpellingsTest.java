@@ -114,7 +114,8 @@ class SpellingsTest {
     @Test
     void theFirstRunOfASeedEqualsTheSecond() throws Exception {
         URL classes = Spellings.class.getProtectionDomain().getCodeSource().getLocation();
-        var eachAccess = RunOptions.of(PlanText.parse("format 2\nswitches accesses 0 starts 0 others 0 with plain memory"));
+        var eachAccess =
+                RunOptions.of(PlanText.parse("format 2\nswitches accesses 0 starts 0 others 0 with plain memory"));
         try (var fresh = new URLClassLoader(new URL[] {classes}, ClassLoader.getPlatformClassLoader())) {
             Method race = fresh.loadClass(Spellings.class.getName()).getMethod("winners", String.class, boolean.class);
             for (String name : Stream.concat(Spellings.threadSafe().stream(), Spellings.plain().stream()).toList()) {

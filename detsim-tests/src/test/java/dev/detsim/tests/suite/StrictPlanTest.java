@@ -1,0 +1,39 @@
+package dev.detsim.tests.suite;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A corpus plan that was saved under {@code detsim.strict} still fails in a sweep without that option. */
+class StrictPlanTest {
+    @TempDir
+    private Path corpus;
+
+    static class LosesAnException {
+        @Test
+        void passesOnAPlainJvm() throws InterruptedException {
+            Thread.ofPlatform().start(() -> {
+                throw new IllegalStateException("lost");
+            }).join();
+        }
+    }
+
+    private Run sweep(boolean isStrict) {
+        return Run.of(Map.of("detsim.all", "true", "detsim.strict", String.valueOf(isStrict), "detsim.seeds", "1",
+                "detsim.explain", "0", "detsim.races", "off", "detsim.corpus", corpus.toString()),
+                List.of(selectClass(LosesAnException.class)));
+    }
+
+    @Test
+    void thePlanKeepsTheOption() {
+        assertThat(sweep(false).failures()).as("without the plan").isEmpty();
+        assertThat(sweep(true).failures()).isNotEmpty();
+
+        assertThat(sweep(false).failures()).isNotEmpty();
+    }
+}
