@@ -41,8 +41,8 @@ final class WorldSurroundings extends Surroundings {
     @Override
     protected void always(boolean holds, String what) {
         count("always ", what, 1);
-        if (!holds && DetsimWorld.current() instanceof WorldHooks h) {
-            h.world.fail(new InvariantViolation(what, h.world.steps()));
+        if (!holds && world() instanceof World world) {
+            world.fail(new InvariantViolation(what, world.steps()));
         }
     }
 

@@ -52,8 +52,12 @@ class InvariantsTest {
     }
 
     @Test
-    void anInlineInvariantCountsInTheLastStep() {
+    void anInlineInvariantCountsInTheLastStepAndInAnEscape() {
         assertViolated(_ -> Detsim.always(false, "ok"));
+        assertViolated(_ -> Detsim.escape("test", () -> {
+            Detsim.always(false, "ok");
+            return 0;
+        }));
     }
 
     @Test
