@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.detsim.tests.races.Pairs.Box;
+import java.beans.PropertyChangeSupport;
 import java.io.BufferedOutputStream;
 import java.io.BufferedWriter;
 import java.io.ByteArrayOutputStream;
@@ -130,6 +131,16 @@ class OrderInTheJdk {
                 source.sendNotification(new Notification("type", source, 1));
                 return called[0];
             });
+        });
+    }
+
+    /** The classes of {@code java.desktop} are not in the cache, and are rewritten when they are loaded. */
+    @Test
+    void modulesThatAreRewrittenOnDemand() {
+        assertOnlyRacyIsReported(BOX, racy -> {
+            var bean = new PropertyChangeSupport("source");
+            handOver(racy, () -> bean.addPropertyChangeListener(event -> assertThat(event).isNull()),
+                    () -> bean.hasListeners(null));
         });
     }
 
