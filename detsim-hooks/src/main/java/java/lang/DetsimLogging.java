@@ -21,6 +21,8 @@ public final class DetsimLogging {
     final DetsimLogging body;
     /** The {@code LoggerContext} behind SLF4J, or null before its first use. */
     volatile Object context;
+    /** The adapter behind SLF4J's {@code MDC}, or null before its first use. */
+    volatile Object mdcAdapter;
     /** Whether the process has created a {@code FileAppender}. */
     volatile boolean writesFiles;
     /** Whether any appender was ever registered as capturing. */

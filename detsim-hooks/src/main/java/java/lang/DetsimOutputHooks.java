@@ -142,6 +142,19 @@ public final class DetsimOutputHooks {
                 ? DetsimLoggerHooks.shared(logger) : logger;
     }
 
+    /** Entry of {@code LoggerContext.getMDCAdapter}. {@code MDC.put} writes to the adapter of the calling process, whoever owns the logger. */
+    public static Object diagnosticContext(Object context) {
+        DetsimLogging caller = DetsimLogging.current();
+        boolean isOfTheTest = context == caller.body.context || context == DetsimLogging.OUTSIDE.context;
+        return isOfTheTest && context != caller.context ? caller.mdcAdapter : null;
+    }
+
+    /** Result of {@code LogbackServiceProvider.getMDCAdapter}. */
+    public static Object mdcAdapter(Object adapter) {
+        DetsimLogging.current().mdcAdapter = adapter;
+        return adapter;
+    }
+
     /** Exit of {@code Logger.addAppender}. */
     public static void attached(Object logger, Object appender) {
         DetsimMode.enterReal();

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The classes of SLF4J and Logback. Each process has its own, unless the user shares them. SLF4J without a provider is shared, too: it has
- * no levels or appenders, and every process would search the class path and print the same warning.
+ * no levels or appenders, and every process would search the class path and print the same warning. So is slf4j-simple, whose loggers
+ * read static state that only the process that created them has initialized.
  */
 final class Loggers {
     private static final List<String> PACKAGES = List.of("org.slf4j.", "ch.qos.logback.");
@@ -43,7 +44,7 @@ final class Loggers {
         if (DetsimClasses.early.contains(FACTORY)) {
             return shareLoaded(asked);
         }
-        return hasOrdinaryTests() || !Provider.IS_MISSING ? Objects.toString(asked, "") + OWN : asked;
+        return hasOrdinaryTests() || !Provider.IS_SHARED ? Objects.toString(asked, "") + OWN : asked;
     }
 
     private static boolean isSharedBy(String names) {
@@ -69,11 +70,19 @@ final class Loggers {
     /** Nested, so that the class path is searched only once, and only if needed. */
     private static final class Provider {
         /** False if SLF4J itself is not visible, since another class loader may have both. */
-        static final boolean IS_MISSING = ClassPath.has(FACTORY + ".class")
-                && !ClassPath.has("META-INF/services/org.slf4j.spi.SLF4JServiceProvider")
-                && !ClassPath.has("org/slf4j/impl/StaticLoggerBinder.class")
-                && !ClassPath.has("ch/qos/logback/core/Appender.class")
-                && System.getProperty("slf4j.provider") == null;
+        static final boolean IS_SHARED = ClassPath.has(FACTORY + ".class")
+                && !ClassPath.has("ch/qos/logback/core/Appender.class") && (isMissing() || isSimple());
+
+        private static boolean isMissing() {
+            return !ClassPath.has("META-INF/services/org.slf4j.spi.SLF4JServiceProvider")
+                    && !ClassPath.has("org/slf4j/impl/StaticLoggerBinder.class")
+                    && System.getProperty("slf4j.provider") == null;
+        }
+
+        private static boolean isSimple() {
+            return ClassPath.has("org/slf4j/simple/SimpleLogger.class")
+                    || ClassPath.has("org/slf4j/impl/SimpleLogger.class");
+        }
     }
 
     private static boolean hasOrdinaryTests() {

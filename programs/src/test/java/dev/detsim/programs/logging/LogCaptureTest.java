@@ -16,6 +16,7 @@ import ch.qos.logback.core.read.ListAppender;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
+import org.slf4j.MDC;
 
 /** An appender that the test attaches to its own loggers captures the events of its nodes. */
 class LogCaptureTest {
@@ -89,11 +90,15 @@ class LogCaptureTest {
     }
 
     @Test
-    void eventOfALoggerThatTheNodeGotFromTheTestIsCapturedOnce() {
+    void eventOfALoggerThatTheNodeGotFromTheTestIsCapturedOnceWithTheMdcOfTheNode() {
         run(0, sim -> {
             var heard = capture("app");
             var ofTheBody = logger("app");
-            on(node(sim, "a"), () -> ofTheBody.info("news"));
+            on(node(sim, "a"), () -> {
+                MDC.put("order", "17");
+                ofTheBody.info("news");
+            });
+            assertThat(heard.list.getFirst().getMDCPropertyMap()).containsEntry("order", "17");
             assertThat(messages(heard)).containsExactly("news");
         });
     }
