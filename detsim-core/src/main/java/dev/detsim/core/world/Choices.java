@@ -109,6 +109,6 @@ public final class Choices {
                 Optional.of(schedule.switches()), schedule.speeds().all(), plan.threads().often(),
                 Optional.of(List.copyOf(holdUps)),
                 Optional.of(turns.turns())));
-        return operations.isEmpty() ? asRun : asRun.doing(List.copyOf(operations));
+        return operations.isEmpty() && plan.operations().isEmpty() ? asRun : asRun.doing(List.copyOf(operations));
     }
 }

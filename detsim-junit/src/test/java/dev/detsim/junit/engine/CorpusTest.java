@@ -150,13 +150,15 @@ class CorpusTest {
     }
 
     @Test
-    void aPlanWhoseFaultDoesNotHappenDoesNotPass() throws IOException {
+    void aPlanWhoseFaultOrOperationDoesNotHappenDoesNotPass() throws IOException {
         var fault = keep("fault.txt", "seed 3\nfaults listed\nfault kill server at 500s for 1s\n");
+        var operation = keep("operation.txt", "seed 3\noperations listed\noperation order-2\n");
         var engine = new RealEngine();
         engine.knobs.putAll(Map.of("detsim.corpus", corpus.toString(), "detsim.seeds", "1"));
         assertThat(engine.run(Samples.Outcomes.class, "failsFromSevenOn")).isEmpty();
         assertThat(engine.err()).contains(fault + " tests nothing any more: the run ended without [fault kill server");
         assertThat(fault).content().startsWith("seed 3");
+        assertThat(engine.err()).contains(operation + " tests nothing any more: the run ended without [operation");
     }
 
     @Test
