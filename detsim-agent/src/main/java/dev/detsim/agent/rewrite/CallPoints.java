@@ -37,12 +37,12 @@ public final class CallPoints {
         }
     }
 
-    /** Prepares the points of a method. Call this before anything else is inserted, since the method's length matters. */
+    /** Prepares the points of a method, whose calls {@code callees} resolves. */
     public CallPoints(MethodNode method, AccessLevel level, Function<MethodInsnNode, Callee> callees) {
         this.method = method;
         this.callees = callees;
-        PlainMemory memory = new PlainMemory(method, level, _ -> false);
-        scope = memory.isLookedAtAlways() ? Scope.ALL_SEEDS : memory.hasPoints() ? Scope.SOME_SEEDS : Scope.NO_SEEDS;
+        scope = level == AccessLevel.MEMORY ? Scope.ALL_SEEDS
+                : level == AccessLevel.OWN ? Scope.SOME_SEEDS : Scope.NO_SEEDS;
         code = new HookCode(method);
     }
 

@@ -7,20 +7,15 @@ import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
-/**
- * Which instructions of a method access plain memory, and the hook that is called before them. Methods that are long already have
- * none in the project's own classes: HotSpot compiles none of more than 8,000 bytes, and a class file has none of more than 65,535.
- */
+/** Which instructions of a method access plain memory, and the hook that is called before them. */
 final class PlainMemory {
-    private static final int LONG = 2_500;
     private final AccessLevel level;
     private final boolean constructs;
     private final Predicate<AbstractInsnNode> isProbe;
 
     /** That of a method; {@code isProbe} tells what was put there to measure coverage, which is nobody's access. */
     PlainMemory(MethodNode method, AccessLevel level, Predicate<AbstractInsnNode> isProbe) {
-        boolean isLong = level == AccessLevel.OWN && method.instructions.size() > LONG;
-        this.level = isLong ? AccessLevel.SHARED : level;
+        this.level = level;
         this.isProbe = isProbe;
         constructs = method.name.equals("<init>");
     }

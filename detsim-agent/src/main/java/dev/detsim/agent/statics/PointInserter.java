@@ -35,9 +35,9 @@ final class PointInserter {
             AccessLevel level = hasPoints(method) ? levels.apply(method) : AccessLevel.NONE;
             if (level != AccessLevel.NONE) {
                 Predicate<AbstractInsnNode> isProbe = Probes.of(method)::have;
-                CallPoints calls = new CallPoints(method, level, callees::of);
                 changed |= new AccessPoints(method, level, site::modifiers, isProbe).insert();
-                changed |= !listsConstants(site, method) && calls.insertRemaining();
+                changed |=
+                        !listsConstants(site, method) && new CallPoints(method, level, callees::of).insertRemaining();
                 changed |= RaceHooks.ON && new RaceHooks(site.node(), method, level, site::modifiers, isProbe).insert();
             }
         }
