@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -55,6 +56,20 @@ final class Corpus {
     /** The files with plans of a test, by their names. A plan that names no test is one of each. */
     List<Path> plans(Subject test) {
         return files().stream().filter(file -> isOf(file, test)).toList();
+    }
+
+    /**
+     * Returns the plans that cannot run now, because they were written for the whole class while single methods run, or the reverse. The
+     * tests that share a world shape its run.
+     */
+    List<Path> ofOtherSelections(Subject test) {
+        var type = test.type().getName();
+        var simulations = Simulations.of(test.type()).stream().map(method -> type + "." + method.getName()).toList();
+        Predicate<String> isOther = test.method().isPresent() ? type::equals
+                : named -> named.startsWith(type + ".") && !simulations.contains(named);
+        return !test.isOrdinary() ? List.of() : files().stream().filter(
+                file -> TEST.matcher(read(file)).results().map(line -> line.group(1).strip()).anyMatch(isOther))
+                .toList();
     }
 
     private List<Path> files() {

@@ -56,6 +56,9 @@ record CorpusRun(Corpus corpus, Trial test, Function<Path, Trial> trials, LocalD
                     Figures.count(plans.size(), "plan"), Figures.count(failing.size())));
             remarks.forEach(this::print);
         }
+        corpus.ofOtherSelections(test.subject()).forEach(plan -> print(("detsim: %s: the plan %s does not run, since it"
+                + " was written for another selection of this class's tests: select the tests in its line [test], or set"
+                + " detsim.perMethod as it was then").formatted(test.subject().spoken(), plan)));
         return failing;
     }
 

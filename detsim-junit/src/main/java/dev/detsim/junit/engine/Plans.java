@@ -9,6 +9,7 @@ import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.race.RaceRules;
 import dev.detsim.core.run.JvmOptions;
+import dev.detsim.core.run.OwnLoggers;
 import dev.detsim.core.time.StartDate;
 import dev.detsim.junit.jvm.AssertionStatus;
 import dev.detsim.junit.knob.Durations;
@@ -79,8 +80,7 @@ final class Plans {
             if (text.isBlank()) {
                 throw new IllegalArgumentException(EMPTY.formatted(file));
             }
-            var plan = PlanText.parse(text);
-            JvmOptions.checkAgent(plan.settings(), System.getProperties());
+            var plan = migrated(text, subject, knobs);
             if (plan.test().isEmpty()) {
                 return RunOptions.of(plan);
             }
@@ -90,6 +90,14 @@ final class Plans {
             }
             return RunOptions.of(plan.named(subject.qualified()));
         });
+    }
+
+    /** Reads a plan. One that an earlier release has written, as its hash shows, gets the defaults of that release. */
+    private static RunPlan migrated(String text, Subject subject, Knobs knobs) {
+        var plan = PlanText.parse(text);
+        JvmOptions.checkAgent(plan.settings(), System.getProperties());
+        return PlanText.hash(text).isEmpty() || knobs.isForOrdinaryTests() ? plan
+                : plan.with(OwnLoggers.asWritten(plan.settings(), subject.type().getClassLoader()));
     }
 
     /** What data races do. */

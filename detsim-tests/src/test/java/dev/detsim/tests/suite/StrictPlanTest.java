@@ -3,13 +3,15 @@ package dev.detsim.tests.suite;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A corpus plan that was saved under {@code detsim.strict} still fails in a sweep without that option. */
+/** Corpus plans of plain JUnit tests that were saved under other options than those of the sweep. */
 class StrictPlanTest {
     @TempDir
     private Path corpus;
@@ -30,10 +32,18 @@ class StrictPlanTest {
     }
 
     @Test
-    void thePlanKeepsTheOption() {
+    void aStrictPlanFailsInASweepThatIsNotStrict() {
         assertThat(sweep(false).failures()).as("without the plan").isEmpty();
         assertThat(sweep(true).failures()).isNotEmpty();
 
         assertThat(sweep(false).failures()).isNotEmpty();
+    }
+
+    @Test
+    void aPlanOfASingleMethodIsNamedWhenTheWholeClassRuns() throws IOException {
+        Path plan = Files.writeString(corpus.resolve("method.txt"),
+                "format 2\ntest " + LosesAnException.class.getName() + ".passesOnAPlainJvm\n");
+
+        assertThat(Run.printed(() -> sweep(false))).contains(plan + " does not run", "detsim.perMethod");
     }
 }
