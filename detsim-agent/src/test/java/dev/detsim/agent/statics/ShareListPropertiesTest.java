@@ -25,7 +25,8 @@ class ShareListPropertiesTest {
         try {
             ShareList list = ShareList.of(ShareList.PROPERTY, PRODUCT, value, _ -> null);
             for (String name : written) {
-                boolean isShared = !name.startsWith("-") || written.contains(name.substring(1));
+                boolean isShared = !name.startsWith("-") || written.contains(name.substring(1))
+                        || isInSharedPackage(name.substring(1), written);
                 assertThat(list.contains(name.replaceFirst("^-", "").replace('.', '/'))).isEqualTo(isShared);
             }
         } catch (AgentException refused) {
@@ -33,6 +34,12 @@ class ShareListPropertiesTest {
                     .matches(message -> written.stream().map(name -> name.replaceFirst("^-", ""))
                             .anyMatch(name -> message.contains('[' + name.substring(0, Math.min(200, name.length())))));
         }
+    }
+
+    /** A listed class that is taken off stays shared as long as its package is. */
+    private static boolean isInSharedPackage(String name, List<String> written) {
+        return PRODUCT.stream().filter(other -> other.endsWith(".") && !other.equals(name) && name.startsWith(other))
+                .anyMatch(other -> written.contains(other) || !written.contains("-" + other));
     }
 
     @Provide
