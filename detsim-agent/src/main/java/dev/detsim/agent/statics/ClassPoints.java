@@ -52,23 +52,40 @@ final class ClassPoints {
         if (request.level() != AccessLevel.NONE && site.node().methods.stream().anyMatch(ClassPoints::isConcurrent)) {
             gaps.add(Gap.GENERATED.in(site.node().name));
         }
-        return false;
+        return insertOrderHooks();
     }
 
     /** Inserts the points into a class that was loaded before the agent. Returns whether it has changed. */
     boolean insertLate() {
         if (request.level() == AccessLevel.NONE) {
-            return false;
+            return insertOrderHooks();
         }
         EarlyCode early = new EarlyCode(site);
         boolean changed = insertAll();
         if (early.removeAdditions() || site.node().methods.stream().anyMatch(SynchronizedMethods::concerns)) {
             gaps.add(Gap.EARLY_IN_PART.in(site.node().name));
         }
-        if (RaceHooks.ON) {
-            withPoints.forEach(early::insertRaceHooks);
+        return changed;
+    }
+
+    /** The monitors and volatile fields of a class without points still order threads, which the race detector must see. */
+    private boolean insertOrderHooks() {
+        if (!RaceHooks.ON || !request.fallbacks().allowPoints()) {
+            return false;
         }
-        return changed || RaceHooks.ON;
+        boolean changed = false;
+        for (MethodNode method : site.node().methods) {
+            if (method.instructions.size() > 0 && hasRoom(method) && !method.name.equals(Names.CLINIT)
+                    && !method.name.equals(Names.GET)) {
+                changed |= new RaceHooks(site.node(), method, AccessLevel.SHARED, site::modifiers, _ -> false).insert();
+            }
+        }
+        return changed;
+    }
+
+    private boolean hasRoom(MethodNode method) {
+        Fallbacks.Step step = request.fallbacks().of(method.name, method.desc);
+        return step != Fallbacks.Step.NO_POINTS && step != Fallbacks.Step.MINIMAL;
     }
 
     /** Returns the notes on points that were left out. */
@@ -87,13 +104,12 @@ final class ClassPoints {
     }
 
     private AccessLevel assignLevel(MethodNode method) {
-        Fallbacks.Step step = request.fallbacks().of(method.name, method.desc);
-        if (step == Fallbacks.Step.NO_POINTS || step == Fallbacks.Step.MINIMAL) {
+        if (!hasRoom(method)) {
             return AccessLevel.NONE;
         }
         withPoints.add(method);
         AccessLevel level = request.level();
-        if (step == Fallbacks.Step.NO_PLAIN_POINTS) {
+        if (request.fallbacks().of(method.name, method.desc) == Fallbacks.Step.NO_PLAIN_POINTS) {
             return level == AccessLevel.KEPT ? level : AccessLevel.SHARED;
         }
         if (level == AccessLevel.OWN && method.instructions.size() > LONG) {

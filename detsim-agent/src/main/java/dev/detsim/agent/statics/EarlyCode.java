@@ -4,18 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.FieldInsnNode;
-import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
-import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.tree.VarInsnNode;
 
 /**
- * Scheduling points and race hooks for classes that were loaded before the agent. The JVM lets the agent change the code of such a
+ * Scheduling points for classes that were loaded before the agent. The JVM lets the agent change the code of such a
  * class, but not its modifiers, its interfaces or its list of methods.
  */
 final class EarlyCode {
@@ -66,31 +61,5 @@ final class EarlyCode {
             }
         }
         return changed;
-    }
-
-    /** Reports the happens-before edges that the usual hooks miss here: synchronized methods and volatile static fields. */
-    void insertRaceHooks(MethodNode method) {
-        boolean locks = SynchronizedMethods.concerns(method);
-        int self = locks && !SynchronizedMethods.isStatic(method) ? 0 : -1;
-        for (AbstractInsnNode i : method.instructions.toArray()) {
-            int opcode = i.getOpcode();
-            if (locks && (opcode == Opcodes.ATHROW || (opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN))) {
-                method.instructions.insertBefore(i, sync(self, site.node().name));
-            } else if (i instanceof FieldInsnNode field && (opcode == Opcodes.GETSTATIC || opcode == Opcodes.PUTSTATIC)
-                    && (site.modifiers(field) & Opcodes.ACC_VOLATILE) != 0) {
-                method.instructions.insertBefore(i, sync(-1, field.owner));
-            }
-        }
-        if (locks) {
-            method.instructions.insert(sync(self, site.node().name));
-        }
-    }
-
-    /** Synchronizes on the object in a local variable or, if that is negative, on a class. */
-    private static InsnList sync(int variable, String type) {
-        InsnList code = new InsnList();
-        code.add(variable < 0 ? new LdcInsnNode(Type.getObjectType(type)) : new VarInsnNode(Opcodes.ALOAD, variable));
-        code.add(new MethodInsnNode(Opcodes.INVOKESTATIC, "java/lang/DetsimRaces", "sync", "(Ljava/lang/Object;)V"));
-        return code;
     }
 }

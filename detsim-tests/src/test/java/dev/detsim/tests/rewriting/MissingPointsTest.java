@@ -11,10 +11,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The summary names code that ran without scheduling points, and the remedy. */
 class MissingPointsTest {
-    /** Only the fork loads the shared class. JUnit is shared by default, and is not named. */
+    /** Only the fork loads the shared class, whose monitor still counts for the race detector. JUnit is shared by default, and is not named. */
     @Test
     void aSharedClassInAFork() throws Exception {
-        assertThat(notices("", "-Ddetsim.share=" + Ledger.class.getName(), "-Ddetsim.forks=1"))
+        assertThat(notices("", "-Ddetsim.share=" + Ledger.class.getName(), "-Ddetsim.forks=1", "-Ddetsim.races=fail"))
                 .containsExactly("  no scheduling points in " + Ledger.class.getName()
                         + ": races there cannot be found. To find them, remove the class or its package from detsim.share");
     }

@@ -45,6 +45,8 @@ final class Races {
         var counter = new AtomicInteger();
         twice(account::deposit);
         twice(counter::incrementAndGet);
+        int[] entries = {0};
+        twice(() -> Ledger.locked(() -> entries[0]++));
         Ledger.check(account.balance(), "wrong balance");
     }
 
