@@ -22,6 +22,8 @@ final class MachineCode {
     static final long JNI = KEPT + 24;
     /** The bytes that one set of registers takes. */
     static final int REGISTERS = 64;
+    /** Always holds 0, which means that no exception is pending. */
+    private static final long NO_EXCEPTION = U.allocateMemory(Long.BYTES);
     private static final int SIZE = 1 << 16;
     private static final int PROTECTION = 7; // PROT_READ | PROT_WRITE | PROT_EXEC
     private static final int KIND = 0x22; // MAP_PRIVATE | MAP_ANONYMOUS
@@ -42,7 +44,16 @@ final class MachineCode {
         U.setMemory(nothing, REGISTERS, (byte) 0);
         U.putLong(KEPT, nothing);
         U.putLong(LEFT, 0);
-        U.putLong(PENDING, nothing);
+        U.putLong(NO_EXCEPTION, 0);
+        forgetThread();
+    }
+
+    /**
+     * Stops pointing into the thread that ran C code last. That thread may end and be freed, and the next library's {@code JNI_OnLoad} calls
+     * simulated functions before any thread has registered itself.
+     */
+    static void forgetThread() {
+        U.putLong(PENDING, NO_EXCEPTION);
     }
 
     static long invoker() {

@@ -93,6 +93,7 @@ public final class SimulatedLibraries implements DetsimNativeCalls.Libraries {
         if (level == 0) {
             NativeProcess process = processOf(carrier);
             NativeCarrier.of(carrier).take(process.thread(carrier), process);
+            MachineCode.forgetThread();
         } else {
             NativeCarrier.of(carrier).keepRegisters(level - 1);
         }
