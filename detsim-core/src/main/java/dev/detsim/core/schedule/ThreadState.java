@@ -40,6 +40,8 @@ public class ThreadState {
     /** How many accesses to memory it has made in steps with many of them, since it last waited. */
     long computed;
 
+    /** Whether its current wait is an injected delay, after which a spin loop is still one. */
+    private boolean isOnlyDelayed;
     private int points;
     private @Nullable String successor;
 
@@ -131,6 +133,11 @@ public class ThreadState {
         heldUp = nanos;
     }
 
+    /** Marks the beginning or end of an injected delay. Otherwise each delay would stop time from speeding up in a spin loop. */
+    public final void onlyDelayed(boolean isDelayed) {
+        isOnlyDelayed = isDelayed;
+    }
+
     /** It has done something that others could see: it is in no loop that only waits. */
     public final void progressed() {
         idleTurns = 0;
@@ -154,6 +161,9 @@ public class ThreadState {
 
     /** It goes on after it has waited: what it did before was no loop. */
     final void hasWaited() {
+        if (isOnlyDelayed) {
+            return;
+        }
         idleTurns = 0;
         vainCalls = 0;
         computed = 0;

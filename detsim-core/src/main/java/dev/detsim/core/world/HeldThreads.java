@@ -49,7 +49,9 @@ final class HeldThreads {
             t.state.goesOn();
         } else {
             t.state.holdUp(holdUp.nanos());
+            t.state.onlyDelayed(!world.options().plan().settings().isFormat1());
             world.stepper.leave(t);
+            t.state.onlyDelayed(false);
             t.state.holdUp(0);
         }
     }

@@ -1,0 +1,30 @@
+package dev.detsim.tests.points;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.detsim.HoldUps;
+import dev.detsim.RunResult;
+import dev.detsim.Simulator;
+import dev.detsim.TimeLimitError;
+import java.lang.ref.WeakReference;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/** Virtual time speeds up in a spin loop even if the spinning thread is delayed again and again. */
+class DelayedSpinTest {
+    @Test
+    void injectedDelaysDoNotMultiplyTheSteps() {
+        assertThat(stepsOfSpinning(HoldUps.ALWAYS)).isLessThan(2 * stepsOfSpinning(HoldUps.NONE));
+    }
+
+    private static long stepsOfSpinning(HoldUps delays) {
+        RunResult result = Simulator.seed(3).holdUps(delays).timeLimit(Duration.ofSeconds(30)).result(_ -> {
+            var reference = new WeakReference<>(new Object());
+            while (reference.get() != null) {
+                System.gc();
+            }
+        });
+        assertThat(result.failure()).get().isInstanceOf(TimeLimitError.class);
+        return result.steps();
+    }
+}
