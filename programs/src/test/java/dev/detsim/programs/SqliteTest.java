@@ -25,7 +25,7 @@ class SqliteTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private static RunResult run(long seed, SimBody body) {
-        return Worlds.run(RunOptions.of(seed).watched(PATIENCE), body);
+        return Worlds.run(RunOptions.of(seed).limited(Duration.ofDays(4)).watched(PATIENCE), body);
     }
 
     private static long failures(SqliteProgram program) {

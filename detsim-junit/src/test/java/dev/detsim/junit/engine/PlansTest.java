@@ -55,10 +55,17 @@ class PlansTest {
 
     @Test
     void planWithAByteOrderMarkIsRead() throws IOException {
-        Files.writeString(plan, "\uFEFFseed 3\r\n");
+        Files.writeString(plan, "\uFEFFformat 2\r\nseed 3\r\n");
         assertThat(run()).isEmpty();
         assertThat(bench.seeds()).containsExactly(3L);
         assertThat(bench.err()).isEmpty();
+    }
+
+    @Test
+    void planOfFormat1SaysThatItHasFewerPoints() throws IOException {
+        Files.writeString(plan, "seed 3\n");
+        assertThat(run()).isEmpty();
+        assertThat(bench.err()).contains("this plan has format 1", "add the line [format 2]");
     }
 
     @Test

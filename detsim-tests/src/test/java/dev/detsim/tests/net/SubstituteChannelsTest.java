@@ -14,7 +14,9 @@ class SubstituteChannelsTest {
     @Test
     void theChannelsOfOtherSystemsMakeTheSameRuns() throws Exception {
         String provider = "-D" + AsynchronousChannelProvider.class.getName() + "=" + SubstituteChannels.class.getName();
-        List<String> options = Stream.concat(AnotherJvm.agent(), Stream.of(provider)).toList();
+        // The provider stands for JDK code, so its reflective calls must not be scheduling points.
+        String withoutPoints = "-Ddetsim.share=" + SubstituteChannels.class.getName();
+        List<String> options = Stream.concat(AnotherJvm.agent(), Stream.of(provider, withoutPoints)).toList();
         assertThat(AnotherJvm.run(options, SubstituteChannels.class, List.of("2")).succeeded()).isNotEmpty()
                 .containsExactlyElementsOf(TwinHashes.hashes(AsynchronousTwinsTest.class, 2));
     }

@@ -25,6 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 class RollingUpgradeTest {
     private static final List<String> NAMES = List.of("a", "b", "c");
     private static final int SEEDS = 200;
+    /** About one seed in 200 finds the bug, and the search stops at the first. */
+    private static final int SEEDS_TO_FIND = 1_500;
     private static Path old;
     private static Path careless;
     private static Path careful;
@@ -58,7 +60,7 @@ class RollingUpgradeTest {
 
     @Test
     void stateThatOldMembersDoNotKnowIsFound() {
-        assertThat(new Hunt("careless", upgrade(careless)).finds(SEEDS)).isTrue();
+        assertThat(new Hunt("careless", upgrade(careless)).finds(SEEDS_TO_FIND)).isTrue();
         assertThat(new Hunt("careful", upgrade(careful)).failing(SEEDS)).isEmpty();
     }
 
