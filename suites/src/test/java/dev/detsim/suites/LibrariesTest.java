@@ -19,6 +19,6 @@ class LibrariesTest {
         var rows = AnotherJvm.run(List.of("-javaagent:" + System.getProperty("agent")), BrokenPromises.class,
                 List.of("1000")).succeeded().stream().filter(line -> line.startsWith("| ")).toList();
         Files.write(Path.of("target", "libraries.md"), rows);
-        assertThat(rows).hasSize(9).noneMatch(row -> row.contains("| 0 |"));
+        assertThat(rows).hasSize(9).noneMatch(row -> row.split("\\|")[2].strip().equals("0"));
     }
 }

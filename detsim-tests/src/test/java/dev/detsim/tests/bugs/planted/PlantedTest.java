@@ -41,7 +41,7 @@ class PlantedTest {
                                 + " to n[123]:7000, .*, called by \\S*Orders\\.tell"),
                 Arguments.of("ignoresLostMembers", OF_A_MEMBER),
                 Arguments.of("takesItAgain",
-                        "who got no answer in time:\n.* test/main  waits no longer for bytes from n[123]:7000, "),
+                        "who got no answer in time:\n(  .*\n)*?  .* test/main  waits no longer for bytes from n[123]:7000, "),
                 Arguments.of("bytesNotForced",
                         "lost what was not on its disk yet:\n.*till has bytes .* as they were before"),
                 Arguments.of("nameNotForced",
