@@ -39,7 +39,7 @@ class PlanOptionsTest {
         assertThat(stale.run(NeedsOptions.class, "publishes")).isPresent();
 
         assertThat(engine().run(NeedsOptions.class, "publishes")).get().asString().contains("stale value");
-        assertThat(onlyPlan()).contains("option races stale\n", SHARE, "option assertions on\n")
+        assertThat(onlyPlan()).contains("option races stale\n", SHARE, "option assertions on")
                 .doesNotContain("passes since");
     }
 
