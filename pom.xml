@@ -26,7 +26,7 @@
     <module>detsim-fs</module>
     <module>detsim-check</module>
     <module>detsim-junit</module>
-    <module>detsim-bom</module>
+    <module>integrations/detsim-bom</module>
     <module>raft-sample</module>
   </modules>
 
@@ -34,6 +34,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-24T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
+    <!-- Where LICENSE is. Modules in integrations/ are one level deeper. -->
+    <license.directory>${project.basedir}/..</license.directory>
     <!-- The supported JDK versions, read by the agent and the plugins. The build uses the first. See docs/contributing/porting.md. -->
     <jdk.range>[25,28)</jdk.range>
     <!-- C2 and a collector with threads of its own pay only where a JVM lives long: in raft-sample, and in the proofs. -->
@@ -180,14 +182,16 @@
             <goals><goal>bsh-property</goal></goals>
             <configuration>
               <source><![CDATA[
-                root = session.getRequest().getMultiModuleProjectDirectory().getPath() + "/";
+                root = session.getRequest().getMultiModuleProjectDirectory();
                 older = new java.util.TreeSet();
-                module = project.getBasedir().getName() + "/";
+                pathOf(file) {
+                  return root.getCanonicalFile().toURI().relativize(file.getCanonicalFile().toURI()).getPath();
+                }
                 isNew(file) {
                   if (file.isDirectory() && !file.getName().equals("resources")) {
                     for (each : file.listFiles()) if (isNew(each)) return true;
                   }
-                  return file.getName().endsWith(".java") && !older.contains(module + file.getName());
+                  return file.getName().endsWith(".java") && !older.contains(pathOf(file));
                 }
                 lint = "-XDlint=off";
                 list = new File(root, "build/older-than-lint.txt");
@@ -197,11 +201,13 @@
                   while (lines.hasNextLine()) older.add(lines.nextLine());
                   lines.close();
                   if (isNew(sources)) {
-                    left = "target/.*";
+                    module = pathOf(project.getBasedir());
+                    exempt = new StringBuilder(module + "target/.*");
                     for (file : older) {
-                      if (file.startsWith(module) || file.startsWith("example/")) left += "|" + file.replace("/", "/.*/");
+                      // detsim-tests also compiles the sources of the example.
+                      if (file.startsWith(module) || file.startsWith("example/")) exempt.append("|" + file);
                     }
-                    lint = "-Xplugin:ErrorProne -XepExcludedPaths:.*/(" + left + ") ${lint.checks}";
+                    lint = "-Xplugin:ErrorProne -XepExcludedPaths:.*/(" + exempt + ") ${lint.checks}";
                   }
                 }
               ]]></source>
@@ -270,11 +276,11 @@
       <id>all</id>
       <activation><activeByDefault>true</activeByDefault></activation>
       <modules>
-        <module>detsim-maven-plugin</module>
-        <module>detsim-tests</module>
-        <module>libraries</module>
-        <module>programs</module>
-        <module>benchmarks</module>
+        <module>integrations/detsim-maven-plugin</module>
+        <module>verification/detsim-tests</module>
+        <module>verification/libraries</module>
+        <module>verification/programs</module>
+        <module>verification/benchmarks</module>
       </modules>
     </profile>
     <profile>
@@ -290,9 +296,9 @@
       <!-- mvn -Pinstall: puts what users need into the local repository, with sources and Javadoc; no test is compiled or run. -->
       <id>install</id>
       <modules>
-        <module>detsim-maven-plugin</module>
-        <module>detsim-gradle-plugin</module>
-        <module>detsim-gradle-plugin/marker</module>
+        <module>integrations/detsim-maven-plugin</module>
+        <module>integrations/detsim-gradle-plugin</module>
+        <module>integrations/detsim-gradle-plugin/marker</module>
       </modules>
       <properties>
         <maven.test.skip>true</maven.test.skip>
@@ -305,7 +311,7 @@
         <resources>
           <resource><directory>src/main/resources</directory></resource>
           <resource>
-            <directory>${project.basedir}/..</directory>
+            <directory>${license.directory}</directory>
             <includes><include>LICENSE</include></includes>
             <targetPath>META-INF</targetPath>
           </resource>
@@ -340,7 +346,7 @@
       <!-- mvn -Pinstall,spark: with the module for Apache Spark, which is a download of 139 files. -->
       <id>spark</id>
       <modules>
-        <module>detsim-spark</module>
+        <module>integrations/detsim-spark</module>
       </modules>
     </profile>
     <profile>
@@ -379,15 +385,15 @@
       <!-- mvn -Pproof: the tests tagged "proof" and no others. -->
       <id>proof</id>
       <modules>
-        <module>detsim-gradle-plugin</module>
-        <module>detsim-spark</module>
-        <module>detsim-maven-plugin</module>
-        <module>detsim-tests</module>
-        <module>libraries</module>
-        <module>programs</module>
-        <module>suites</module>
-        <module>example-spring</module>
-        <module>benchmarks</module>
+        <module>integrations/detsim-gradle-plugin</module>
+        <module>integrations/detsim-spark</module>
+        <module>integrations/detsim-maven-plugin</module>
+        <module>verification/detsim-tests</module>
+        <module>verification/libraries</module>
+        <module>verification/programs</module>
+        <module>verification/suites</module>
+        <module>verification/example-spring</module>
+        <module>verification/benchmarks</module>
       </modules>
       <properties>
         <detsim.proof>true</detsim.proof>
@@ -404,10 +410,10 @@
       <!-- mvn -Pbenchmarks: builds without tests, then measures; see docs/contributing/benchmarks.md. -->
       <id>benchmarks</id>
       <modules>
-        <module>detsim-tests</module>
-        <module>libraries</module>
-        <module>programs</module>
-        <module>benchmarks</module>
+        <module>verification/detsim-tests</module>
+        <module>verification/libraries</module>
+        <module>verification/programs</module>
+        <module>verification/benchmarks</module>
       </modules>
       <properties>
         <skipTests>true</skipTests>
@@ -421,10 +427,10 @@
       <!-- mvn -Pprices: the same with what it costs to have detsim there, in pairs of JVMs. -->
       <id>prices</id>
       <modules>
-        <module>detsim-tests</module>
-        <module>libraries</module>
-        <module>programs</module>
-        <module>benchmarks</module>
+        <module>verification/detsim-tests</module>
+        <module>verification/libraries</module>
+        <module>verification/programs</module>
+        <module>verification/benchmarks</module>
       </modules>
       <properties>
         <skipTests>true</skipTests>

@@ -1,0 +1,109 @@
+package dev.detsim.gradle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Real builds of a shop whose projects are on Java 17 and 25, on JUnit 4, 5 and 6, in Java and Kotlin, with build files in both languages
+ * and both of Gradle's caches. The property {@code gradles} names other Gradles than that on the path: their files, with commas between.
+ */
+@Tag("proof")
+class GradleBuildsTest {
+    private static final Path MODULE = Path.of("").toAbsolutePath();
+    private static final Path REPOSITORY =
+            Path.of(System.getProperty("repository", "target/repository")).toAbsolutePath();
+    private static final Pattern COMMAND = Pattern.compile("reproduce: (.*)");
+    private static final Pattern HASH = Pattern.compile("Replay: .*(trace hash \\w{16})\\)");
+
+    static Stream<String> gradles() {
+        return Stream.of(System.getProperty("gradles", "gradle").split(","));
+    }
+
+    /** As users do it, in a local repository of its own. */
+    @BeforeAll
+    static void installDetsim() throws IOException {
+        assumeTrue(System.getProperty("gradles") != null || Shell.isThere("gradle"),
+                () -> Shell.say("No Gradle was tried: none is on the path, and -Dgradles=… names none."));
+        assertThat(new Shell(MODULE.getParent().getParent())
+                .run("mvn -B -Pinstall -Dmaven.javadoc.skip=true '-Dmaven.repo.local=" + REPOSITORY + "'"))
+                .contains("BUILD SUCCESS");
+    }
+
+    @ParameterizedTest
+    @MethodSource("gradles")
+    void runsTestsInWorldsAndLeavesThemAsTheyAre(String gradle, @TempDir Path folder) throws Exception {
+        var shop = new Shell(copy("shop", folder, gradle));
+
+        // On its own JDK and JUnit; simulations run where the JDK allows it.
+        assertThat(shop.run("./gradlew test")).contains("BUILD SUCCESSFUL")
+                .contains("OrdersTest.aMinuteTakesNoTime: ran 3 of 3 seeds");
+        assertThat(Files.readString(folder.resolve("core/build/test-results/test/TEST-com.example.shop.StockTest.xml")))
+                .contains("StockTest on 17 with JUnit 5.14.1");
+
+        // The environment is an input, also of a build whose configuration is known; the command runs as it is printed.
+        var found = shop.run("DETSIM_ALL=true ./gradlew test --continue");
+        assertThat(found).contains("Reusing configuration cache", "OrdersTest > twoCustomersAtOnce() FAILED");
+        var command = first(COMMAND, found);
+        assertThat(command).contains("./gradlew :orders:test ", "com.example.shop.OrdersTest");
+        assertThat(shop.run(command)).contains(first(HASH, found));
+
+        // All tests in worlds, those for Java 17 and older JUnits, too.
+        assertThat(shop.run("./gradlew detsimTest --continue"))
+                .contains("./gradlew :core:detsimTest --rerun --tests com.example.shop.StockTest",
+                        "StockTest on 25 with JUnit 6")
+                .contains("OldTest: ran 10 of 10 seeds", "BasketTest: ran 10 of 10 seeds")
+                .doesNotContain("succeedsNever");
+
+        assertThat(shop.run("./gradlew test")).contains("BUILD SUCCESSFUL", "Task :orders:test FROM-CACHE");
+    }
+
+    @ParameterizedTest
+    @MethodSource("gradles")
+    void noTestOfAnotherFrameworkIsDroppedInSilence(String gradle, @TempDir Path folder) throws Exception {
+        var build = new Shell(copy("frameworks", folder, gradle));
+        var output = build.run("./gradlew test :java17:detsimTest :testng:detsimTest --continue");
+        for (var task : List.of("transitive/test", "old/test", "runtime/test", "files/test", "sourceset/test",
+                "testng/test", "java17/detsimTest")) {
+            assertThat(folder.resolve(task.replace("/", "/build/test-results/")).resolve("TEST-OldTest.xml")).as(output)
+                    .content().contains("this test has run");
+        }
+        assertThat(output).doesNotContain(":none:test FAILED").contains(
+                "[:late:test] uses the JUnit Platform and has JUnit 4",
+                "[:testng:test] does not use the JUnit Platform",
+                "[:testng:detsimTest] does not simulate TestNG tests");
+        assertThat(folder.resolve("none/build/test-results/test/TEST-NewTest.xml")).exists();
+    }
+
+    private static String first(Pattern pattern, String text) {
+        return pattern.matcher(text).results().findFirst().orElseThrow(() -> new AssertionError(text)).group(1);
+    }
+
+    /** With a wrapper, and detsim from the repository above. */
+    private static Path copy(String build, Path folder, String gradle) throws IOException {
+        var source = MODULE.resolve("src/test/projects").resolve(build);
+        try (var files = Files.walk(source)) {
+            for (var file : files.filter(Files::isRegularFile).toList()) {
+                var copy = folder.resolve(source.relativize(file).toString());
+                Files.createDirectories(copy.getParent());
+                Files.copy(file, copy);
+            }
+        }
+        var wrapper =
+                "#!/bin/sh\nexec '%s' --console=plain '-Dmaven.repo.local=%s' \"$@\"\n".formatted(gradle, REPOSITORY);
+        Files.writeString(folder.resolve("gradlew"), wrapper);
+        assertThat(folder.resolve("gradlew").toFile().setExecutable(true)).isTrue();
+        return folder;
+    }
+}

@@ -1,0 +1,100 @@
+package dev.detsim.maven;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A build that knows nothing of detsim runs its tests in worlds as it runs them without, against an installed detsim. */
+@Tag("proof")
+class ProjectsTest {
+    private static final String GOAL = "dev.detsim:detsim-maven-plugin:";
+    private static final Path MODULE = Path.of("").toAbsolutePath();
+    /** It keeps what Maven has loaded until the next clean build. */
+    private static final Path REPOSITORY = MODULE.resolve("target/repository");
+    @TempDir
+    private static Path folder;
+
+    /** In a copy: the modules of this build are in use while it runs. */
+    @BeforeAll
+    static void install() throws IOException, InterruptedException {
+        copy(MODULE.getParent().getParent(), folder.resolve("detsim"));
+        assertThat(
+                maven(folder.resolve("detsim"), "-Pinstall", "-Dmaven.javadoc.skip=true", "-Dmaven.source.skip=true"))
+                .contains("BUILD SUCCESS");
+        copy(MODULE.resolve("src/test/projects/shop"), folder.resolve("shop"));
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        try (var files = Files.walk(from)) {
+            files.filter(file -> Stream.of("target", ".git").noneMatch(
+                    name -> Stream.of(from.relativize(file).toString().split("/")).anyMatch(name::equals)))
+                    .forEach(file -> copyOne(file, to.resolve(from.relativize(file).toString())));
+        }
+    }
+
+    private static void copyOne(Path file, Path to) {
+        try {
+            Files.copy(file, to);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String maven(Path project, String... arguments) throws IOException, InterruptedException {
+        var command = Stream.concat(Stream.of(System.getProperty("maven.home") + "/bin/mvn", "-B",
+                "-Dmaven.repo.local=" + REPOSITORY), Stream.of(arguments)).toList();
+        return run(project, command);
+    }
+
+    private static String run(Path project, List<String> command) throws IOException, InterruptedException {
+        var output = Files.createTempFile(folder, "maven", ".txt");
+        new ProcessBuilder(command).directory(project.toFile()).redirectErrorStream(true)
+                .redirectOutput(output.toFile()).start().waitFor();
+        return Files.readString(output);
+    }
+
+    @Test
+    void eachModuleRunsAsItsBuildSays() throws IOException, InterruptedException {
+        var shop = folder.resolve("shop");
+        var printed = maven(shop, GOAL + "test", "-Ddetsim.seeds=50", "-DargLine=-Dx=1", "--fail-at-end");
+        assertThat(printed).contains("JUnit 6.").contains("Byte Buddy 1.");
+        assertThat(Stream.of("GreetingTest", "OldTest", "NewTest", "MockTest", "ReceiptTest")).allSatisfy(
+                test -> assertThat(printed).containsPattern("detsim: " + test + ": ran 50 of 50 seeds .* 0 failed"));
+        assertThat(printed).doesNotContain("NightlyTest").doesNotContain("Error while instrumenting")
+                .doesNotContain("overwritten").containsPattern("AllTest").contains("StockTest: seed ")
+                .contains("BUILD FAILURE");
+        assertThat(shop.resolve("mocks/target/jacoco.exec")).isNotEmptyFile();
+        assertThat(run(shop, List.of("sh", "-c", found("reproduce: (mvn .*)", printed)
+                .replaceFirst("mvn", System.getProperty("maven.home") + "/bin/mvn"))))
+                .contains("hash " + found("Replay: .*trace hash (\\w+)", printed)).contains("BUILD FAILURE");
+    }
+
+    @Test
+    void integrationTestsRunAlike() throws IOException, InterruptedException {
+        assertThat(maven(folder.resolve("shop"), GOAL + "integration-test", "-Ddetsim.seeds=50"))
+                .contains("StockIT: seed ").doesNotContain("StockTest").contains("BUILD FAILURE");
+    }
+
+    @Test
+    void aNameThatNoModuleKnowsFailsTheBuild() throws IOException, InterruptedException {
+        assertThat(maven(folder.resolve("shop"), GOAL + "test", "-Dtest=StokTest",
+                "-Dsurefire.failIfNoSpecifiedTests=false"))
+                .contains("no module has a class that matches [-Dtest=StokTest]").contains("BUILD FAILURE");
+    }
+
+    private static String found(String pattern, String text) {
+        var matcher = Pattern.compile(pattern).matcher(text);
+        assertThat(matcher.find()).as(pattern).isTrue();
+        return matcher.group(1);
+    }
+}
