@@ -25,6 +25,7 @@
     <module>detsim-net</module>
     <module>detsim-fs</module>
     <module>detsim-check</module>
+    <module>detsim-runner</module>
     <module>detsim-junit</module>
     <module>integrations/detsim-bom</module>
     <module>raft-sample</module>
@@ -48,6 +49,7 @@
     <asm.version>9.11.1</asm.version>
     <bytebuddy.version>1.18.17</bytebuddy.version>
     <junit.version>6.1.3</junit.version>
+    <opentest4j.version>1.3.0</opentest4j.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.6</logback.version>
     <!-- 1.9.3 exactly: do not update. Test scope only. -->
@@ -80,6 +82,7 @@
       <dependency><groupId>dev.detsim</groupId><artifactId>detsim-net</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.detsim</groupId><artifactId>detsim-fs</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.detsim</groupId><artifactId>detsim-check</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.detsim</groupId><artifactId>detsim-runner</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.detsim</groupId><artifactId>detsim-junit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.detsim</groupId><artifactId>detsim-tests</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.detsim</groupId><artifactId>raft-sample</artifactId><version>${project.version}</version></dependency>
@@ -88,6 +91,7 @@
       <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-tree</artifactId><version>${asm.version}</version></dependency>
       <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-util</artifactId><version>${asm.version}</version></dependency>
       <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy-agent</artifactId><version>${bytebuddy.version}</version></dependency>
+      <dependency><groupId>org.opentest4j</groupId><artifactId>opentest4j</artifactId><version>${opentest4j.version}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version></dependency>

@@ -16,9 +16,7 @@
     <javadoc.files>dev/detsim/junit/*.java</javadoc.files>
   </properties>
   <dependencies>
-    <dependency><groupId>dev.detsim</groupId><artifactId>detsim-core</artifactId></dependency>
-    <dependency><groupId>dev.detsim</groupId><artifactId>detsim-net</artifactId></dependency>
-    <dependency><groupId>dev.detsim</groupId><artifactId>detsim-fs</artifactId></dependency>
+    <dependency><groupId>dev.detsim</groupId><artifactId>detsim-runner</artifactId></dependency>
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-engine</artifactId></dependency>
     <!-- Named, since Maven else takes it from an older Jupiter, and it must be as new as the engine's part. -->
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-commons</artifactId></dependency>

@@ -1,7 +1,7 @@
 package dev.detsim.junit;
 
 import dev.detsim.SimBody;
-import dev.detsim.junit.sweep.Subject;
+import dev.detsim.runner.sweep.Subject;
 import java.util.Optional;
 
 /** A subject that has a name and does nothing. */

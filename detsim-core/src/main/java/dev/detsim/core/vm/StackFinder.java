@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
 public final class StackFinder {
     private static final int FRAMES = 24;
     /** The modules above the core, and how they call a test. */
-    private static final List<String> MACHINERY = List.of("dev.detsim.fs.", "dev.detsim.net.", "dev.detsim.junit.",
-            "java.lang.reflect.", "jdk.internal.reflect.");
+    private static final List<String> MACHINERY =
+            List.of("dev.detsim.fs.", "dev.detsim.net.", "dev.detsim.runner.", "dev.detsim.junit.",
+                    "java.lang.reflect.", "jdk.internal.reflect.");
 
     private final Threads threads;
     private final OwnCode own = new OwnCode();

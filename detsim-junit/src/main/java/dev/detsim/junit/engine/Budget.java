@@ -2,13 +2,13 @@ package dev.detsim.junit.engine;
 
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.RunOptions;
-import dev.detsim.junit.jvm.Conditions;
-import dev.detsim.junit.jvm.ProcessDied;
-import dev.detsim.junit.jvm.SeedProcess;
-import dev.detsim.junit.jvm.SeedProcesses;
-import dev.detsim.junit.knob.Knob;
-import dev.detsim.junit.knob.Knobs;
-import dev.detsim.junit.sweep.Subject;
+import dev.detsim.runner.jvm.Conditions;
+import dev.detsim.runner.jvm.ProcessDied;
+import dev.detsim.runner.jvm.SeedProcess;
+import dev.detsim.runner.jvm.SeedProcesses;
+import dev.detsim.runner.option.Knob;
+import dev.detsim.runner.option.Knobs;
+import dev.detsim.runner.sweep.Subject;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 

@@ -2,12 +2,12 @@ package dev.detsim.junit.engine;
 
 import dev.detsim.core.plan.EditedText;
 import dev.detsim.core.plan.PlanText;
-import dev.detsim.junit.knob.Knob;
-import dev.detsim.junit.knob.Knobs;
-import dev.detsim.junit.report.SeedReport;
-import dev.detsim.junit.report.TestReport;
-import dev.detsim.junit.sweep.FileNames;
-import dev.detsim.junit.sweep.Subject;
+import dev.detsim.runner.option.Knob;
+import dev.detsim.runner.option.Knobs;
+import dev.detsim.runner.report.SeedReport;
+import dev.detsim.runner.report.TestReport;
+import dev.detsim.runner.sweep.FileNames;
+import dev.detsim.runner.sweep.Subject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.detsim.junit.engine;
 
-import dev.detsim.junit.knob.KnobSource;
-import dev.detsim.junit.knob.Knobs;
+import dev.detsim.runner.option.KnobSource;
+import dev.detsim.runner.option.Knobs;
 import java.util.LinkedHashSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;

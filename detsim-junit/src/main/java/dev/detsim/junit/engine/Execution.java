@@ -1,6 +1,6 @@
 package dev.detsim.junit.engine;
 
-import dev.detsim.junit.knob.Knobs;
+import dev.detsim.runner.option.Knobs;
 import java.util.stream.Collectors;
 import org.junit.platform.engine.EngineExecutionListener;
 import org.junit.platform.engine.ExecutionRequest;

@@ -1,16 +1,16 @@
 package dev.detsim.junit.engine;
 
 import dev.detsim.RunResult;
-import dev.detsim.junit.report.Failure;
-import dev.detsim.junit.report.Failure.Again;
-import dev.detsim.junit.report.FailureReport;
-import dev.detsim.junit.report.Fingerprint;
-import dev.detsim.junit.report.IneffectiveFaults;
-import dev.detsim.junit.report.NeverHeld;
-import dev.detsim.junit.report.SeedReport;
-import dev.detsim.junit.sweep.LostSeed;
-import dev.detsim.junit.sweep.SweepResult;
-import dev.detsim.junit.sweep.Tally;
+import dev.detsim.runner.report.Failure;
+import dev.detsim.runner.report.Failure.Again;
+import dev.detsim.runner.report.FailureReport;
+import dev.detsim.runner.report.Fingerprint;
+import dev.detsim.runner.report.IneffectiveFaults;
+import dev.detsim.runner.report.NeverHeld;
+import dev.detsim.runner.report.SeedReport;
+import dev.detsim.runner.sweep.LostSeed;
+import dev.detsim.runner.sweep.SweepResult;
+import dev.detsim.runner.sweep.Tally;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

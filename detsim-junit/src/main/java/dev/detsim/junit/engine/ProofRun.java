@@ -1,12 +1,12 @@
 package dev.detsim.junit.engine;
 
-import dev.detsim.junit.knob.Knob;
-import dev.detsim.junit.knob.Knobs;
-import dev.detsim.junit.prove.Before;
-import dev.detsim.junit.prove.Proof;
-import dev.detsim.junit.sweep.Seeds;
-import dev.detsim.junit.sweep.SweepPlan;
-import dev.detsim.junit.sweep.SweepResult;
+import dev.detsim.runner.fix.Before;
+import dev.detsim.runner.fix.Proof;
+import dev.detsim.runner.option.Knob;
+import dev.detsim.runner.option.Knobs;
+import dev.detsim.runner.sweep.Seeds;
+import dev.detsim.runner.sweep.SweepPlan;
+import dev.detsim.runner.sweep.SweepResult;
 import java.time.Instant;
 import java.util.List;
 import java.util.TreeMap;

@@ -2,10 +2,10 @@ package dev.detsim.junit.engine;
 
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.RunOptions;
-import dev.detsim.junit.reduce.Reducer;
-import dev.detsim.junit.reduce.Reduction;
-import dev.detsim.junit.report.Failure;
-import dev.detsim.junit.sweep.Subject;
+import dev.detsim.runner.report.Failure;
+import dev.detsim.runner.shrink.Reducer;
+import dev.detsim.runner.shrink.Reduction;
+import dev.detsim.runner.sweep.Subject;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package dev.detsim.junit.engine;
 
 import dev.detsim.EscapeError;
 import dev.detsim.RunResult;
-import dev.detsim.junit.report.NativeCode;
-import dev.detsim.junit.sweep.Subject;
-import dev.detsim.junit.sweep.SweepResult;
+import dev.detsim.runner.report.NativeCode;
+import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.sweep.SweepResult;
 import java.util.Optional;
 import java.util.stream.Stream;
 

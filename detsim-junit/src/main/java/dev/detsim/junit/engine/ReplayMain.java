@@ -1,7 +1,7 @@
 package dev.detsim.junit.engine;
 
 import dev.detsim.junit.Simulation;
-import dev.detsim.junit.jvm.ReplayOrder;
+import dev.detsim.runner.jvm.ReplayOrder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

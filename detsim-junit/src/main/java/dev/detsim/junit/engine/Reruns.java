@@ -1,8 +1,8 @@
 package dev.detsim.junit.engine;
 
 import dev.detsim.RunResult;
-import dev.detsim.junit.report.Failure.Again;
-import dev.detsim.junit.report.FailureFiles;
+import dev.detsim.runner.report.Failure.Again;
+import dev.detsim.runner.report.FailureFiles;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

@@ -1,11 +1,11 @@
 package dev.detsim.junit.engine;
 
-import dev.detsim.junit.knob.Knob;
-import dev.detsim.junit.knob.Knobs;
-import dev.detsim.junit.report.ReportFile;
-import dev.detsim.junit.report.TestReport;
-import dev.detsim.junit.report.TestReport.Verdict;
-import dev.detsim.junit.sweep.Subject;
+import dev.detsim.runner.option.Knob;
+import dev.detsim.runner.option.Knobs;
+import dev.detsim.runner.report.ReportFile;
+import dev.detsim.runner.report.TestReport;
+import dev.detsim.runner.report.TestReport.Verdict;
+import dev.detsim.runner.sweep.Subject;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Instant;

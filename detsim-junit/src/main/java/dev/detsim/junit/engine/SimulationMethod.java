@@ -4,7 +4,7 @@ import dev.detsim.Sim;
 import dev.detsim.SimBody;
 import dev.detsim.core.run.HostedBody;
 import dev.detsim.core.run.Worlds;
-import dev.detsim.junit.sweep.Subject;
+import dev.detsim.runner.sweep.Subject;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

@@ -1,13 +1,13 @@
 package dev.detsim.junit.engine;
 
 import dev.detsim.core.run.Worlds;
-import dev.detsim.junit.jvm.ChildProcesses;
-import dev.detsim.junit.jvm.ReplayScripts;
-import dev.detsim.junit.jvm.Replays;
-import dev.detsim.junit.jvm.SeedProcesses;
-import dev.detsim.junit.report.LaunchTool;
-import dev.detsim.junit.sweep.RealClocks;
-import dev.detsim.junit.sweep.SeedRunner;
+import dev.detsim.runner.jvm.ChildProcesses;
+import dev.detsim.runner.jvm.ReplayScripts;
+import dev.detsim.runner.jvm.Replays;
+import dev.detsim.runner.jvm.SeedProcesses;
+import dev.detsim.runner.report.LaunchTool;
+import dev.detsim.runner.sweep.RealClocks;
+import dev.detsim.runner.sweep.SeedRunner;
 import java.io.PrintStream;
 import java.util.Map;
 import java.util.Properties;

@@ -1,8 +1,8 @@
 package dev.detsim.junit.engine;
 
 import dev.detsim.RunResult;
-import dev.detsim.junit.sweep.Listener;
-import dev.detsim.junit.sweep.Tally;
+import dev.detsim.runner.sweep.Listener;
+import dev.detsim.runner.sweep.Tally;
 import java.time.Duration;
 import java.util.function.Consumer;
 

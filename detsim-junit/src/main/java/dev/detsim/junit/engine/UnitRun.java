@@ -1,14 +1,14 @@
 package dev.detsim.junit.engine;
 
 import dev.detsim.RunResult;
-import dev.detsim.junit.jvm.SeedProcesses;
-import dev.detsim.junit.report.Failure;
-import dev.detsim.junit.report.Figures;
-import dev.detsim.junit.sweep.Tally;
-import dev.detsim.junit.unit.Results;
-import dev.detsim.junit.unit.SweepName;
-import dev.detsim.junit.unit.Unit;
-import dev.detsim.junit.unit.UnitWriter;
+import dev.detsim.runner.jvm.SeedProcesses;
+import dev.detsim.runner.report.Failure;
+import dev.detsim.runner.report.Figures;
+import dev.detsim.runner.shard.Results;
+import dev.detsim.runner.shard.SweepName;
+import dev.detsim.runner.shard.Unit;
+import dev.detsim.runner.shard.UnitWriter;
+import dev.detsim.runner.sweep.Tally;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Predicate;

@@ -1,16 +1,16 @@
 package dev.detsim.junit.engine;
 
-import dev.detsim.junit.jvm.SeedProcesses;
-import dev.detsim.junit.knob.Knob;
-import dev.detsim.junit.knob.Knobs;
-import dev.detsim.junit.knob.Setting;
-import dev.detsim.junit.report.Fingerprints;
-import dev.detsim.junit.sweep.Tally;
-import dev.detsim.junit.unit.MergedUnits;
-import dev.detsim.junit.unit.Results;
-import dev.detsim.junit.unit.Scheduler;
-import dev.detsim.junit.unit.SweepName;
-import dev.detsim.junit.unit.Unit;
+import dev.detsim.runner.jvm.SeedProcesses;
+import dev.detsim.runner.option.Knob;
+import dev.detsim.runner.option.Knobs;
+import dev.detsim.runner.option.Setting;
+import dev.detsim.runner.report.Fingerprints;
+import dev.detsim.runner.shard.MergedUnits;
+import dev.detsim.runner.shard.Results;
+import dev.detsim.runner.shard.Scheduler;
+import dev.detsim.runner.shard.SweepName;
+import dev.detsim.runner.shard.Unit;
+import dev.detsim.runner.sweep.Tally;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Predicate;

@@ -1,7 +1,7 @@
 package dev.detsim.junit.engine;
 
 import dev.detsim.RunResult;
-import dev.detsim.junit.sweep.Tally;
+import dev.detsim.runner.sweep.Tally;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;

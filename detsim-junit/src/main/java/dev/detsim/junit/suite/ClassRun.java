@@ -2,7 +2,7 @@ package dev.detsim.junit.suite;
 
 import dev.detsim.junit.engine.Verdicts;
 import dev.detsim.junit.engine.Verdicts.Verdict;
-import dev.detsim.junit.knob.Knob;
+import dev.detsim.runner.option.Knob;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

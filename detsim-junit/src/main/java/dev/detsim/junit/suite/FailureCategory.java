@@ -1,6 +1,6 @@
 package dev.detsim.junit.suite;
 
-import dev.detsim.junit.sweep.FailureKind;
+import dev.detsim.runner.sweep.FailureKind;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Objects;

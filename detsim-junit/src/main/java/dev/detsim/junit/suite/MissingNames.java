@@ -1,7 +1,7 @@
 package dev.detsim.junit.suite;
 
 import dev.detsim.core.plan.EditedText;
-import dev.detsim.junit.knob.Spelling;
+import dev.detsim.runner.option.Spelling;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package dev.detsim.junit.suite;
 
-import dev.detsim.junit.knob.Form;
+import dev.detsim.runner.option.Form;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package dev.detsim.junit.suite;
 
 import dev.detsim.SimBody;
-import dev.detsim.junit.sweep.Subject;
+import dev.detsim.runner.sweep.Subject;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

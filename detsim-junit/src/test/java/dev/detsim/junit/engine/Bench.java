@@ -1,7 +1,7 @@
 package dev.detsim.junit.engine;
 
-import dev.detsim.junit.jvm.Replays;
-import dev.detsim.junit.sweep.SeedRunner;
+import dev.detsim.runner.jvm.Replays;
+import dev.detsim.runner.sweep.SeedRunner;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

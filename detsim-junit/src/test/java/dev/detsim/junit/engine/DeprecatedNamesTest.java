@@ -6,7 +6,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMetho
 
 import dev.detsim.Delays;
 import dev.detsim.junit.Simulation;
-import dev.detsim.junit.knob.Knob;
+import dev.detsim.runner.option.Knob;
 import dev.detsim.tests.junit.Samples;
 import java.io.IOException;
 import java.lang.reflect.Proxy;

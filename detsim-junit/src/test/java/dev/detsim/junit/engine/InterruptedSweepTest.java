@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
 import dev.detsim.Sim;
-import dev.detsim.junit.prove.EarlierReport;
-import dev.detsim.junit.report.ReportFile;
-import dev.detsim.junit.sweep.LostSeed;
+import dev.detsim.runner.fix.EarlierReport;
+import dev.detsim.runner.report.ReportFile;
+import dev.detsim.runner.sweep.LostSeed;
 import dev.detsim.tests.junit.Samples;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -3,7 +3,7 @@ package dev.detsim.junit.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
-import dev.detsim.junit.check.Shared;
+import dev.detsim.junit.Shared;
 import dev.detsim.tests.junit.Leaks;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

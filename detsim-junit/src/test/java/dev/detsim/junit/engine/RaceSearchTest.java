@@ -6,7 +6,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMetho
 import dev.detsim.Race;
 import dev.detsim.Race.Access;
 import dev.detsim.core.race.RaceRules.Mode;
-import dev.detsim.junit.jvm.Conditions;
+import dev.detsim.runner.jvm.Conditions;
 import dev.detsim.tests.junit.Samples;
 import java.time.Duration;
 import java.util.List;

@@ -3,11 +3,11 @@ package dev.detsim.junit.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.core.plan.RunOptions;
-import dev.detsim.junit.jvm.SeedProcessPool;
-import dev.detsim.junit.knob.KnobSource;
-import dev.detsim.junit.knob.Knobs;
-import dev.detsim.junit.sweep.Seeds;
-import dev.detsim.junit.sweep.SweepPlan;
+import dev.detsim.runner.jvm.SeedProcessPool;
+import dev.detsim.runner.option.KnobSource;
+import dev.detsim.runner.option.Knobs;
+import dev.detsim.runner.sweep.Seeds;
+import dev.detsim.runner.sweep.SweepPlan;
 import dev.detsim.tests.junit.SeveralTests;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The file of {@code detsim.report}. */
 class TestReportsTest {
-    private static final Path SCHEMA = Path.of("src/main/resources/dev/detsim/junit/report-1.schema.json");
+    private static final Path SCHEMA =
+            Path.of("../detsim-runner/src/main/resources/dev/detsim/runner/report-1.schema.json");
     @TempDir
     private Path directory;
 

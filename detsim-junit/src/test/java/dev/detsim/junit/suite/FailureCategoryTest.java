@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.DeadlockError;
 import dev.detsim.UncaughtError;
-import dev.detsim.junit.sweep.LeakedThreadsError;
+import dev.detsim.runner.sweep.LeakedThreadsError;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;

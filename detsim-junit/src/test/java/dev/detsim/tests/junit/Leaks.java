@@ -2,8 +2,8 @@ package dev.detsim.tests.junit;
 
 import dev.detsim.Sim;
 import dev.detsim.api.Detsim;
+import dev.detsim.junit.Shared;
 import dev.detsim.junit.Simulation;
-import dev.detsim.junit.check.Shared;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.nio.file.Files;

@@ -68,7 +68,7 @@ class ArrowsTest {
     @Test
     void theEngineKnowsTheCoreAndFindsNetworkAndDisksAtRunTime() {
         nothingBut("dev.detsim.junit..", "dev.detsim", "dev.detsim.api", "dev.detsim.agent", "dev.detsim.core..",
-                "dev.detsim.junit..");
+                "dev.detsim.runner..", "dev.detsim.junit..");
     }
 
     @Test

@@ -25,7 +25,8 @@ class DoorsDocumentTest {
     private static final Path DOCUMENT = Repository.ROOT.resolve("docs/contributing/intercepted-calls.md");
     private static final Path REWRITES =
             Repository.ROOT.resolve("detsim-agent/src/main/resources/dev/detsim/agent/rewrites");
-    private static final String FILE = "../../verification/detsim-tests/src/test/resources/dev/detsim/tests/escape/doors.txt";
+    private static final String FILE =
+            "../../verification/detsim-tests/src/test/resources/dev/detsim/tests/escape/doors.txt";
     private static final String HEADING = "## Refused and real calls\n";
 
     @Test

@@ -17,7 +17,8 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 /** Checks the README's test and report, and the example in the Javadoc of {@code Sim}. */
 class ReadmeTest {
     private static final String FENCE = "```";
-    private static final String SOURCE = "verification/detsim-tests/src/test/java/dev/detsim/tests/readme/FirstTest.java";
+    private static final String SOURCE =
+            "verification/detsim-tests/src/test/java/dev/detsim/tests/readme/FirstTest.java";
     private static final String REPORT = reportOf("com.example.lessons.LastSeat");
 
     /** The README must show the test whose report it shows. */

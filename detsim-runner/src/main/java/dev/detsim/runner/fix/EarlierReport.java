@@ -1,0 +1,109 @@
+package dev.detsim.runner.fix;
+
+import dev.detsim.runner.report.ReportFile;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The file of {@code detsim.prove}: a report that {@code detsim.report} has written before a change. */
+public final class EarlierReport {
+    private static final int MOST_NAMED = 5;
+
+    private final List<Map<String, Object>> tests;
+    private final String file;
+    private final String module;
+    private boolean isUsed;
+
+    /** Reads a report for the tests of one module. Refuses a report that is unfinished, or has no failing seed in any module. */
+    public EarlierReport(String file, String module) {
+        this.file = file;
+        this.module = module;
+        tests = read();
+        var unfinished = tests.stream().filter(ReportFile::isUnfinished).toList();
+        if (!unfinished.isEmpty()) {
+            throw new IllegalArgumentException(
+                    """
+                            detsim.prove [%s]: expected the report of a finished sweep, but it is unfinished for %s. Run \
+                            these tests to completion with detsim.report on the code before the fix, then verify with the \
+                            new report."""
+                            .formatted(file, names(unfinished)));
+        }
+        if (failing().isEmpty()) {
+            throw new IllegalArgumentException(
+                    """
+                            detsim.prove [%s]: expected a report with a failing seed, but it has none, so there is no fix \
+                            to verify. Use the report of a sweep that failed, or run without detsim.prove."""
+                            .formatted(file));
+        }
+    }
+
+    private List<Map<String, Object>> read() {
+        try {
+            return ReportFile.read(Files.readString(Path.of(file)));
+        } catch (NoSuchFileException e) {
+            throw new UncheckedIOException(
+                    """
+                            detsim.prove [%s]: expected a report written by detsim.report, but %s does not exist. Check \
+                            the path, or first run the unfixed code with detsim.report."""
+                            .formatted(file, Path.of(file).toAbsolutePath()),
+                    e);
+        } catch (IOException e) {
+            throw new UncheckedIOException(
+                    "detsim.prove [%s]: expected a readable file. Check the path and its permissions.".formatted(file),
+                    e);
+        } catch (IllegalArgumentException e) {
+            throw mistake(e);
+        }
+    }
+
+    private IllegalArgumentException mistake(RuntimeException cause) {
+        return new IllegalArgumentException("""
+                detsim.prove [%s]: expected a report written by detsim.report, but the file is invalid (%s). Run \
+                the unfixed code with detsim.report to write a new one."""
+                .formatted(file, cause.getMessage()), cause);
+    }
+
+    /** What it says of a subject; empty if none of its seeds has failed. */
+    public Optional<Before> of(String subject) {
+        var before = withFailures(tests.stream()
+                .filter(test -> module.equals(test.get("module")) && subject.equals(test.get("subject"))).toList());
+        isUsed |= before.isPresent();
+        return before;
+    }
+
+    /** Returns a warning if {@link #of} has not found a failing seed for any subject, for example because a test was renamed. */
+    public Optional<String> unused() {
+        return isUsed ? Optional.empty()
+                : Optional
+                        .of("""
+                                detsim: detsim.prove [%s]: no fix was verified here, because none of the tests that ran has a failing seed in that report; \
+                                it has failing seeds for %s"""
+                                .formatted(file, names(failing())));
+    }
+
+    private List<Map<String, Object>> failing() {
+        return tests.stream().filter(test -> withFailures(List.of(test)).isPresent()).toList();
+    }
+
+    private Optional<Before> withFailures(List<Map<String, Object>> entries) {
+        try {
+            return Optional.of(Before.of(entries)).filter(before -> !before.failed().isEmpty());
+        } catch (IllegalArgumentException | ArithmeticException | DateTimeException e) {
+            throw mistake(e);
+        }
+    }
+
+    private static String names(List<Map<String, Object>> entries) {
+        var names = entries.stream().map(test -> "%s in module [%s]".formatted(test.get("subject"), test.get("module")))
+                .distinct().toList();
+        return names.stream().limit(MOST_NAMED)
+                .collect(Collectors.joining(", ", "", names.size() > MOST_NAMED ? ", …" : ""));
+    }
+}

@@ -1,0 +1,165 @@
+package dev.detsim.runner.jvm;
+
+import dev.detsim.EscapeError;
+import dev.detsim.RunResult;
+import dev.detsim.runner.compare.Outlines;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InvalidClassException;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
+import java.io.ObjectStreamClass;
+import java.io.OutputStream;
+import java.io.Serializable;
+import java.io.StreamCorruptedException;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns messages between JVMs into bytes and back, by the JDK's serialization. Records travel by their components, so that
+ * an option that is added to a record arrives without further code; nothing needs to be serializable but what the JDK's own
+ * types are.
+ */
+public final class Codec {
+    /** Maximum number of events in the stored outline of a failed run. */
+    private static final int STORED_EVENTS = 1 << 14;
+
+    private Codec() {
+    }
+
+    /** The bytes of a value. A result outside a message is meant for a file, which keeps less of its outline. */
+    public static byte[] encoded(Object value) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        try (var out = new Writer(bytes)) {
+            out.writeObject(value instanceof RunResult run ? Outlines.thinned(run, run.passed() ? 0 : STORED_EVENTS)
+                    : value);
+        }
+        return bytes.toByteArray();
+    }
+
+    /** The value of such bytes. */
+    public static Object decoded(byte[] bytes) throws IOException, ClassNotFoundException {
+        try (var in = new Reader(bytes)) {
+            return in.readObject();
+        } catch (EOFException cut) {
+            throw new StreamCorruptedException("a message of " + bytes.length + " bytes that is cut off");
+        }
+    }
+
+    private static Class<?> named(String name) throws ClassNotFoundException {
+        return Class.forName(name, false, Codec.class.getClassLoader());
+    }
+
+    private static final class Writer extends ObjectOutputStream {
+        Writer(OutputStream out) throws IOException {
+            super(out);
+            enableReplaceObject(true);
+        }
+
+        @Override
+        protected Object replaceObject(Object value) {
+            return switch (value) {
+                case Part part -> part;
+                case Record record -> RecordForm.of(record);
+                case Optional<?> optional -> new OptionalForm(optional.orElse(null));
+                case Method method -> new MethodForm(method.getDeclaringClass().getName(), method.toString());
+                case EscapeError refused -> refused;
+                case Throwable thrown -> Thrown.of(thrown);
+                default -> value;
+            };
+        }
+    }
+
+    /** Initialises no class. */
+    private static final class Reader extends ObjectInputStream {
+        Reader(byte[] bytes) throws IOException {
+            super(new ByteArrayInputStream(bytes));
+            enableResolveObject(true);
+        }
+
+        @Override
+        protected Object resolveObject(Object read) throws InvalidClassException {
+            try {
+                return read instanceof Form form ? form.value() : read;
+            } catch (ReflectiveOperationException other) {
+                throw new InvalidClassException("the other JVM has other classes: " + other);
+            }
+        }
+
+        @Override
+        protected Class<?> resolveClass(ObjectStreamClass type) throws IOException, ClassNotFoundException {
+            try {
+                return named(type.getName());
+            } catch (ClassNotFoundException primitive) {
+                return super.resolveClass(type);
+            }
+        }
+    }
+
+    /** A record that is written as the JDK writes it. */
+    interface Part extends Serializable {
+    }
+
+    /** Stands for a value on its way. */
+    interface Form extends Part {
+        /** The value, as it was or as it is understood here. */
+        Object value() throws ReflectiveOperationException;
+    }
+
+    private record RecordForm(String type, Object[] values) implements Form {
+        static RecordForm of(Record value) {
+            var values =
+                    Stream.of(value.getClass().getRecordComponents()).map(part -> component(value, part)).toArray();
+            return new RecordForm(value.getClass().getName(), values);
+        }
+
+        /** A class that is written as it is may be initialised by that. */
+        private static @Nullable Object component(Record value, RecordComponent part) {
+            try {
+                part.getAccessor().setAccessible(true);
+                var component = part.getAccessor().invoke(value);
+                return component instanceof Class<?> type ? new ClassForm(type.getName()) : component;
+            } catch (ReflectiveOperationException impossible) {
+                throw new IllegalStateException("cannot read " + part, impossible);
+            }
+        }
+
+        @Override
+        public Object value() throws ReflectiveOperationException {
+            var record = named(type);
+            // A file from before a component was added has fewer values, for which the record keeps a constructor.
+            var types = Stream.of(record.getRecordComponents()).limit(values.length).map(RecordComponent::getType)
+                    .toArray(Class<?>[]::new);
+            var constructor = record.getDeclaredConstructor(types);
+            constructor.setAccessible(true);
+            return constructor.newInstance(values);
+        }
+    }
+
+    private record OptionalForm(@Nullable Object content) implements Form {
+        @Override
+        public Object value() {
+            return Optional.ofNullable(content);
+        }
+    }
+
+    private record ClassForm(String name) implements Form {
+        @Override
+        public Object value() throws ClassNotFoundException {
+            return named(name);
+        }
+    }
+
+    private record MethodForm(String type, String signature) implements Form {
+        @Override
+        public Object value() throws ReflectiveOperationException {
+            return Stream.of(named(type).getDeclaredMethods()).filter(method -> method.toString().equals(signature))
+                    .findFirst().orElseThrow(() -> new NoSuchMethodException(signature));
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package dev.detsim.runner.report;
+
+import dev.detsim.RunResult;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What detsim found out about a failure after it had replayed the seed, apart from the minimal trigger.
+ *
+ * @param shrinking whether the failure was shrunk
+ * @param runs      the detailed runs by test, as in {@link Failure.Again#reductions}
+ */
+public record Analysis(Shrinking shrinking, Map<String, DetailedRun> runs) {
+    /** The analysis of a seed that was not replayed in a fresh JVM, or that diverged there. */
+    public static final Analysis NONE = new Analysis(Shrinking.NOT_REPLAYED, Map.of());
+
+    /** Whether shrinking was attempted, and if not, why. */
+    public enum Shrinking {
+        /** It was attempted. */
+        ATTEMPTED,
+        /** The CPU time for failing seeds ran out before shrinking had a result. */
+        OUT_OF_TIME,
+        /** Only one seed was to be run. */
+        SINGLE_SEED,
+        /** The run has too many steps. */
+        TOO_LONG,
+        /** The run hangs, or ends its JVM. */
+        UNSAFE,
+        /** No fresh JVM reproduced the run. */
+        NOT_REPLAYED
+    }
+
+    /**
+     * The minimal run, or else the seed's own run, with its reads and writes and the events around its faults.
+     *
+     * @param page the trace viewer with all of its events
+     */
+    public record DetailedRun(RunResult run, Optional<Path> page) {
+    }
+
+    /** Returns the analysis for one test of the subject. */
+    Analysis of(String test) {
+        return new Analysis(shrinking, Optional.ofNullable(runs.get(test))
+                .map(own -> Map.of(Failure.Again.WHOLE, new DetailedRun(own.run.of(test), own.page))).orElse(Map.of()));
+    }
+
+    /** Returns the detailed run of the failure that is reported. */
+    Optional<DetailedRun> run() {
+        return Optional.ofNullable(runs.get(Failure.Again.WHOLE));
+    }
+}

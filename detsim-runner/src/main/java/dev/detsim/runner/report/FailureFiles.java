@@ -1,0 +1,44 @@
+package dev.detsim.runner.report;
+
+import dev.detsim.core.trace.Printed;
+import dev.detsim.runner.jvm.Replays;
+import dev.detsim.runner.sweep.FileNames;
+import dev.detsim.runner.sweep.Subject;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The files that every reported failure gets, beside its replay script.
+ *
+ * @param report the full report
+ * @param page   the trace viewer
+ * @param output what the nodes printed; the tests of a class that failed under the same seed share it
+ */
+public record FailureFiles(Path report, Path page, Path output) {
+    /**
+     * Returns the files for a seed, or nothing if there is no directory for them.
+     *
+     * @param test one of several tests of the subject, or {@link Failure.Again#WHOLE}
+     */
+    public static Optional<FailureFiles> of(Replays replays, Subject subject, long seed, String test) {
+        var part = test.equals(Failure.Again.WHOLE) ? "" : "-" + FileNames.hash(test);
+        return replays.path(subject, seed).map(base -> new FailureFiles(Path.of(base + part + ".txt"),
+                Path.of(base + part + ".html"), Path.of(base + ".log")));
+    }
+
+    /** Saves what the nodes printed, and returns whether that succeeded. */
+    public boolean saveOutput(List<Printed> printed) {
+        try (var out = new BufferedOutputStream(Files.newOutputStream(output))) {
+            for (var piece : printed) {
+                out.write(piece.bytes());
+            }
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package dev.detsim.runner.report;
+
+import dev.detsim.RunResult;
+import dev.detsim.runner.jvm.RemoteThrowable;
+import dev.detsim.runner.sweep.FailureKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The message of a run's failure, as a headline and the lines that follow it. */
+final class FailureMessage {
+    /** A headline is repeated in summaries. */
+    private static final int MOST_LETTERS = 300;
+    private static final int MOST_LIST_LETTERS = 70;
+    private static final int MOST_LINES = 4;
+    /** The summary at the start of a deadlock or time-limit message is the cause, so it is not cut. */
+    private static final int MOST_SUMMARY_LINES = 18;
+    private static final int MOST_FRAMES = 2;
+    /** The class names of detsim's errors add nothing to their messages. */
+    private static final Pattern OURS = Pattern.compile("dev\\.detsim\\.\\w+");
+    /** The description of an assertion, in brackets before its message. */
+    private static final Pattern NAMED = Pattern.compile(": \\[[^]]*]$");
+    /** Assertion libraries put stack traces into some messages. */
+    private static final Pattern FRAME = Pattern.compile("\t(at \\S+|\\.\\.\\.)\\(.*\\)");
+    private final RunResult run;
+    private final String text;
+
+    FailureMessage(RunResult run) {
+        this.run = run;
+        text = run.failure().map(FailureMessage::text).orElse(
+                run.tainted() ? "the test passed, but left a thread that could not be stopped" : "the test passed")
+                .strip();
+    }
+
+    private static String text(Throwable thrown) {
+        var type = thrown instanceof RemoteThrowable remote ? remote.type() : thrown.getClass().getName();
+        var message = RemoteThrowable.messageOf(thrown);
+        return message != null && OURS.matcher(type).matches() ? message : thrown.toString();
+    }
+
+    /** Returns the whole message. */
+    String text() {
+        return text;
+    }
+
+    /** Returns whether the message lists the blocked threads itself. */
+    boolean listsThreads() {
+        return FailureKind.DEADLOCK.ended(run) || FailureKind.TIME_LIMIT.ended(run);
+    }
+
+    /** Returns the first sentence in one line. */
+    String headline() {
+        var lines = lines();
+        var line = lines.stream().limit(sentence(lines)).map(String::strip).collect(Collectors.joining(" "));
+        return line.length() <= MOST_LETTERS ? line : line.substring(0, MOST_LETTERS) + " …";
+    }
+
+    /** Returns the lines after the headline for a console: a few of the message, and the innermost frames of the program. */
+    List<String> brief() {
+        var lines = lines();
+        var rest = lines.stream().skip(sentence(lines)).map(line -> Plain.shortened(line, MOST_LETTERS)).toList();
+        var frames = run.failure().stream().flatMap(thrown -> Frames.brief(thrown, MOST_FRAMES).stream());
+        return Stream.concat(Plain.first(rest, listsThreads() ? MOST_SUMMARY_LINES : MOST_LINES).stream(),
+                listsThreads() ? Stream.empty() : frames).map(line -> "  " + line).toList();
+    }
+
+    /** Returns the number of lines that make up the first sentence. */
+    private int sentence(List<String> lines) {
+        int length = Math.min(1, lines.size());
+        while (length < lines.size() && !listsThreads()
+                && continues(lines.get(length - 1).strip(), lines.get(length).strip())) {
+            length++;
+        }
+        return length;
+    }
+
+    private static boolean continues(String line, String next) {
+        return line.endsWith(":") || NAMED.matcher(line).find() || next.startsWith("but ") || next.startsWith("to ");
+    }
+
+    /** Returns the lines that are not blank, with each list that has one element per line folded into one line. */
+    private List<String> lines() {
+        var lines = new ArrayList<String>();
+        var list = new StringBuilder();
+        text.lines().takeWhile(line -> !listsThreads() || !line.isEmpty())
+                .filter(line -> !line.isBlank() && !FRAME.matcher(line).matches()).map(String::stripTrailing)
+                .forEach(line -> {
+                    if (line.endsWith(",") || !list.isEmpty()) {
+                        list.append(list.isEmpty() ? line : " " + line.strip());
+                    } else {
+                        lines.add(line);
+                    }
+                    if (!line.endsWith(",") && !list.isEmpty()) {
+                        lines.add(folded(list.toString()));
+                        list.setLength(0);
+                    }
+                });
+        if (!list.isEmpty()) {
+            lines.add(folded(list.toString()));
+        }
+        return lines;
+    }
+
+    private static String folded(String list) {
+        return list.strip().startsWith("[") || list.strip().startsWith("{") ? Plain.shortened(list, MOST_LIST_LETTERS)
+                : list;
+    }
+}

@@ -1,0 +1,124 @@
+package dev.detsim.runner.report;
+
+import dev.detsim.runner.jvm.Replays;
+import dev.detsim.runner.option.Knob;
+import dev.detsim.runner.option.Knobs;
+import dev.detsim.runner.option.Setting;
+import dev.detsim.runner.report.Failure.Again;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.opentest4j.AssertionFailedError;
+
+/** Creates the report of a failing seed: its files, the exception that the console shows, and its entry in the JSON report. */
+public final class FailureReport {
+    private final LaunchTool tool;
+    private final Fingerprint fingerprint;
+    private final Knobs knobs;
+    private final Replays replays;
+
+    /** Reports for runs under these conditions. */
+    public FailureReport(LaunchTool tool, Fingerprint fingerprint, Knobs knobs, Replays replays) {
+        this.tool = tool;
+        this.fingerprint = fingerprint;
+        this.knobs = knobs;
+        this.replays = replays;
+    }
+
+    /**
+     * Writes the files of a failure, and returns the report as an exception whose cause is what the test threw. If the full report cannot be
+     * saved, the exception contains it.
+     *
+     * @param test one of several tests of the subject, or {@link Failure.Again#WHOLE}
+     */
+    public AssertionFailedError error(Failure failure, String test) {
+        var cause = failure.first().failure().orElse(null);
+        failure.shown().failure().ifPresent(Frames::prune);
+        var text = new ReportText(failure, command(failure), knobs);
+        var footer = footer(failure);
+        var console = FailureFiles.of(replays, failure.test(), failure.first().seed(), test)
+                .flatMap(files -> save(failure, text, footer, files)).orElseGet(() -> text.full(footer));
+        var error = ReportError.of(text.summary(), console, cause);
+        if (cause != null) {
+            Frames.prune(cause);
+            error.setStackTrace(cause.getStackTrace());
+        }
+        return error;
+    }
+
+    /** What the runs depend on besides their seeds. */
+    public Fingerprint fingerprint() {
+        return fingerprint;
+    }
+
+    /** The report for machines. */
+    public SeedReport data(Failure failure) {
+        return SeedReport.of(failure, command(failure), script(failure), text(failure));
+    }
+
+    /** The same of a further failing seed, which was not run again. */
+    public SeedReport brief(Failure failure) {
+        return SeedReport.brief(failure, command(failure));
+    }
+
+    /** Returns the text of the full report, without the names of its files. */
+    public String text(Failure failure) {
+        return new ReportText(failure, command(failure), knobs).full(footer(failure));
+    }
+
+    private List<String> footer(Failure failure) {
+        return Stream.concat(Stream.of("Fingerprint: " + fingerprint),
+                script(failure).map(script -> "Fast replay: " + Shell.word(script)).stream()).toList();
+    }
+
+    /** Returns the console report; empty if the files cannot be written. */
+    private Optional<String> save(Failure failure, ReportText text, List<String> footer, FailureFiles files) {
+        try {
+            var lines = new ArrayList<>(footer);
+            if (!failure.first().recording().printed().isEmpty() && Files.exists(files.output())) {
+                lines.add("Node output: " + files.output());
+            }
+            ViewerPage.write(failure, files.page(), knobs).ifPresent(page -> lines.add("Trace viewer: " + page));
+            Files.writeString(files.report(), Plain.text(text.full(lines)) + "\n");
+            lines.add("Full report: " + files.report());
+            return Optional.of(text.console(lines));
+        } catch (IOException | UncheckedIOException e) {
+            return Optional.empty();
+        }
+    }
+
+    private String command(Failure failure) {
+        return ReproduceCommand.of(tool, failure.test(), failure.first().seed(), knobs, more(failure));
+    }
+
+    private Optional<String> script(Failure failure) {
+        var seed = failure.first().seed();
+        return replays.leave(failure.test(), seed, replayed(seed, failure)).map(Path::toString);
+    }
+
+    /** The report of a replay names the same command. */
+    private List<String> replayed(long seed, Failure failure) {
+        var command = knobs.text(Knob.COMMAND).map(text -> new Setting(Knob.COMMAND, text, Knob.COMMAND.key()));
+        return Stream.concat(command.stream(), ReproduceCommand.settings(seed, knobs, more(failure)).stream())
+                .map(Setting::toString).toList();
+    }
+
+    /** What the seed alone does not say. One that ends its JVM needs one to end. */
+    private List<Setting> more(Failure failure) {
+        var more = new ArrayList<Setting>();
+        if (failure.isLost()) {
+            more.add(new Setting(Knob.FORKS, "1", Knob.FORKS.key()));
+        }
+        if (failure.test().isOrdinary() && knobs.text(Knob.ALL).isEmpty()) {
+            more.add(new Setting(Knob.ALL, "true", Knob.ALL.key()));
+        }
+        failure.date().filter(_ -> knobs.text(Knob.PLAN).isEmpty())
+                .ifPresent(date -> more.add(new Setting(Knob.DATE, date.toString(), Knob.DATE.key())));
+        return more;
+    }
+}

@@ -1,0 +1,61 @@
+package dev.detsim.runner.report;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The things that a run depends on besides its seed. Two runs of one seed can only be expected to be the same if these
+ * are.
+ *
+ * @param detsim  version of detsim
+ * @param jdk     build of the JDK
+ * @param cds     what comes from the JDK's archive: {@code on} for classes and objects, {@code classes}, or {@code off};
+ *                the hashes of some 1,100 of the JDK's own classes follow from it
+ * @param points  which accesses to memory are scheduling points
+ * @param asserts which classes check their assertions: {@code on} or {@code off}, and those that do otherwise
+ * @param classes digest of the classes under test
+ */
+public record Fingerprint(String detsim, String jdk, String cds, String points, String asserts, String classes) {
+    private static final Pattern ONE = Pattern.compile("detsim:[^/]*(/[^/:]+:[^/]*)*");
+    private static final String NOT_ONE =
+            "detsim.fingerprint is [%s]: expected the environment fingerprint from a failure report, for example %s";
+    private static final String DIFFERENT = "the replay may diverge, because the environment differs from the report: ";
+
+    /** One word that holds all of it, to be given back as {@code detsim.fingerprint}. */
+    @Override
+    public String toString() {
+        return parts().entrySet().stream().map(part -> part.getKey() + ":" + part.getValue())
+                .collect(Collectors.joining("/"));
+    }
+
+    /**
+     * What is not as in the fingerprint that was given; empty if nothing is. One of another release may have more parts or fewer:
+     * those are compared that both have.
+     */
+    public Optional<String> differenceFrom(String given) {
+        if (!ONE.matcher(given).matches()) {
+            return Optional.of(NOT_ONE.formatted(given, this));
+        }
+        var mine = parts();
+        var different = Stream.of(given.split("/")).map(part -> part.split(":", 2))
+                .filter(part -> !part[1].equals(mine.getOrDefault(part[0], part[1])))
+                .map(part -> "%s:%s in the report, %1$s:%s now".formatted(part[0], part[1], mine.get(part[0])))
+                .collect(Collectors.joining("; "));
+        return different.isEmpty() ? Optional.empty() : Optional.of(DIFFERENT + different);
+    }
+
+    private Map<String, String> parts() {
+        var parts = new LinkedHashMap<String, String>();
+        parts.put("detsim", detsim);
+        parts.put("jdk", jdk);
+        parts.put("cds", cds);
+        parts.put("points", points);
+        parts.put("asserts", asserts);
+        parts.put("classes", classes);
+        return parts;
+    }
+}

@@ -1,0 +1,91 @@
+package dev.detsim.runner.report;
+
+import dev.detsim.core.trace.CounterNames;
+import dev.detsim.runner.sweep.Tally;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Finds injected faults that had no effect: a sweep proves nothing about them. Faults are counted by kind, as {@code
+ * drawn.<kind>} when they strike and as {@code effective.<kind>} when they changed something.
+ */
+public final class IneffectiveFaults {
+    /**
+     * A sweep fails for a kind that was drawn so often, under so many seeds. That is no bad luck: if only one fault in ten hits
+     * anything, fifty in a row miss in one sweep of two hundred.
+     */
+    static final int LEAST = 50;
+
+    private static final String TEXT =
+            """
+                    injected faults had no effect in %s: %s. Expected at least one effect from each fault kind that is injected \
+                    %d times or more in a sweep of %d seeds or more. Keep the nodes busy while faults are injected, or remove this \
+                    kind from your Faults.%s""";
+    private static final String AMONG_TARGETS = " Partitions and slow links affect only the links between the nodes"
+            + " that you pass to sim.faults, so also pass the nodes that they talk to.";
+    /** What happens to links between targets. */
+    private static final Set<String> LINKS = Set.of("partition", "partition-one-way", "slow-link");
+    private static final String DRAWN = CounterNames.INJECTED;
+    private static final String EFFECTIVE = CounterNames.EFFECTIVE;
+    /** What happens on a node whatever it does. */
+    private static final Set<String> ALONE = Set.of("kill", "pause", "power-off", "clock-jump");
+    private static final String DISK = "disk-";
+    private static final String RESET = "reset";
+
+    private IneffectiveFaults() {
+    }
+
+    /** The message that fails the sweep; empty if each kind that was drawn often had an effect, or the sweep was short. */
+    public static Optional<String> message(Tally tally) {
+        var kinds = kinds(tally);
+        return kinds.isEmpty() ? Optional.empty()
+                : Optional.of(TEXT.formatted(Figures.count(tally.seeds(), "seed"), spoken(tally, kinds), LEAST, LEAST,
+                        kinds.stream().anyMatch(LINKS::contains) ? AMONG_TARGETS : ""));
+    }
+
+    /** The kinds for which the sweep fails. */
+    static List<String> kinds(Tally tally) {
+        return ineffective(tally).stream().filter(fails(tally)).toList();
+    }
+
+    /** The line of the summary that names the others without effect: there was nothing to strike, or not often enough. */
+    static Optional<String> forgiven(Tally tally) {
+        var kinds = ineffective(tally).stream().filter(fails(tally).negate()).toList();
+        return kinds.isEmpty() ? Optional.empty()
+                : Optional.of("these faults had no effect, so the sweep did not test them: " + spoken(tally, kinds));
+    }
+
+    private static List<String> ineffective(Tally tally) {
+        return tally.counters().keySet().stream().filter(name -> name.startsWith(DRAWN))
+                .map(name -> name.substring(DRAWN.length()))
+                .filter(kind -> total(tally, DRAWN + kind) > 0 && total(tally, EFFECTIVE + kind) == 0).toList();
+    }
+
+    private static Predicate<String> fails(Tally tally) {
+        return kind -> tally.seeds() >= LEAST && total(tally, DRAWN + kind) >= LEAST && hasWork(tally, kind);
+    }
+
+    /** Where nothing is written or sent, nothing can go wrong with disks or the network; and only connections are reset. */
+    private static boolean hasWork(Tally tally, String kind) {
+        String work = kind.startsWith(DISK) ? CounterNames.DISK_WRITES
+                : kind.startsWith(RESET) ? CounterNames.CONNECTIONS : CounterNames.PACKETS;
+        return ALONE.contains(kind) || total(tally, work) > 0;
+    }
+
+    private static String spoken(Tally tally, List<String> kinds) {
+        return kinds.stream().map(kind -> "[%s], injected %s".formatted(kind, times(total(tally, DRAWN + kind))))
+                .collect(Collectors.joining("; "));
+    }
+
+    private static String times(long count) {
+        return count == 1 ? "once" : Figures.count(count, "time");
+    }
+
+    private static long total(Tally tally, String counter) {
+        var spread = tally.counters().get(counter);
+        return spread == null ? 0 : spread.total();
+    }
+}

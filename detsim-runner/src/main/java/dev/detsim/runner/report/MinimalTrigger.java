@@ -1,0 +1,85 @@
+package dev.detsim.runner.report;
+
+import dev.detsim.core.trace.Durations;
+import dev.detsim.core.trace.Payload;
+import dev.detsim.core.trace.TraceEvent;
+import dev.detsim.runner.shrink.NeededFault;
+import dev.detsim.runner.shrink.Reduction;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The section of a failure report that lists what remained after shrinking, or says why the failure was not shrunk. */
+final class MinimalTrigger {
+    private static final String LABEL = "Minimal trigger: ";
+
+    private MinimalTrigger() {
+    }
+
+    /** Returns the section with at most {@code most} items. */
+    static String of(Failure failure, int most) {
+        return LABEL + failure.reduction().map(minimal -> summary(minimal) + items(minimal, most))
+                .orElseGet(() -> whyNot(failure));
+    }
+
+    private static String whyNot(Failure failure) {
+        return switch (failure.again().analysis().shrinking()) {
+            case ATTEMPTED -> failure.told().events().stream().noneMatch(TraceEvent::isDisturbance)
+                    ? "no injected fault or delay; the seed's interleaving or random values cause the failure"
+                    : "none found; shrinking could not isolate a randomly injected fault or delay";
+            case SINGLE_SEED ->
+                "not computed for a single seed; to shrink it, run with -Ddetsim.base=%d -Ddetsim.seeds=2"
+                        .formatted(failure.first().seed());
+            case OUT_OF_TIME -> "not computed, because the CPU time for shrinking ran out; raise detsim.explain";
+            case TOO_LONG -> "not computed, because the run has too many steps to shrink";
+            case UNSAFE -> "not computed, because the run hangs or ends its JVM";
+            case NOT_REPLAYED -> "not computed, because " + failure.again().remark()
+                    .filter(_ -> failure.isDeterministic()).orElse("no fresh JVM reproduced the run");
+        };
+    }
+
+    private static String summary(Reduction minimal) {
+        var needed = counts(minimal.faults().size(), minimal.needed() - minimal.faults().size(), preemptions(minimal),
+                minimal.operations().size());
+        var original = Stream.of(minimal.all() == 0 ? "" : Figures.count(minimal.all()) + " faults and delays",
+                count(minimal.allOperations(), "operation")).filter(text -> !text.isEmpty())
+                .collect(Collectors.joining(", "));
+        boolean isShrunk = minimal.needed() < minimal.all() || minimal.operations().size() < minimal.allOperations();
+        return (needed.isEmpty() ? "no injected fault or delay; the seed also fails without them"
+                : needed + (isShrunk && minimal.all() + minimal.allOperations() > 1 ? " (shrunk from " + original + ")"
+                        : ""))
+                + (minimal.isDone() ? "" : "; shrinking ran out of time, so a smaller trigger may exist");
+    }
+
+    /** One line of a plan can preempt a thread more than once. */
+    private static int preemptions(Reduction minimal) {
+        return Math.max(minimal.switches(), (int) minimal.holdUps().stream()
+                .filter(event -> event.payload() instanceof Payload.Preemption).count());
+    }
+
+    private static String counts(int faults, int delays, int preemptions, int operations) {
+        return Stream.of(count(faults, "fault"), count(delays, "injected delay"), count(preemptions, "preemption"),
+                count(operations, "operation")).filter(text -> !text.isEmpty()).collect(Collectors.joining(", "));
+    }
+
+    private static String count(int number, String noun) {
+        return number == 0 ? "" : Figures.count(number, noun);
+    }
+
+    private static String items(Reduction minimal, int most) {
+        var delays = minimal.holdUps().stream()
+                .map(event -> "thread " + Plain.name(event.place()) + " " + event.payload().text());
+        var operations = minimal.operations().isEmpty() ? Stream.<String>empty()
+                : Stream.of((minimal.operations().size() == 1 ? "operation " : "operations ")
+                        + Plain.line(String.join(", ", minimal.operations())));
+        List<String> all = Stream.of(minimal.faults().stream().map(MinimalTrigger::fault), delays, operations)
+                .flatMap(items -> items).toList();
+        return Plain.first(all, most).stream().map(item -> "\n  " + item).collect(Collectors.joining());
+    }
+
+    private static String fault(NeededFault fault) {
+        return fault.beforeCall().map(call -> fault.event().description() + "\n    just before " + Plain.line(call))
+                .orElseGet(() -> (fault.event().effect() == 0 ? "at " : "after ") + Durations.text(fault.event().at())
+                        + ": " + fault.event().description());
+    }
+}

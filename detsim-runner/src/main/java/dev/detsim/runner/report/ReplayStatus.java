@@ -1,0 +1,61 @@
+package dev.detsim.runner.report;
+
+import dev.detsim.RunResult;
+import dev.detsim.runner.sweep.LostSeed;
+import java.util.Optional;
+
+/** The lines of a failure report that say whether the seed produced the same run again. */
+final class ReplayStatus {
+    private ReplayStatus() {
+    }
+
+    /** Returns the warning for a replay that diverged; it shows at most {@code frames} frames of each run. */
+    static Optional<String> divergence(Failure failure, int frames) {
+        var first = failure.first();
+        return failure.again().run().filter(_ -> !failure.isDeterministic())
+                .map(replay -> """
+                        DOES NOT REPRODUCE: seed %d diverged when it was replayed %s. The failure is real, and this report describes the run that \
+                        failed. Something that detsim does not control affected the run. That is a bug in detsim, unless your code leaves the \
+                        simulation.
+                          first run: %s
+                          replay:    %s
+                        %s"""
+                        .formatted(first.seed(), where(failure), outcome(first), outcome(replay),
+                                Parting.of(failure.again().divergence(), first, replay, frames))
+                        + failure.again().third().map(
+                                _ -> "\nThe failure repeats in the JVM of the sweep, so it depends on that JVM's state.")
+                                .orElse(""));
+    }
+
+    /** Returns the line with the result of the replay and the identity of the run. */
+    static String line(Failure failure) {
+        var replay = failure.again().run();
+        if (failure.isLost()) {
+            return "Replay: " + replay.map(run -> failure.isDeterministic()
+                    ? "its JVM ended again: " + Failure.headline(run) : "diverged").orElseGet(() -> skipped(failure));
+        }
+        var status = replay.isEmpty() ? skipped(failure)
+                : failure.isDeterministic() ? "verified " + where(failure) : "diverged";
+        var original = Failure.headline(failure.first());
+        return "Replay: %s (%s)%s".formatted(status, identity(failure.shown()),
+                original.equals(Failure.headline(failure.shown())) ? "" : "; the first run's message was: " + original);
+    }
+
+    private static String skipped(Failure failure) {
+        return "not verified" + failure.again().remark().map(reason -> ", because " + reason).orElse("");
+    }
+
+    private static String where(Failure failure) {
+        return failure.again().remark().map(reason -> "in the same JVM, because " + reason).orElse("in a fresh JVM");
+    }
+
+    /** Returns when and how a run ended. */
+    static String outcome(RunResult run) {
+        return (LostSeed.is(run) ? "" : identity(run) + ": ") + Failure.headline(run);
+    }
+
+    private static String identity(RunResult run) {
+        return "step %s, virtual time %s, trace hash %s".formatted(Figures.count(run.steps()),
+                Timeline.time(run.nanos(), run.nanos()), Figures.hash(run.hash()));
+    }
+}

@@ -1,0 +1,48 @@
+package dev.detsim.runner.report;
+
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import org.jspecify.annotations.Nullable;
+import org.opentest4j.AssertionFailedError;
+
+/**
+ * A failure report as an exception. Where it is printed with its stack it is whole; its message is what failed and the command that
+ * runs it again, since build tools repeat the message in their summary.
+ */
+final class ReportError extends AssertionFailedError {
+    private static final long serialVersionUID = 1L;
+
+    private final String report;
+
+    ReportError(String summary, String report, @Nullable Throwable cause) {
+        super(Plain.text(summary), PlainThrowable.of(cause));
+        this.report = Plain.text(report);
+    }
+
+    /** With the values of an assertion that compared two, so that an IDE can show their difference. */
+    ReportError(String summary, String report, AssertionFailedError compared) {
+        super(Plain.text(summary), compared.getExpected(), compared.getActual(), PlainThrowable.of(compared));
+        this.report = Plain.text(report);
+    }
+
+    static ReportError of(String summary, String report, @Nullable Throwable cause) {
+        return cause instanceof AssertionFailedError error && error.isExpectedDefined() && error.isActualDefined()
+                ? new ReportError(summary, report, error) : new ReportError(summary, report, cause);
+    }
+
+    /** The report has the frames that matter, and the full report has the stack trace. */
+    @Override
+    public void printStackTrace(PrintStream out) {
+        out.println(report);
+    }
+
+    @Override
+    public void printStackTrace(PrintWriter out) {
+        out.println(report);
+    }
+
+    @Override
+    public String toString() {
+        return report;
+    }
+}

@@ -1,0 +1,137 @@
+package dev.detsim.runner.report;
+
+import dev.detsim.core.trace.Kind;
+import dev.detsim.core.trace.LastValues;
+import dev.detsim.core.trace.TraceEvent;
+import dev.detsim.runner.option.Knobs;
+import dev.detsim.runner.sweep.LostSeed;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lays out a failure report, cause first: briefly for the console, and in full for a file. */
+final class ReportText {
+    private static final int CONSOLE_LINES = 46;
+    private static final int MOST_EVENTS = 17;
+    private static final int FEWEST_EVENTS = 10;
+    /** The cause should be visible without scrolling. */
+    private static final int FIRST_SCREEN = 25;
+    private static final int MOST_ITEMS = 4;
+    private static final int MOST_FRAMES = 3;
+    private final Failure failure;
+    private final FailureMessage message;
+    private final String command;
+    private final Knobs options;
+
+    ReportText(Failure failure, String command, Knobs options) {
+        this.failure = failure;
+        this.message = new FailureMessage(failure.shown());
+        this.command = command;
+        this.options = options;
+    }
+
+    /** Returns what build tools repeat in their summaries. */
+    String summary() {
+        return headline() + "\nreproduce: " + command;
+    }
+
+    /** Returns about 50 lines at most, which end with this footer. */
+    String console(List<String> footer) {
+        var head = new ArrayList<>(List.of(headline()));
+        head.addAll(message.brief());
+        head.addAll(cause(MOST_ITEMS, MOST_FRAMES));
+        var tail = new ArrayList<String>();
+        if (failure.events().stream().noneMatch(event -> event.kind() == Kind.ACCESS || event.kind() == Kind.DISK)) {
+            LastValues.of(failure.told().writes(), 2).ifPresent(tail::add);
+        }
+        if (!message.listsThreads()) {
+            section("Blocked threads:", Plain.first(failure.told().waiting(), MOST_ITEMS)).ifPresent(tail::add);
+            section("Threads that could not be stopped:", Plain.first(failure.leftovers(), MOST_ITEMS))
+                    .ifPresent(tail::add);
+        }
+        RaceNotice.section(failure.first().races()).ifPresent(tail::add);
+        tail.addAll(Plain.first(others(), MOST_ITEMS));
+        tail.add(ReplayStatus.line(failure));
+        tail.addAll(footer);
+        // The first screen also holds the heading, the row of the failure, and the first blocked thread or a fault's second line.
+        long room = Math.min(FIRST_SCREEN - 4, CONSOLE_LINES - lineCount(tail)) - lineCount(head);
+        keyEvents(Math.clamp(room, FEWEST_EVENTS, MOST_EVENTS)).ifPresent(head::add);
+        return String.join("\n", head) + "\n" + String.join("\n", tail);
+    }
+
+    /** Returns everything that is known, and this footer. */
+    String full(List<String> footer) {
+        var text = new ArrayList<>(List.of(headline()));
+        text.addAll(message.brief());
+        text.addAll(cause(Integer.MAX_VALUE, Integer.MAX_VALUE));
+        keyEvents(MOST_EVENTS).ifPresent(text::add);
+        LastValues.of(failure.told().writes(), Integer.MAX_VALUE).ifPresent(text::add);
+        section("Blocked threads:", failure.told().waiting()).ifPresent(text::add);
+        RaceNotice.of(failure.test().spoken(), failure.first().races()).ifPresent(text::add);
+        section("Threads that could not be stopped:", failure.leftovers()).ifPresent(text::add);
+        text.addAll(others());
+        text.add(ReplayStatus.line(failure));
+        text.addAll(footer);
+        text.add("Options: " + options.spoken());
+        failure.shown().failure().ifPresent(thrown -> text.add("Exception:\n" + Frames.stackTrace(thrown)));
+        if (!failure.events().isEmpty()) {
+            text.add("Recorded events%s (all faults and process changes, and some of the other events):\n%s"
+                    .formatted(whichRun(), Timeline.full(failure.events())));
+        }
+        return String.join("\n", text);
+    }
+
+    private static long lineCount(List<String> sections) {
+        return sections.stream().flatMap(String::lines).count();
+    }
+
+    private String headline() {
+        return "seed %d %s: %s".formatted(failure.shown().seed(), Failure.verb(failure.first()), message.headline());
+    }
+
+    private List<String> cause(int items, int frames) {
+        return Stream.of(Optional.of("reproduce: " + command), ReplayStatus.divergence(failure, frames),
+                MissingServers.of(failure), OldTools.of(failure.shown().failure()),
+                Optional.of(MinimalTrigger.of(failure, items)), WriteNotice.missing(failure.told(), options))
+                .flatMap(Optional::stream).toList();
+    }
+
+    private Optional<String> keyEvents(int most) {
+        var events = new ArrayList<>(failure.keyEvents(most));
+        if (events.isEmpty()) {
+            return Optional.empty();
+        }
+        var label = events.stream().allMatch(ReportText::isOfThreads) ? "Interleaving" : "Timeline";
+        var run = failure.toldRun();
+        var headline = Failure.headline(run);
+        events.add(new TraceEvent(run.steps(), run.nanos(), "", "",
+                Kind.PROCESS,
+                "the test fails" + (headline.equals(message.headline()) ? "" : ", in this run with: " + headline)));
+        return Optional.of(label + whichRun() + " (key events, in virtual time):\n" + Timeline.brief(events));
+    }
+
+    static boolean isOfThreads(TraceEvent event) {
+        return switch (event.kind()) {
+            case STEP, ACCESS, HOLD_UP, WAKE_UP, WRITE, OUTPUT -> true;
+            default -> false;
+        };
+    }
+
+    private String whichRun() {
+        return failure.reduction().isPresent() ? " of the minimal run"
+                : failure.isDeterministic() ? "" : " of the run that failed";
+    }
+
+    private List<String> others() {
+        return failure.others().stream().map(other -> "Also %s: seed %d: %s"
+                .formatted(LostSeed.is(other) ? "lost" : "failed", other.seed(), Failure.headline(other))).toList();
+    }
+
+    private static Optional<String> section(String label, List<String> lines) {
+        return lines.isEmpty() ? Optional.empty()
+                : Optional.of(lines.stream().map(line -> "\n  " + Plain.line(line))
+                        .collect(Collectors.joining("", label, "")));
+    }
+}

@@ -1,0 +1,87 @@
+package dev.detsim.runner.report;
+
+import dev.detsim.runner.option.Knob;
+import dev.detsim.runner.option.Knobs;
+import dev.detsim.runner.option.Setting;
+import dev.detsim.runner.sweep.Subject;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The one command that runs a seed again, in the form that fits the tool that started the run. It is typed in the root of the build, and
+ * means the same to POSIX shells, fish and PowerShell.
+ */
+public final class ReproduceCommand {
+    /** Surefire fails a module that does not have the test, unless it is told not to. */
+    private static final String IN_ALL_MODULES = "surefire.failIfNoSpecifiedTests";
+    /** What begins a command and stands for the wrapper, too. */
+    private static final Pattern PROGRAM = Pattern.compile("^(mvn|gradle)(?= )");
+    /** What a name may have that a tool or a shell could take for something else: one character of it, with {@code ?} or {@code *} instead. */
+    private static final Pattern SPECIAL = Pattern.compile("[^\\p{L}\\p{N}_.*()' -]|^ | $");
+
+    private ReproduceCommand() {
+    }
+
+    /** The command, with every knob that was set and decides about a single run, and {@code more}. */
+    public static String of(LaunchTool tool, Subject test, long seed, Knobs knobs, List<Setting> more) {
+        var settings = settings(seed, knobs, more);
+        var command = knobs.text(Knob.COMMAND).orElse(tool.program() + " " + tool.task());
+        var called = PROGRAM.matcher(command).replaceFirst(tool.program());
+        return switch (tool.kind()) {
+            case MAVEN -> maven(called, test, settings);
+            case MAVEN_MODULES -> maven(called.contains(IN_ALL_MODULES) ? called
+                    : called + " " + Shell.word("-D" + IN_ALL_MODULES + "=false"), test, settings);
+            case GRADLE -> gradle(called, test, settings);
+            case OTHER -> "run %s with the VM option%s %s".formatted(
+                    test.qualified(), settings.size() == 1 ? "" : "s",
+                    options(settings).collect(Collectors.joining(" ")));
+        };
+    }
+
+    static List<Setting> settings(long seed, Knobs knobs, List<Setting> more) {
+        var one = new Setting(Knob.SEED, Long.toString(seed), Knob.SEED.key());
+        return Stream.of(Stream.of(one), more.stream(), knobs.replayed().stream()).flatMap(all -> all).toList();
+    }
+
+    private static String maven(String command, Subject test, List<Setting> settings) {
+        return Stream.concat(Stream.of("-Dtest=" + surefire(test)), options(settings)).map(Shell::word)
+                .collect(Collectors.joining(" ", command + " ", ""));
+    }
+
+    /** {@code OrdersTest#pays+ships,OrdersTest?Late#pays}: classes without their packages. */
+    private static String surefire(Subject test) {
+        return test.selected().entrySet().stream().map(one -> {
+            var type = name(one.getKey().replaceFirst(".*\\.", ""), "?");
+            var methods = one.getValue().stream().map(method -> name(method, "?")).collect(Collectors.joining("+"));
+            return methods.isEmpty() ? type : type + "#" + methods;
+        }).collect(Collectors.joining(","));
+    }
+
+    /** Gradle does not hand system properties on to the tests; the environment reaches them, and is no reason to run them anew. */
+    private static String gradle(String command, Subject test, List<Setting> settings) {
+        var variables = settings.stream().map(setting -> Shell.word(setting.knob().variable() + "=" + setting.text()));
+        var tests = test.selected().entrySet().stream().flatMap(ReproduceCommand::patterns)
+                .map(pattern -> "--tests " + Shell.word(pattern));
+        return Stream.of(Stream.of("env"), variables, Stream.of(command, "--rerun"), tests).flatMap(words -> words)
+                .collect(Collectors.joining(" "));
+    }
+
+    private static Stream<String> patterns(Map.Entry<String, List<String>> one) {
+        var type = name(one.getKey(), "*");
+        return one.getValue().isEmpty() ? Stream.of(type)
+                : one.getValue().stream().map(method -> type + "." + name(method, "*"));
+    }
+
+    private static String name(String name, String any) {
+        return SPECIAL.matcher(name).replaceAll(any);
+    }
+
+    /** {@code detsim.memory} is the agent's, and no knob, but another one would be another run. */
+    private static Stream<String> options(List<Setting> settings) {
+        var memory = Stream.ofNullable(System.getProperty("detsim.memory")).map(names -> "detsim.memory=" + names);
+        return Stream.concat(settings.stream().map(Setting::toString), memory).map("-D"::concat);
+    }
+}

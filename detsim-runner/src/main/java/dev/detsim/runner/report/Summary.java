@@ -1,0 +1,103 @@
+package dev.detsim.runner.report;
+
+import dev.detsim.RunResult;
+import dev.detsim.runner.sweep.HeapUse;
+import dev.detsim.runner.sweep.Seeds;
+import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.sweep.SweepResult;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The lines that a run, a sweep and a check print at their end. */
+public final class Summary {
+    private Summary() {
+    }
+
+    /**
+     * Returns the summary of a sweep of more than one seed, without a final line break: at most three lines, followed by the warnings. With
+     * {@code showsCounters}, it also has the heap use and the counter table.
+     */
+    public static String of(Subject test, Seeds seeds, SweepResult result, boolean showsCounters) {
+        var text = new StringJoiner("\n");
+        text.add("detsim: %s: %s".formatted(test.spoken(), outcome(test, seeds, result)));
+        text.add(pace(result));
+        Novelty.line(result.tally()).ifPresent(text::add);
+        if (showsCounters) {
+            result.cost().heap().map(Summary::heap).ifPresent(text::add);
+            CounterTable.lines(result.tally()).forEach(text::add);
+        }
+        SweepWarnings.lines(result.tally()).forEach(text::add);
+        return text.toString();
+    }
+
+    private static String outcome(Subject test, Seeds seeds, SweepResult result) {
+        var ran = Figures.count(result.tally().seeds());
+        var wall = Figures.seconds(result.cost().wallNanos());
+        var end = result.cancelled() ? "canceled after" : "ran";
+        return "%s %s of %s (%s) in %s, %s%s%s".formatted(end, ran, Figures.count(seeds.count(), "seed"), seeds,
+                wall, failed(test, result), aborted(result), lost(result));
+    }
+
+    /** A sweep whose seeds all pass may fail for what they have not shown, and does not say "0 failed" before that. */
+    private static String failed(Subject test, SweepResult result) {
+        var ineffective = IneffectiveFaults.kinds(result.tally());
+        var neverHeld = NeverHeld.own(result.tally(), test.type());
+        if (result.passed() && !result.cancelled() && !(ineffective.isEmpty() && neverHeld.isEmpty())) {
+            return ineffective.isEmpty() ? "FAILED: never true: " + String.join(", ", neverHeld)
+                    : "FAILED: injected faults had no effect: " + String.join(", ", ineffective);
+        }
+        return Figures.count(result.all().failed().size()) + " failed";
+    }
+
+    private static String aborted(SweepResult result) {
+        var aborted = result.tally().aborted();
+        return aborted == 0 ? "" : ", %s ended in a failed assumption".formatted(Figures.count(aborted));
+    }
+
+    private static String lost(SweepResult result) {
+        var lost = result.all().lost();
+        return lost.isEmpty() ? "" : lost.stream().map(seed -> Long.toString(seed.seed()))
+                .collect(Collectors.joining(", ", ", seeds whose JVM died: ", ""));
+    }
+
+    private static String pace(SweepResult result) {
+        var tally = result.tally();
+        return "  %s seeds/s, %s, %s of virtual time (%s s per CPU second)".formatted(
+                Figures.perSecond(tally.seeds(), result.cost().wallNanos()),
+                Figures.count(tally.steps(), "step"), Figures.seconds(tally.nanos()),
+                Figures.perSecond(tally.nanos() / 1e9, result.cost().cpuNanos()));
+    }
+
+    private static String heap(HeapUse heap) {
+        return "  heap use: %s after %d seeds, %s at the end".formatted(
+                Figures.megabytes(heap.early()), HeapUse.WARM, Figures.megabytes(heap.late()));
+    }
+
+    /** The summary of a single run, without a line break at its end. */
+    public static String ofSeed(RunResult result) {
+        return Stream.concat(Stream.of(lineOfSeed(result)), GapNotice.lines().stream())
+                .collect(Collectors.joining("\n"));
+    }
+
+    /** The line of a single run: seed, outcome, steps, virtual time and hash, whether it passed or failed. */
+    static String lineOfSeed(RunResult result) {
+        var outcome = result.passed() ? "passed" : "failed";
+        return "detsim: seed %d %s: %s, %s of virtual time, trace hash %s".formatted(result.seed(), outcome,
+                Figures.count(result.steps(), "step"), Figures.seconds(result.nanos()), Figures.hash(result.hash()));
+    }
+
+    /** The line of a check: how many seeds were run again in how many JVMs, and whether they were the same runs. */
+    public static String ofCheck(String test, SweepResult result, int seeds, int jvms) {
+        var wall = result.cost().wallNanos();
+        return "detsim: %s: replayed %s of %s in reverse order in %s: %s (%s, %s per seed)".formatted(test,
+                Figures.count(result.tally().seeds()), Figures.count(seeds, "seed"),
+                Figures.count(jvms, "forked JVM"), comparison(result), Figures.seconds(wall),
+                Figures.seconds(wall / Math.max(1, result.tally().seeds())));
+    }
+
+    private static String comparison(SweepResult result) {
+        var different = result.all().failed().size();
+        return different == 0 ? "no replay diverged" : "%s DIVERGED".formatted(Figures.count(different));
+    }
+}

@@ -1,0 +1,54 @@
+package dev.detsim.runner.report;
+
+import dev.detsim.core.trace.CounterNames;
+import dev.detsim.runner.sweep.Spread;
+import dev.detsim.runner.sweep.Tally;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The warnings after a sweep. Each names something that the sweep did not test, or that was not simulated. */
+final class SweepWarnings {
+    /** The start of every warning line. */
+    static final String PREFIX = "detsim: warning: ";
+
+    private SweepWarnings() {
+    }
+
+    /** Returns one line for each warning. They are printed whether or not the counter table is. */
+    static Stream<String> lines(Tally tally) {
+        var impossible = suffixes(tally, CounterNames.IMPOSSIBLE_FAULTS, _ -> true).stream()
+                .map("these faults can never be injected into "::concat);
+        var others = Stream.of(IneffectiveFaults.forgiven(tally), neverFired(tally), NeverHeld.line(tally),
+                escapes(tally), outsideWakeups(tally)).flatMap(Optional::stream);
+        return Stream.concat(Stream.concat(impossible, others).map(PREFIX::concat), GapNotice.lines().stream());
+    }
+
+    private static Optional<String> neverFired(Tally tally) {
+        return listed("Detsim.buggify() never returned true at ", ", ",
+                suffixes(tally, CounterNames.BUGGIFY, spread -> spread.total() == 0));
+    }
+
+    private static Optional<String> escapes(Tally tally) {
+        return listed("some calls ran outside the simulation, so a replay may diverge: ", "; ",
+                suffixes(tally, CounterNames.ESCAPES, spread -> spread.total() > 0).stream()
+                        .map(reason -> "[" + Plain.line(reason) + "]").toList());
+    }
+
+    private static Optional<String> outsideWakeups(Tally tally) {
+        return Optional.ofNullable(tally.counters().get(CounterNames.OUTSIDE_WAKEUPS))
+                .map(wakeups -> "real threads woke simulated threads %s, so a replay may diverge"
+                        .formatted(Figures.count(wakeups.total(), "time")));
+    }
+
+    private static Optional<String> listed(String start, String separator, List<String> items) {
+        return items.isEmpty() ? Optional.empty() : Optional.of(start + String.join(separator, items));
+    }
+
+    private static List<String> suffixes(Tally tally, String prefix, Predicate<Spread> wanted) {
+        return tally.counters().entrySet().stream()
+                .filter(counter -> counter.getKey().startsWith(prefix) && wanted.test(counter.getValue()))
+                .map(counter -> counter.getKey().substring(prefix.length())).toList();
+    }
+}

@@ -1,0 +1,99 @@
+package dev.detsim.runner.report;
+
+import dev.detsim.Race;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What became of one test under its seeds, as the file of {@code detsim.report} has it: its components are the members there, and the
+ * schema says what they mean.
+ *
+ * @param test        its name, with its class
+ * @param subject     what its worlds run: itself, or the class of an ordinary test
+ * @param module      the folder of its module, from the root of the build
+ * @param verdict     how it ended
+ * @param message     why, if no seed has failed it
+ * @param began       when its sweep has begun
+ * @param seconds     real time of its sweep, which the tests of an ordinary class share
+ * @param seeds       under which seeds it ran
+ * @param knobs       what was set from outside
+ * @param fingerprint what its runs depend on besides
+ * @param failures    the seeds that failed it, the first of them explained
+ * @param races       data races that were looked for and found, whether it failed or not
+ * @param unfinished  true if its sweep has not come to its end; otherwise empty
+ */
+public record TestReport(String test, String subject, String module, Verdict verdict, Optional<String> message,
+        Instant began,
+        BigDecimal seconds, Seeds seeds, Map<String, String> knobs, String fingerprint,
+        List<SeedReport> failures, Collection<Race> races, Optional<Boolean> unfinished) {
+    /** The report of a finished sweep. */
+    public TestReport(String test, String subject, String module, Verdict verdict, Optional<String> message,
+            Instant began, BigDecimal seconds, Seeds seeds, Map<String, String> knobs, String fingerprint,
+            List<SeedReport> failures, Collection<Race> races) {
+        this(test, subject, module, verdict, message, began, seconds, seeds, knobs, fingerprint, failures, races,
+                Optional.empty());
+    }
+
+    /** How a test ended. */
+    public enum Verdict {
+        /** No seed has failed it. */
+        PASSED("passed"),
+        /** A seed has failed it, or what its sweep as a whole has shown. */
+        FAILED("failed"),
+        /** Nothing was tested, or not all: an assumption did not hold, or the run was cancelled. */
+        ABORTED("aborted"),
+        /** It cannot run in worlds, and ran as ever. */
+        NOT_SIMULATED("not simulated");
+
+        private final String word;
+
+        Verdict(String word) {
+            this.word = word;
+        }
+
+        @Override
+        public String toString() {
+            return word;
+        }
+    }
+
+    /** The same with the seeds that failed it, of which there were so many. */
+    public TestReport failing(int count, List<SeedReport> explained) {
+        return new TestReport(test, subject, module, verdict, message, began, seconds,
+                new Seeds(seeds.first, seeds.planned, seeds.ran, count, seeds.next), knobs, fingerprint, explained,
+                races, unfinished);
+    }
+
+    /** Returns a copy that is marked as unfinished. */
+    public TestReport asUnfinished() {
+        return new TestReport(test, subject, module, verdict, message, began, seconds, seeds, knobs, fingerprint,
+                failures, races, Optional.of(true));
+    }
+
+    /** What failed it, in plain words that fit into an issue; empty if no seed has. */
+    public Optional<String> issue() {
+        return Steps.issue(this);
+    }
+
+    /** The same with data races. */
+    public TestReport having(Collection<Race> found) {
+        return new TestReport(test, subject, module, verdict, message, began, seconds, seeds, knobs, fingerprint,
+                failures, found, unfinished);
+    }
+
+    /**
+     * Under which seeds a test ran.
+     *
+     * @param first   the first
+     * @param planned how many there were to be; empty if as many as there is time for
+     * @param ran     how many ended
+     * @param failed  how many failed the test
+     * @param next    the first of those that have not been planned
+     */
+    public record Seeds(long first, Optional<Integer> planned, long ran, int failed, long next) {
+    }
+}

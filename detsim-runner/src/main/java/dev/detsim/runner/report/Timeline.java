@@ -1,0 +1,88 @@
+package dev.detsim.runner.report;
+
+import dev.detsim.core.trace.Kind;
+import dev.detsim.core.trace.TraceEvent;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Formats events as a table with virtual time, thread and description. */
+final class Timeline {
+    /** The node that runs the test method. */
+    private static final String TEST = "test";
+    /** Nodes start in the JVM's working directory, so this prefix adds nothing to a path. */
+    private static final String WORKING_DIRECTORY = Path.of("").toAbsolutePath().toString();
+    private static final int MOST_LINES = 2;
+    private static final int MOST_LINES_OF_A_FAULT = 6;
+    private static final int MOST_BRIEF_LETTERS = 180;
+
+    private Timeline() {
+    }
+
+    /** Returns rows for a file: exact times, step numbers, and long texts. */
+    static String full(List<TraceEvent> events) {
+        var time = column(events, event -> Figures.instant(event.nanos()), "");
+        var step = column(events, event -> Figures.count(event.step()), "");
+        var place = column(events, Timeline::place, "-");
+        return events.stream().map(event -> row(
+                "  %s  step %s  %s  ".formatted(time.apply(event), step.apply(event), place.apply(event)),
+                description(event, event.kind() == Kind.FAULT ? MOST_LINES_OF_A_FAULT : MOST_LINES, Plain::line)))
+                .collect(Collectors.joining("\n"));
+    }
+
+    /** Returns rows for a console. They omit the node if only the test's node takes part. */
+    static String brief(List<TraceEvent> events) {
+        long end = events.stream().mapToLong(TraceEvent::nanos).max().orElse(0);
+        boolean hasOneNode = events.stream().allMatch(event -> event.node().equals(TEST) || event.place().isEmpty());
+        var time = column(events, event -> time(event.nanos(), end), "");
+        var place = column(events,
+                event -> hasOneNode && !event.thread().isEmpty() ? Plain.name(event.thread()) : place(event), "-");
+        return events.stream().map(event -> row("  %s  %s  ".formatted(time.apply(event), place.apply(event)),
+                description(event, event.kind() == Kind.FAULT ? MOST_LINES + 1 : 1,
+                        line -> shortened(event,
+                                line.replace(WORKING_DIRECTORY + "/", "").replace(WORKING_DIRECTORY + " ", ". ")))))
+                .collect(Collectors.joining("\n"));
+    }
+
+    /** A log line ends with its message, after a long prefix. */
+    private static String shortened(TraceEvent event, String line) {
+        return event.kind() == Kind.OUTPUT && line.length() > MOST_BRIEF_LETTERS
+                ? Plain.shortened(line, MOST_BRIEF_LETTERS, MOST_BRIEF_LETTERS * 3 / 4)
+                : Plain.shortened(line, MOST_BRIEF_LETTERS);
+    }
+
+    /** Returns a virtual time in the unit that suits a run of this length. */
+    static String time(long nanos, long end) {
+        return end < 1_000_000 ? scaled(nanos, 3, 1) + " µs"
+                : end < 1_000_000_000 ? scaled(nanos, 6, 3) + " ms" : scaled(nanos, 9, 4) + " s";
+    }
+
+    private static String scaled(long nanos, int scale, int digits) {
+        return BigDecimal.valueOf(nanos, scale).setScale(digits, RoundingMode.DOWN).toPlainString();
+    }
+
+    private static String place(TraceEvent event) {
+        return event.place().isEmpty() ? "-" : Plain.name(event.place());
+    }
+
+    /** Returns a function that pads a cell to the width of its column; {@code flag} is that of a format specifier. */
+    private static Function<TraceEvent, String> column(List<TraceEvent> events, Function<TraceEvent, String> cell,
+            String flag) {
+        var format = "%" + flag + events.stream().map(cell).mapToInt(String::length).max().orElse(1) + "s";
+        return event -> format.formatted(cell.apply(event));
+    }
+
+    private static String row(String start, List<String> lines) {
+        return (start + String.join("\n" + " ".repeat(start.length()), lines)).stripTrailing();
+    }
+
+    private static List<String> description(TraceEvent event, int most, Function<String, String> cut) {
+        var lines = ((event.kind() == Kind.OUTPUT ? "prints: " : "") + event.detail()).lines().toList();
+        var shown = lines.stream().limit(most).map(cut).collect(Collectors.joining("\n"));
+        var more = lines.size() > most ? " … and " + Figures.count(lines.size() - most, "more line") : "";
+        return (shown + more).lines().toList();
+    }
+}

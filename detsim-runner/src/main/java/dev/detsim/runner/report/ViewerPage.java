@@ -1,0 +1,47 @@
+package dev.detsim.runner.report;
+
+import dev.detsim.core.trace.Ending;
+import dev.detsim.core.trace.Folds;
+import dev.detsim.core.trace.Recording;
+import dev.detsim.core.trace.TraceEvent;
+import dev.detsim.core.trace.TraceViewer;
+import dev.detsim.runner.option.Knob;
+import dev.detsim.runner.option.Knobs;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Completes the trace viewer pages of a failure, so that they open at the minimal trigger. */
+final class ViewerPage {
+    private ViewerPage() {
+    }
+
+    /**
+     * Returns what the report says about the page; empty if the run recorded no events. If no detailed run has written a page, the recorded
+     * events are written to {@code fallback}.
+     */
+    static Optional<String> write(Failure failure, Path fallback, Knobs options) throws IOException {
+        var complete = failure.again().analysis().run().flatMap(Analysis.DetailedRun::page);
+        var events = failure.events();
+        if (complete.isEmpty() && events.isEmpty()) {
+            return Optional.empty();
+        }
+        if (complete.isEmpty()) {
+            var run = failure.toldRun();
+            new Recording(events, events.size(), Folds.NONE).writeTo(fallback.toString(), failure.test().qualified(),
+                    run.seed(), run.failure().map(thrown -> new Ending.Failed(run.steps(), thrown.toString())));
+        }
+        if (failure.reduction().isPresent()) {
+            List<TraceEvent> trigger = events.stream().filter(TraceEvent::isDisturbance).toList();
+            TraceViewer.markTrigger(complete.orElse(fallback), trigger);
+            var requested = options.text(Knob.EVENTS).filter(file -> file.toLowerCase(Locale.ROOT).endsWith(".html"));
+            if (requested.isPresent()) {
+                TraceViewer.markTrigger(Path.of(requested.get()), trigger);
+            }
+        }
+        return Optional.of(complete.map(Path::toString)
+                .orElse(fallback + " (some events only; -Ddetsim.events=FILE.html records all)"));
+    }
+}

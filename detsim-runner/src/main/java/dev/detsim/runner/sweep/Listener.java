@@ -1,0 +1,21 @@
+package dev.detsim.runner.sweep;
+
+import dev.detsim.RunResult;
+import java.time.Duration;
+
+/** Is told how a sweep goes, by the thread that runs it. */
+public interface Listener {
+    /** Called with each seed that counts, in their order. */
+    default void ran(RunResult result) {
+    }
+
+    /** Called with each seed whose JVM ended before it; {@link #ran} is not called for such a seed. */
+    default void lost(RunResult result) {
+    }
+
+    /** Called after each seed that counts, and at least once in {@link #patience}. */
+    void went(Tally tally);
+
+    /** How long it wants to wait for the next call. */
+    Duration patience();
+}

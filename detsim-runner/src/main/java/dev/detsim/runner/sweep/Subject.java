@@ -1,0 +1,67 @@
+package dev.detsim.runner.sweep;
+
+import dev.detsim.SimBody;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The test that a sweep runs once for each seed. It is a record, and travels to other JVMs by its components. */
+public interface Subject {
+    /** The test class. */
+    Class<?> type();
+
+    /** The name of the test method; empty if the whole class runs. */
+    Optional<String> method();
+
+    /** What runs in each world: one object for all of them. */
+    SimBody body() throws ReflectiveOperationException;
+
+    /** The same up to the end of one of its tests, which then fails the run, or does not: for subjects that have several. */
+    default Subject endingWith(String test) {
+        return this;
+    }
+
+    /** Whether it also runs without a world, so that nothing has failed if it calls what is not simulated. */
+    default boolean isOrdinary() {
+        return false;
+    }
+
+    /** {@code RaftSimulationTest.keepsPromises}, for people. */
+    default String spoken() {
+        return simple() + method().map(name -> "." + name).orElse("");
+    }
+
+    /** The names of the methods that run, by the name of their class; none for all of its methods. */
+    default Map<String, List<String>> selected() {
+        return Map.of(type().getName(), method().stream().toList());
+    }
+
+    /** {@code pkg.RaftSimulationTest.keepsPromises}, by which a plan knows its test. */
+    default String qualified() {
+        return type().getName() + method().map(name -> "." + name).orElse("");
+    }
+
+    /** Returns a text that no other subject has, not even one with the same {@link #qualified} name. */
+    default String id() {
+        return qualified();
+    }
+
+    /** Returns {@link #selected} for a replay script, which can also tell overloaded simulations apart. */
+    default Map<String, List<String>> replayed() {
+        return selected();
+    }
+
+    /**
+     * {@code pkg.OrdersTest.pays(int)[2]}: what files call one of its tests, of which it says {@code about}; empty if that only contains
+     * tests.
+     */
+    default Optional<String> qualified(String test, Record about) {
+        return Optional.of(qualified());
+    }
+
+    /** The name of the class without its package, with the classes around it. */
+    private String simple() {
+        var name = type().getName();
+        return name.substring(name.lastIndexOf('.') + 1);
+    }
+}

@@ -1,0 +1,110 @@
+package dev.detsim.runner.sweep;
+
+import dev.detsim.RunResult;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.opentest4j.TestAbortedException;
+
+/** The sums over the seeds of a sweep. Its size does not grow with the number of seeds. */
+public final class Tally {
+    private final SortedMap<String, Spread> counters = new TreeMap<>();
+    private final Map<String, RunResult> tests = new LinkedHashMap<>();
+    private final Map<String, Integer> failures = new HashMap<>();
+    private long seeds;
+    private long aborted;
+    private Optional<Throwable> assumption = Optional.empty();
+    private long steps;
+    private long nanos;
+
+    void add(RunResult result) {
+        result.counters().forEach(this::count);
+        result.tests().keySet().forEach(test -> add(test, result.of(test)));
+        seeds++;
+        if (isAborted(result)) {
+            aborted++;
+            assumption = assumption.or(result::failure);
+        }
+        steps += result.steps();
+        nanos += result.nanos();
+        counters.values().forEach(spread -> spread.add(0, seeds - spread.size()));
+    }
+
+    private void add(String test, RunResult run) {
+        tests.merge(test, run, Tally::moreTelling);
+        if (hasFailed(run)) {
+            failures.merge(test, 1, Integer::sum);
+        }
+    }
+
+    /** A counter that appears late was 0 for the seeds before. */
+    private void count(String name, long value) {
+        var spread = counters.computeIfAbsent(name, _ -> new Spread());
+        spread.add(0, seeds - spread.size());
+        spread.add(value, 1);
+    }
+
+    /** A failure says more than a pass, and that more than a failed assumption; of two that say the same, the first counts. */
+    private static RunResult moreTelling(RunResult first, RunResult next) {
+        return hasFailed(first) || isAborted(next) || first.passed() && next.passed() ? first : next;
+    }
+
+    /** Whether a run ended in a failed assumption. */
+    static boolean isAborted(RunResult result) {
+        return result.failure().filter(TestAbortedException.class::isInstance).isPresent();
+    }
+
+    /** Whether a run failed, and not for an assumption. */
+    public static boolean hasFailed(RunResult result) {
+        return !result.passed() && !isAborted(result);
+    }
+
+    /** Whether a test of the subject has not failed yet. */
+    boolean isAnyGood() {
+        return tests.values().stream().anyMatch(run -> !hasFailed(run));
+    }
+
+    /** How many seeds ended. */
+    public long seeds() {
+        return seeds;
+    }
+
+    /** How many of them ended in a failed assumption. */
+    public long aborted() {
+        return aborted;
+    }
+
+    /** The failed assumption of the first of them. */
+    public Optional<Throwable> assumption() {
+        return assumption;
+    }
+
+    /** Steps of all seeds. */
+    public long steps() {
+        return steps;
+    }
+
+    /** Virtual time of all seeds, in nanoseconds. */
+    public long nanos() {
+        return nanos;
+    }
+
+    /** The counters, by name. */
+    public SortedMap<String, Spread> counters() {
+        return counters;
+    }
+
+    /** If the subject consists of several tests, the run that counts for each, as the test saw it: the first that failed it. */
+    public Map<String, RunResult> tests() {
+        return Collections.unmodifiableMap(tests);
+    }
+
+    /** How many seeds failed a test. */
+    public int failures(String test) {
+        return failures.getOrDefault(test, 0);
+    }
+}

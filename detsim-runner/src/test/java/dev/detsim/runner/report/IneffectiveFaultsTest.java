@@ -1,0 +1,101 @@
+package dev.detsim.runner.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.detsim.RunResult;
+import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.trace.Recording;
+import dev.detsim.runner.sweep.Listener;
+import dev.detsim.runner.sweep.RealClocks;
+import dev.detsim.runner.sweep.Seeds;
+import dev.detsim.runner.sweep.Sweep;
+import dev.detsim.runner.sweep.SweepPlan;
+import dev.detsim.runner.sweep.Tally;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
+import org.junit.jupiter.api.Test;
+
+class IneffectiveFaultsTest {
+    @Test
+    void namesTheKindAndWhatToDo() {
+        assertThat(IneffectiveFaults
+                .message(tally(50, Map.of("drawn.kill", 2L, "drawn.pause", 1L, "effective.pause", 1L))))
+                .contains(
+                        "injected faults had no effect in 50 seeds: [kill], injected 100 times. Expected at least one effect"
+                                + " from each fault kind that is injected 50 times or more in a sweep of 50 seeds or more. Keep"
+                                + " the nodes busy while faults are injected, or remove this kind from your Faults.");
+    }
+
+    @Test
+    void whereLinksAreCutThatNobodyUsesItSaysWhichNodesAreMissing() {
+        assertThat(IneffectiveFaults.message(tally(50, Map.of("drawn.partition", 2L, "segments", 1L))).orElseThrow())
+                .contains(
+                        "from your Faults. Partitions and slow links affect only the links between the nodes that you pass"
+                                + " to sim.faults, so also pass the nodes that they talk to.");
+    }
+
+    @Test
+    void kindThatWasNeverDrawnNeedsNoEffect() {
+        var tally = tally(50, Map.of("drawn.kill", 0L));
+        assertThat(IneffectiveFaults.message(tally)).isEmpty();
+        assertThat(IneffectiveFaults.forgiven(tally)).isEmpty();
+    }
+
+    /** A fault may well miss once, or 49 times: that proves nothing, and is said. */
+    @Test
+    void badLuckFailsNoSweep() {
+        assertForgiven(tally(60, seed -> Map.of("drawn.kill", seed == 7 ? 1L : 0L)), "[kill], injected once");
+        assertForgiven(tally(60, seed -> Map.of("drawn.kill", seed < 49 ? 1L : 0L)), "[kill], injected 49 times");
+        assertThat(IneffectiveFaults.message(tally(60, seed -> Map.of("drawn.kill", seed < 50 ? 1L : 0L))))
+                .isPresent();
+    }
+
+    @Test
+    void whereNothingIsWrittenOrSentNothingCanFail() {
+        assertForgiven(tally(50, Map.of("drawn.disk-stall", 2L)), "[disk-stall], injected 100 times");
+        assertThat(IneffectiveFaults.message(tally(50, Map.of("drawn.disk-stall", 2L, "disk writes", 1L)))).isPresent();
+        assertForgiven(tally(50, Map.of("drawn.loss", 2L)), "[loss], injected 100 times");
+        assertThat(IneffectiveFaults.message(tally(50, Map.of("drawn.loss", 2L, "segments", 1L)))).isPresent();
+    }
+
+    @Test
+    void shortSweepIsNotJudged() {
+        assertForgiven(tally(49, Map.of("drawn.kill", 2L)), "[kill], injected 98 times");
+    }
+
+    private static void assertForgiven(Tally tally, String kinds) {
+        assertThat(IneffectiveFaults.message(tally)).isEmpty();
+        assertThat(IneffectiveFaults.forgiven(tally))
+                .hasValue("these faults had no effect, so the sweep did not test them: " + kinds);
+    }
+
+    private static Tally tally(int seeds, Map<String, Long> counters) {
+        return tally(seeds, _ -> counters);
+    }
+
+    private static Tally tally(int seeds, LongFunction<Map<String, Long>> counters) {
+        var each = RunOptions.of(0);
+        return new Sweep(new SweepPlan(Seeds.range(0, seeds), each, 1, 1), RealClocks.real(), patient())
+                .run((options, _) -> new RunResult(options.seed(), Optional.empty(), 1, 1, 1,
+                        Recording.NONE, new TreeMap<>(counters.apply(options.seed())), List.of(), Map.of()), _ -> {},
+                        () -> false)
+                .tally();
+    }
+
+    private static Listener patient() {
+        return new Listener() {
+            @Override
+            public void went(Tally tally) {
+            }
+
+            @Override
+            public Duration patience() {
+                return Duration.ofMinutes(1);
+            }
+        };
+    }
+}

@@ -1,0 +1,127 @@
+package dev.detsim.runner.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.detsim.FaultKind;
+import dev.detsim.RunResult;
+import dev.detsim.core.plan.FaultEvent;
+import dev.detsim.core.trace.Folds;
+import dev.detsim.core.trace.Kind;
+import dev.detsim.core.trace.Location;
+import dev.detsim.core.trace.Payload;
+import dev.detsim.core.trace.Recording;
+import dev.detsim.core.trace.TraceEvent;
+import dev.detsim.runner.Named;
+import dev.detsim.runner.report.Analysis.Shrinking;
+import dev.detsim.runner.report.Failure.Again;
+import dev.detsim.runner.shrink.NeededFault;
+import dev.detsim.runner.shrink.Reduction;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MinimalTriggerTest {
+    private static final long SECOND = 1_000_000_000;
+    private static final RunResult RUN = run(List.of());
+    private static final FaultEvent KILL = new FaultEvent(FaultKind.KILL, SECOND, 2 * SECOND, List.of("n1"), 0);
+    private static final NeededFault TIMED_KILL = new NeededFault(KILL, Optional.empty());
+    private static final TraceEvent PREEMPTION = interruption(new Payload.Preemption("n1/reader", Location.UNKNOWN));
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1 | 1 | 22   | 0 | 0 | 0  | 1 fault (shrunk from 22 faults and delays)
+            0 | 1 | 1    | 0 | 0 | 0  | 1 injected delay
+            1 | 3 | 1234 | 0 | 0 | 0  | 1 fault, 2 injected delays (shrunk from 1,234 faults and delays)
+            0 | 0 | 22   | 0 | 0 | 0  | no injected fault or delay; the seed also fails without them
+            0 | 0 | 22   | 2 | 0 | 0  | 2 preemptions (shrunk from 22 faults and delays)
+            0 | 0 | 0    | 1 | 0 | 0  | 1 preemption
+            2 | 2 | 22   | 1 | 1 | 40 | 2 faults, 1 preemption, 1 operation (shrunk from 22 faults and delays, 40 operations)
+            0 | 0 | 0    | 0 | 2 | 2  | 2 operations
+            0 | 0 | 0    | 0 | 0 | 40 | no injected fault or delay; the seed also fails without them
+            """)
+    void theFirstLineCountsWhatRemains(int faults, int needed, int all, int preemptions, int operations,
+            int allOperations, String summary) {
+        var minimal = new Reduction(all, needed, preemptions, allOperations, Collections.nCopies(operations, "order"),
+                Collections.nCopies(faults, TIMED_KILL), List.of(), RUN, "", true);
+        assertThat(section(minimal, 4).lines().findFirst()).hasValue("Minimal trigger: " + summary);
+    }
+
+    @Test
+    void listsFaultsThenDelaysThenOperations() {
+        var faults = List.of(TIMED_KILL, new NeededFault(KILL, Optional.of("rename b.new -> b")));
+        var delays = List.of(interruption(new Payload.Delay(5_000_000, false, Location.UNKNOWN)), PREEMPTION);
+        assertThat(section(new Reduction(3, 3, 1, 2, List.of("put", "get"), faults, delays, RUN, "", true), 10))
+                .isEqualTo("""
+                        Minimal trigger: 2 faults, 1 injected delay, 1 preemption, 2 operations
+                          at 1 s: n1 is killed, and restarts 2 s later
+                          n1 is killed, and restarts 2 s later
+                            just before rename b.new -> b
+                          thread n1/writer is delayed for 5 ms
+                          thread n1/writer is preempted by n1/reader
+                          operations put, get""");
+    }
+
+    @Test
+    void countsEveryRecordedPreemptionAndCutsALongList() {
+        var minimal =
+                new Reduction(0, 0, 1, 0, List.of(), List.of(), Collections.nCopies(5, PREEMPTION), RUN, "", true);
+        assertThat(section(minimal, 1)).isEqualTo("""
+                Minimal trigger: 5 preemptions
+                  thread n1/writer is preempted by n1/reader
+                  … and 4 more""");
+    }
+
+    @Test
+    void saysThatShrinkingDidNotFinish() {
+        assertThat(section(new Reduction(9, 2, 0, 0, List.of(), List.of(), List.of(), RUN, "", false), 4))
+                .isEqualTo("Minimal trigger: 2 injected delays (shrunk from 9 faults and delays); "
+                        + "shrinking ran out of time, so a smaller trigger may exist");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            ATTEMPTED    | no injected fault or delay; the seed's interleaving or random values cause the failure
+            SINGLE_SEED  | not computed for a single seed; to shrink it, run with -Ddetsim.base=8 -Ddetsim.seeds=2
+            OUT_OF_TIME  | not computed, because the CPU time for shrinking ran out; raise detsim.explain
+            TOO_LONG     | not computed, because the run has too many steps to shrink
+            UNSAFE       | not computed, because the run hangs or ends its JVM
+            NOT_REPLAYED | not computed, because no fresh JVM reproduced the run
+            """)
+    void saysWhyThereIsNoTrigger(Shrinking shrinking, String reason) {
+        assertThat(MinimalTrigger.of(failure(RUN, Map.of(), shrinking), 4)).isEqualTo("Minimal trigger: " + reason);
+    }
+
+    @Test
+    void doesNotBlameTheInterleavingIfTheRunHadAFault() {
+        var crash = new TraceEvent(1, 1, "n1", "", Kind.PROCESS,
+                new Payload.ProcessChange(Payload.ProcessChange.Transition.CRASHED, "is killed"),
+                TraceEvent.Reach.NONE);
+        assertThat(MinimalTrigger.of(failure(run(List.of(crash)), Map.of(), Shrinking.ATTEMPTED), 4))
+                .isEqualTo(
+                        "Minimal trigger: none found; shrinking could not isolate a randomly injected fault or delay");
+    }
+
+    private static String section(Reduction minimal, int most) {
+        return MinimalTrigger.of(failure(RUN, Map.of(Again.WHOLE, minimal), Shrinking.ATTEMPTED), most);
+    }
+
+    private static Failure failure(RunResult run, Map<String, Reduction> reductions, Shrinking shrinking) {
+        return new Failure(Named.of(MinimalTriggerTest.class, "test"), run,
+                Again.inFreshJvm(run, Optional.empty()).taking(reductions, new Analysis(shrinking, Map.of())),
+                List.of());
+    }
+
+    private static RunResult run(List<TraceEvent> events) {
+        return new RunResult(8, Optional.of(new AssertionError("broken")), 1, SECOND, 1,
+                new Recording(events, events.size(), Folds.NONE), new TreeMap<>(), List.of(), Map.of());
+    }
+
+    private static TraceEvent interruption(Payload payload) {
+        return new TraceEvent(1, 1, "n1", "writer", Kind.HOLD_UP, payload, TraceEvent.Reach.NONE);
+    }
+}
