@@ -24,6 +24,7 @@
     <module>detsim-core</module>
     <module>detsim-net</module>
     <module>detsim-fs</module>
+    <module>detsim-natives</module>
     <module>detsim-check</module>
     <module>detsim-runner</module>
     <module>detsim-junit</module>
@@ -81,6 +82,7 @@
       <dependency><groupId>dev.detsim</groupId><artifactId>detsim-core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.detsim</groupId><artifactId>detsim-net</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.detsim</groupId><artifactId>detsim-fs</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.detsim</groupId><artifactId>detsim-natives</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.detsim</groupId><artifactId>detsim-check</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.detsim</groupId><artifactId>detsim-runner</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.detsim</groupId><artifactId>detsim-junit</artifactId><version>${project.version}</version></dependency>

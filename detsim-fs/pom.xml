@@ -14,6 +14,8 @@
   <dependencies>
     <dependency><groupId>dev.detsim</groupId><artifactId>detsim-hooks</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>dev.detsim</groupId><artifactId>detsim-core</artifactId></dependency>
+    <!-- Not used by this module. Native stores need both, and projects that name only detsim-fs rely on getting both. -->
+    <dependency><groupId>dev.detsim</groupId><artifactId>detsim-natives</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>

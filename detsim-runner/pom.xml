@@ -19,6 +19,7 @@
     <dependency><groupId>dev.detsim</groupId><artifactId>detsim-core</artifactId></dependency>
     <dependency><groupId>dev.detsim</groupId><artifactId>detsim-net</artifactId></dependency>
     <dependency><groupId>dev.detsim</groupId><artifactId>detsim-fs</artifactId></dependency>
+    <dependency><groupId>dev.detsim</groupId><artifactId>detsim-natives</artifactId><scope>runtime</scope></dependency>
     <!-- The exception types for failed and aborted tests that test frameworks and IDEs agree on. It has no dependencies. -->
     <dependency><groupId>org.opentest4j</groupId><artifactId>opentest4j</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class DetsimNativeCalls {
     /** Whether a thread runs the code of copies. */
     private static final AtomicBoolean TAKEN = new AtomicBoolean();
-    /** The copies; null before the first world. Set by the core. */
+    /** The copies; null before the first world, and without the module detsim-natives, which sets it. */
     public static volatile Libraries libraries;
 
     private DetsimNativeCalls() {

@@ -52,7 +52,7 @@ public final class DetsimNatives {
     static boolean admits(String className) {
         DetsimMode.enterReal();
         try {
-            return className.startsWith("dev.detsim.core.natives.") || admitted.test(className.replace('.', '/'));
+            return className.startsWith("dev.detsim.natives.") || admitted.test(className.replace('.', '/'));
         } finally {
             DetsimMode.exitReal();
         }
@@ -91,6 +91,11 @@ public final class DetsimNatives {
 
     /** Lets a process use a library that its class loader has as a resource: by a copy, whose calls of the system are simulated. */
     static void simulate(Class<?> user, String resource) {
+        if (DetsimNativeCalls.libraries == null) {
+            throw DetsimWorld.current()
+                    .refuse("the native library [" + resource
+                            + "] (dev.detsim:detsim-natives is not on the class path)");
+        }
         int library;
         DetsimMode.enterReal();
         try {

@@ -46,7 +46,8 @@ final class DetsimParts {
     static boolean isOfUser(Class<?> c) {
         ClassLoader loader = c.getClassLoader();
         return loader != null && loader != ClassLoader.getPlatformClassLoader()
-                && !c.getName().startsWith("dev.detsim.core.") && !c.getName().startsWith("dev.detsim.agent.");
+                && !c.getName().startsWith("dev.detsim.core.") && !c.getName().startsWith("dev.detsim.natives.")
+                && !c.getName().startsWith("dev.detsim.agent.");
     }
 
     private static boolean isContainer(Class<?> c) {

@@ -9,8 +9,9 @@ final class Exclusions {
     /** None begins with another. */
     private static final NavigableSet<String> PREFIXES =
             new TreeSet<>(List.of("java/lang/Detsim", "dev/detsim/api/", "dev/detsim/core/", "dev/detsim/net/",
-                    "dev/detsim/fs/", "dev/detsim/runner/", "dev/detsim/junit/", "dev/detsim/agent/", "net/bytebuddy/",
-                    "org/jacoco/", "org/apache/maven/surefire/", "worker/org/gradle/",
+                    "dev/detsim/fs/", "dev/detsim/natives/", "dev/detsim/runner/", "dev/detsim/junit/",
+                    "dev/detsim/agent/", "net/bytebuddy/", "org/jacoco/", "org/apache/maven/surefire/",
+                    "worker/org/gradle/",
                     "org/gradle/", "com/intellij/", "org/openjdk/jmh/"));
     private static final String API = "dev/detsim/";
     /** Decides on what is in the class files that programs make. */

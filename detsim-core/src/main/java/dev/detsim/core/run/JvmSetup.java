@@ -1,6 +1,5 @@
 package dev.detsim.core.run;
 
-import dev.detsim.core.natives.SimulatedLibraries;
 import java.lang.reflect.Field;
 import java.util.List;
 import jdk.internal.misc.Unsafe;
@@ -35,6 +34,8 @@ final class JvmSetup {
 
     /** Reflection stands on method handles, which find the simulation, unless this property is set for tests of the JDK. */
     private static final String NATIVE_ACCESSORS = "jdk.reflect.useNativeAccessorOnly";
+    /** The entry point of the optional module detsim-natives. */
+    private static final String NATIVE_LIBRARIES = "dev.detsim.natives.SimulatedLibraries";
     /** Asked once: the VM has many flags. */
     private static final boolean LOCKS_ON_STACK = DetsimVm.number("LockingMode") == 1;
 
@@ -46,7 +47,7 @@ final class JvmSetup {
         INITIALIZED_FIRST.forEach(JvmSetup::initialize);
         DetsimOldObjects.nameAll();
         NativeMemory.keepBooks();
-        SimulatedLibraries.begin();
+        installNativeLibraries();
         write("java.util.concurrent.atomic.Striped64", "NCPU", PROCESSORS);
         write("java.util.concurrent.ConcurrentHashMap", "NCPU", PROCESSORS);
         write("java.util.concurrent.Phaser", "NCPU", PROCESSORS);
@@ -58,6 +59,17 @@ final class JvmSetup {
         inlineLess();
         DetsimAccessPoints.warmUp();
         WorldSurroundings.install();
+    }
+
+    /** Enables the simulation of native stores, if detsim-natives is on the class path. */
+    private static void installNativeLibraries() {
+        try {
+            Class.forName(NATIVE_LIBRARIES).getMethod("begin").invoke(null);
+        } catch (ClassNotFoundException e) {
+            // DetsimNatives names the missing module if a simulation loads a native store.
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot initialize [" + NATIVE_LIBRARIES + "]", e);
+        }
     }
 
     /**

@@ -113,6 +113,7 @@ public final class ThreadReport {
     public static boolean isOurs(StackTraceElement e) {
         String c = e.getClassName();
         return c.startsWith("java.lang.Detsim") || c.startsWith("java.lang.VirtualThread")
-                || c.startsWith("jdk.internal.vm.") || c.startsWith("dev.detsim.core.");
+                || c.startsWith("jdk.internal.vm.") || c.startsWith("dev.detsim.core.")
+                || c.startsWith("dev.detsim.natives.");
     }
 }

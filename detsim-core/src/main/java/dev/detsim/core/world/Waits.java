@@ -15,7 +15,7 @@ final class Waits extends DetsimWaits {
     private static final Pattern BELOW = Pattern.compile(
             "java\\.lang\\.(Object|VirtualThread|System\\$1|Detsim.*)|java\\.util\\.concurrent\\.locks\\.LockSupport|"
                     + Waits.class.getName());
-    private static final Pattern OURS = Pattern.compile("dev\\.detsim\\.(core|fs|net|junit)\\..*");
+    private static final Pattern OURS = Pattern.compile("dev\\.detsim\\.(core|fs|net|natives|runner|junit)\\..*");
     private final World world;
     private final WakeUps wakeUps;
 

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 final class Frames {
     /** The API and the modules; code under test lives in dev.detsim.tests and dev.detsim.samples. */
     private static final Pattern OURS =
-            Pattern.compile("dev\\.detsim\\.([A-Z].*|(api|core|net|fs|check|junit|agent)\\..*)"
+            Pattern.compile("dev\\.detsim\\.([A-Z].*|(api|core|net|fs|natives|check|runner|junit|agent)\\..*)"
                     + "|java\\.lang\\.Detsim.*"
                     + "|java\\.lang\\.VirtualThread.*"
                     + "|java\\.lang\\.reflect\\..*"

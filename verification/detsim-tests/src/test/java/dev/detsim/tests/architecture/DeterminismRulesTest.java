@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** What would make a run depend on anything but its seed has no place in the simulator. */
 class DeterminismRulesTest {
     private static final String[] SIMULATOR =
-            {"dev.detsim", "dev.detsim.core..", "dev.detsim.net..", "dev.detsim.fs.."};
+            {"dev.detsim", "dev.detsim.core..", "dev.detsim.net..", "dev.detsim.fs..", "dev.detsim.natives.."};
 
     /** Methods that ask an object, or the elements of a collection, for {@code equals} or {@code hashCode}. */
     private static final Set<String> COMPARING =

@@ -14,7 +14,7 @@ final class Product {
     }
 
     private static List<Path> folders() {
-        return List.of("hooks", "agent", "api", "core", "net", "fs", "check", "runner", "junit").stream()
+        return List.of("hooks", "agent", "api", "core", "net", "fs", "natives", "check", "runner", "junit").stream()
                 .map(name -> Repository.ROOT.resolve("detsim-" + name + "/target/classes")).toList();
     }
 }

@@ -7,6 +7,7 @@ import java.io.File;
 import java.io.FileOutputStream;
 import java.io.FileReader;
 import java.io.RandomAccessFile;
+import java.lang.reflect.InvocationTargetException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -31,12 +32,23 @@ final class WithoutDrivers {
         writers.forEach(writer -> print("write", writer));
         print("connect", sim -> new Socket("localhost", 1).close());
         print("look up", sim -> InetAddress.getByName("n1"));
+        print("native store", sim -> loadRocksDb());
         System.out.println("left: " + Files.exists(file) + " " + Files.exists(other));
     }
 
     private static void print(String what, SimBody body) {
         System.out.println(what + ": " + Simulator.seed(1).result(body).failure()
                 .map(e -> e.toString().lines().findFirst().orElse("")).orElse("passed"));
+    }
+
+    /** Calls the hook that replaces the loader of RocksDB, and ignores errors as a loader with a fallback would. */
+    private static void loadRocksDb() throws ReflectiveOperationException {
+        try {
+            Class.forName("java.lang.DetsimEscapeHooks").getMethod("loadRocksDb", Object.class, String.class)
+                    .invoke(null, new WithoutDrivers(), "");
+        } catch (InvocationTargetException e) {
+            // The run must fail nevertheless.
+        }
     }
 
     /** What code reads, and what the JDK reads for it: classes, resources, time zones. */

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** With detsim-core alone, the machine's files can be read; all else says which module it needs. */
 class WithoutDriversTest {
     private static final String CLASS_PATH = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-            .filter(entry -> !entry.contains("detsim-fs") && !entry.contains("detsim-net"))
+            .filter(entry -> Stream.of("detsim-fs", "detsim-net", "detsim-natives").noneMatch(entry::contains))
             .collect(Collectors.joining(File.pathSeparator));
 
     @Test
@@ -28,6 +28,8 @@ class WithoutDriversTest {
                 .allSatisfy(line -> assertThat(line).contains("EscapeError", "add dev.detsim:detsim-fs"));
         assertThat(lines).filteredOn(line -> line.startsWith("connect") || line.startsWith("look up")).hasSize(2)
                 .allSatisfy(line -> assertThat(line).contains("EscapeError", "add dev.detsim:detsim-net"));
+        assertThat(lines).filteredOn(line -> line.startsWith("native store")).singleElement().asString()
+                .contains("EscapeError", "librocksdbjni", "dev.detsim:detsim-natives");
         assertThat(lines).last().isEqualTo("left: true false");
     }
 }

@@ -20,7 +20,8 @@ final class ClassPath {
     /** What is never rewritten: detsim's packages, the hooks, and what works on classes around a simulation. */
     private static final List<String> UNTOUCHED =
             Stream.concat(Stream.of("hooks.", "java.lang.", "net.bytebuddy.", "org.jacoco."),
-                    Stream.of("api", "core", "net", "fs", "junit", "agent").map(name -> "dev.detsim." + name + "."))
+                    Stream.of("api", "core", "net", "fs", "natives", "runner", "junit", "agent")
+                            .map(name -> "dev.detsim." + name + "."))
                     .toList();
     private static final String API = "dev.detsim.";
     private static final String CLASS = ".class";

@@ -1,5 +1,0 @@
-/** Native libraries that are simulated: their static variables, and the functions of the system that they call. */
-@NullMarked
-package dev.detsim.core.natives;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,96 @@
+package dev.detsim.natives;
+
+import static dev.detsim.natives.NativeErrno.fail;
+
+import jdk.internal.misc.Unsafe;
+
+/** What C code asks about its process, and what a world has not: other threads of C, and more libraries. */
+final class ProcessFunctions {
+    private static final int USER = 1000;
+    private static final int ENAMETOOLONG = 36;
+    private static final int UTSNAME_TEXT = 65;
+    // Names of sysconf(3).
+    private static final int SC_PAGESIZE = 30;
+    private static final int SC_NPROCESSORS_CONF = 83;
+    private static final int SC_NPROCESSORS_ONLN = 84;
+    private static final Unsafe U = Unsafe.getUnsafe();
+
+    private ProcessFunctions() {
+    }
+
+    static long errnoLocation() {
+        return NativeErrno.ADDRESS;
+    }
+
+    static int getpid() {
+        return (int) DetsimWorld.current().process().pid();
+    }
+
+    static int geteuid() {
+        return USER;
+    }
+
+    static long getenv(long name) {
+        String value = System.getenv(MemoryFunctions.text(name));
+        if (value == null) {
+            return 0;
+        }
+        return MemoryFunctions.copy(value);
+    }
+
+    /** What is to be done when the process ends is not done: its memory is gone by then. */
+    static int cxaAtexit(long function, long argument, long library) {
+        return 0;
+    }
+
+    static int cxaThreadAtexitImpl(long function, long argument, long library) {
+        return 0;
+    }
+
+    static int gethostname(long to, long size) {
+        return MemoryFunctions.putText(DetsimWorld.current().process().hostName(), to, size) ? 0 : fail(ENAMETOOLONG);
+    }
+
+    /** A {@code struct utsname}: six texts of 65 bytes. */
+    static int uname(long to) {
+        String[] texts = {"Linux", DetsimWorld.current().process().hostName(), "6.1.0", "", "x86_64", ""};
+        for (int i = 0; i < texts.length; i++) {
+            MemoryFunctions.putText(texts[i], to + (long) i * UTSNAME_TEXT, UTSNAME_TEXT);
+        }
+        return 0;
+    }
+
+    /** There is no limit. */
+    static int getrlimit(int resource, long to) {
+        U.putLong(to, -1);
+        U.putLong(to + Long.BYTES, -1);
+        return 0;
+    }
+
+    static long sysconf(int name) {
+        return switch (name) {
+            case SC_PAGESIZE -> 4096;
+            case SC_NPROCESSORS_CONF, SC_NPROCESSORS_ONLN -> Runtime.getRuntime().availableProcessors();
+            default -> -1;
+        };
+    }
+
+    /** The thread goes no further; the world, and what else is in this JVM, does. */
+    static int abort() {
+        return SystemFunctions.failed(new InternalError("native code called abort()"));
+    }
+
+    static int assertFail(long assertion, long file, int line, long function) {
+        return SystemFunctions.failed(new AssertionError(MemoryFunctions.text(assertion)));
+    }
+
+    /** Of {@code std::random_device}. */
+    static int random() {
+        return (int) DetsimWorld.current().draw(DetsimRandom.SECURE);
+    }
+
+    /** C++ asks whether standard output is a terminal. */
+    static int isatty(int fd) {
+        return 0;
+    }
+}
