@@ -12,17 +12,42 @@ import java.util.Locale;
 
 /** A real file that gets all events of a run: a picture if its name ends in {@code .html}, else a table. */
 final class EventFile {
+    /** Found by name, because a service loader would open each jar of the class path. */
+    private static final String VIEWER = "dev.detsim.runner.viewer.EventPicture";
     private final Path path;
     private final EventFormat format;
     private final BufferedWriter out;
 
+    /** Opens the file. Call it before the world starts, because it loads classes and resources. */
     EventFile(String file) {
         path = Path.of(file);
+        Class<? extends EventFormat> viewer = file.toLowerCase(Locale.ROOT).endsWith(".html") ? findViewer() : null;
         try {
             out = new BufferedWriter(new OutputStreamWriter(Files.newOutputStream(path), UTF_8)); // takes any text
-            format = file.toLowerCase(Locale.ROOT).endsWith(".html") ? new EventPicture(out) : new EventTable(out);
+            format = viewer == null ? new EventTable(out) : create(viewer, out);
         } catch (IOException e) {
             throw failed(e);
+        }
+    }
+
+    private Class<? extends EventFormat> findViewer() {
+        try {
+            return Class.forName(VIEWER).asSubclass(EventFormat.class);
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException("cannot write the trace viewer [" + path + """
+                    ]: expected dev.detsim:detsim-runner on the class path. Add that dependency, or choose a file \
+                    name that does not end in .html to get the events as text.""", e);
+        }
+    }
+
+    private static EventFormat create(Class<? extends EventFormat> viewer, Appendable out) throws IOException {
+        try {
+            return viewer.getConstructor(Appendable.class).newInstance(out);
+        } catch (ReflectiveOperationException e) {
+            if (e.getCause() instanceof IOException cause) {
+                throw cause;
+            }
+            throw new IllegalStateException("cannot create the trace viewer [" + VIEWER + "]", e);
         }
     }
 

@@ -2,8 +2,8 @@ package dev.detsim.core.trace;
 
 import java.io.IOException;
 
-/** How events are written to a file. */
-interface EventFormat {
+/** A file format for the events of a run. {@link EventFile} calls it outside the simulation, so it cannot change the run. */
+public interface EventFormat {
     /** Takes the next event. */
     void add(TraceEvent event) throws IOException;
 

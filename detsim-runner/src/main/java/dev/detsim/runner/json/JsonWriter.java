@@ -29,6 +29,14 @@ public final class JsonWriter {
         return text(plain(value), "");
     }
 
+    /**
+     * Returns the same JSON as {@link #write}, escaped for an HTML script element. No string can end the element or start a comment,
+     * and none contains a character that JavaScript treats as a line terminator.
+     */
+    public static String writeForScript(Object value) {
+        return write(value).replace("<", "\\u003c").replace("\u2028", "\\u2028").replace("\u2029", "\\u2029");
+    }
+
     /** The value in maps, lists, and what has no parts. */
     private static Object plain(Object value) {
         return switch (value) {

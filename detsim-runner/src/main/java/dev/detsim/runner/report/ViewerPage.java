@@ -4,7 +4,7 @@ import dev.detsim.core.trace.Ending;
 import dev.detsim.core.trace.Folds;
 import dev.detsim.core.trace.Recording;
 import dev.detsim.core.trace.TraceEvent;
-import dev.detsim.core.trace.TraceViewer;
+import dev.detsim.runner.viewer.TraceViewer;
 import dev.detsim.runner.option.Knob;
 import dev.detsim.runner.option.Knobs;
 import java.io.IOException;

@@ -41,6 +41,14 @@ class JsonTest {
                         ]""");
     }
 
+    @Test
+    void jsonForAScriptHasNoMarkupOrLineSeparatorsButTheSameValue() throws IOException {
+        var value = Map.of("</script>", "<!--<script>\\<\u2028\u2029");
+        var text = JsonWriter.writeForScript(value);
+        assertThat(text).doesNotContain("<", "\u2028", "\u2029");
+        assertThat(OTHERS.readValue(text, Object.class)).isEqualTo(value);
+    }
+
     @Property(tries = 300, seed = "1", edgeCases = EdgeCasesMode.NONE)
     void everybodyReadsWhatWasWritten(@ForAll("values") Object value) throws IOException {
         var text = JsonWriter.write(value);

@@ -44,10 +44,14 @@ class PictureTest {
             nodes.get(2).kill();
             throw new IllegalStateException("two leaders");
         });
-        assertThat(inflated(page)).contains("\"seed\":\"5\",\"nodes\":[\"test\",\"n1\",\"n2\",\"n3\"]",
-                "\"java.lang.IllegalStateException: two leaders\\u000a    at dev.detsim.tests.record.PictureTest.",
-                "[\"DOWN\",\"n1\",0,", "[\"CUT\",\"n1\",",
-                "[\"CUT\",\"n2\",", "[\"PAUSED\",\"n2\",", ",\"is killed\"]");
+        assertThat(inflated(page)).contains("\"seed\": \"5\"", "\"nodes\": [\"test\", \"n1\", \"n2\", \"n3\"]",
+                "\"java.lang.IllegalStateException: two leaders\\n    at dev.detsim.tests.record.PictureTest.",
+                span("DOWN", "n1") + "0,", span("CUT", "n1"), span("CUT", "n2"), span("PAUSED", "n2"),
+                "\"words\": \"is killed\"");
+    }
+
+    private static String span(String state, String node) {
+        return "{\"state\": \"%s\", \"node\": \"%s\", \"from\": ".formatted(state, node);
     }
 
     private static int balance;
@@ -62,8 +66,8 @@ class PictureTest {
             assertThat(balance).isEqualTo(5);
         });
         assertThat(inflated(page)).containsPattern("Last writes to the fields that the failing lines read:"
-                + "\\\\u000a  PictureTest.balance = 7, written by test/main at 0\\.\\d{9} s in PictureTest\\.\\S+\\(PictureTest.java:\\d+\\)"
-                + "\\\\u000a    previous value: 5, written by test/main at ");
+                + "\\\\n  PictureTest.balance = 7, written by test/main at 0\\.\\d{9} s in PictureTest\\.\\S+\\(PictureTest.java:\\d+\\)"
+                + "\\\\n    previous value: 5, written by test/main at ");
     }
 
     @Test
@@ -77,7 +81,8 @@ class PictureTest {
             Thread.sleep(1_000);
             throw wrong;
         });
-        assertThat(inflated(page)).contains("\"failed\":[" + run.steps() + ",", "\"cleans-up\"");
+        assertThat(inflated(page)).containsPattern("\"failed\": \\{\\s*\"step\": " + run.steps() + ",")
+                .contains("\"cleans-up\"");
         assertThat(run.nanos()).isLessThan(1_000_000);
     }
 }

@@ -1,13 +1,18 @@
-package dev.detsim.core.trace;
+package dev.detsim.runner.viewer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.detsim.core.trace.Ending;
+import dev.detsim.core.trace.EventFormat;
+import dev.detsim.core.trace.TraceEvent;
+import dev.detsim.runner.json.JsonWriter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -15,7 +20,7 @@ import java.util.regex.Pattern;
  * A page with all events of a run, one below the other: on the left a lane for each node with its packets as arrows between them, on
  * the right what happened. It needs nothing but a browser; {@code picture.js} draws what is seen of it.
  */
-final class EventPicture implements EventFormat {
+public final class EventPicture implements EventFormat {
     /** The last characters of a complete page. */
     static final String END = "</script></body></html>\n";
     private static final Pattern PART = Pattern.compile("\\{\\{(.+?)}}");
@@ -24,7 +29,13 @@ final class EventPicture implements EventFormat {
     private final EventBytes events;
     private final Spans spans = new Spans();
 
-    EventPicture(Appendable page) throws IOException {
+    /** The JSON that follows the events. The seed is a string, because JavaScript numbers have only 53 bits. */
+    private record Metadata(String test, String seed, List<String> nodes, Optional<Ending.Failed> failed,
+            List<Span> spans, int count) {
+    }
+
+    /** Writes the start of the page. The core's {@code EventFile} finds this class and constructor by reflection. */
+    public EventPicture(Appendable page) throws IOException {
         this.page = page;
         page.append(
                 PART.matcher(resource("picture.html")).replaceAll(part -> Matcher.quoteReplacement(resource(part.group(
@@ -51,7 +62,9 @@ final class EventPicture implements EventFormat {
     public void end(Ending ending) throws IOException {
         List<String> nodes = ending.nodes();
         List<Span> all = spans.all(nodes.subList(Math.min(1, nodes.size()), nodes.size()));
-        byte[] json = EndingJson.of(ending, events.count(), all).getBytes(UTF_8);
+        var metadata =
+                new Metadata(ending.test(), Long.toString(ending.seed()), nodes, ending.failed(), all, events.count());
+        byte[] json = JsonWriter.write(metadata).getBytes(UTF_8);
         packed.write(json);
         packed.write(ByteBuffer.allocate(Integer.BYTES).putInt(json.length).array());
         packed.close();

@@ -1,4 +1,4 @@
-package dev.detsim.core.trace;
+package dev.detsim.runner.viewer;
 
 /**
  * A state of a node, or a fault, from one event of a run to another.

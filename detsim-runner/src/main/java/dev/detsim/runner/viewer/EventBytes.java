@@ -1,7 +1,10 @@
-package dev.detsim.core.trace;
+package dev.detsim.runner.viewer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.detsim.core.trace.Location;
+import dev.detsim.core.trace.Payload;
+import dev.detsim.core.trace.TraceEvent;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.HashMap;

@@ -1,12 +1,17 @@
-package dev.detsim.core.trace;
+package dev.detsim.runner.viewer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import dev.detsim.core.trace.Ending;
 import dev.detsim.core.trace.Ending.Failed;
+import dev.detsim.core.trace.Kind;
+import dev.detsim.core.trace.Location;
+import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.Payload.FaultChange;
 import dev.detsim.core.trace.Payload.ProcessChange.Transition;
+import dev.detsim.core.trace.TraceEvent;
 import dev.detsim.core.trace.TraceEvent.Reach;
 import java.io.File;
 import java.io.IOException;

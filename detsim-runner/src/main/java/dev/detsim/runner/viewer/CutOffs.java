@@ -1,7 +1,7 @@
-package dev.detsim.core.trace;
+package dev.detsim.runner.viewer;
 
 import dev.detsim.core.trace.Payload.FaultChange.Cut;
-import dev.detsim.core.trace.Span.State;
+import dev.detsim.runner.viewer.Span.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,17 +1,26 @@
-package dev.detsim.core.trace;
+package dev.detsim.runner.viewer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.detsim.core.trace.TraceEvent;
+import dev.detsim.runner.json.JsonWriter;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** Updates a trace viewer page after its run has ended. */
 public final class TraceViewer {
+    /** An event of the minimal trigger, as {@code picture-trigger.js} reads it. */
+    private record TriggerEvent(String kind, String node, String place, long time, String text, String location) {
+        static TriggerEvent of(TraceEvent event) {
+            return new TriggerEvent(EventBytes.kind(event), event.node(), event.place(), event.nanos(),
+                    event.payload().text(), EventBytes.location(event));
+        }
+    }
+
     private TraceViewer() {
     }
 
@@ -36,17 +45,10 @@ public final class TraceViewer {
                 throw new IOException("cannot mark the minimal trigger in [" + page
                         + "]: expected a complete trace viewer page. Replay the seed to write the page again.");
             }
-            String json = trigger.stream().map(TraceViewer::json).collect(Collectors.joining(",", "[", "]"));
+            String json = JsonWriter.writeForScript(trigger.stream().map(TriggerEvent::of).toList());
             file.seek(position);
-            file.write(("</script><script class=\"trigger\" type=\"application/json\">" + json.replace("<", "\\u003c")
-                    + EventPicture.END).getBytes(UTF_8));
+            file.write(("</script><script class=\"trigger\" type=\"application/json\">" + json + EventPicture.END)
+                    .getBytes(UTF_8));
         }
-    }
-
-    private static String json(TraceEvent e) {
-        return "{\"kind\":" + EndingJson.quoted(EventBytes.kind(e)) + ",\"node\":" + EndingJson.quoted(e.node())
-                + ",\"place\":" + EndingJson.quoted(e.place()) + ",\"time\":" + e.nanos() + ",\"text\":"
-                + EndingJson.quoted(e.payload().text()) + ",\"location\":" + EndingJson.quoted(EventBytes.location(e))
-                + "}";
     }
 }

@@ -1,8 +1,11 @@
-package dev.detsim.core.trace;
+package dev.detsim.runner.viewer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import dev.detsim.core.trace.Ending;
+import dev.detsim.core.trace.Kind;
+import dev.detsim.core.trace.TraceEvent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,11 +21,13 @@ class TraceViewerTest {
     void theTriggerIsAppendedAsData(@TempDir Path directory) throws IOException {
         String before = EventPictureTest.page(Stream.empty(), new Ending("", 1, List.of("test"), Optional.empty()));
         Path page = Files.writeString(directory.resolve("run.html"), before);
-        TraceViewer.markTrigger(page, List.of(new TraceEvent(1, 5, "n", "</script>", Kind.FAULT, "\"reset\"")));
+        TraceViewer.markTrigger(page, List.of(new TraceEvent(1, 5, "n", "</script>", Kind.FAULT, "\"reset\"\u2028")));
         assertThat(page).content().isEqualTo(before.replace("</body>",
                 """
-                        <script class="trigger" type="application/json">[{"kind":"FAULT","node":"n","place":"n/\\u003c/script>",\
-                        "time":5,"text":"\\"reset\\"","location":""}]</script></body>"""));
+                        <script class="trigger" type="application/json">[
+                          {"kind": "FAULT", "node": "n", "place": "n/\\u003c/script>", \
+                        "time": 5, "text": "\\"reset\\"\\u2028", "location": ""}
+                        ]</script></body>"""));
     }
 
     @Test

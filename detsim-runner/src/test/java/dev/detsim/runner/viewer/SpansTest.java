@@ -1,4 +1,4 @@
-package dev.detsim.core.trace;
+package dev.detsim.runner.viewer;
 
 import static dev.detsim.core.trace.Payload.ProcessChange.Transition.CRASHED;
 import static dev.detsim.core.trace.Payload.ProcessChange.Transition.ENDED;
@@ -8,11 +8,15 @@ import static dev.detsim.core.trace.Payload.ProcessChange.Transition.RESUMED;
 import static dev.detsim.core.trace.Payload.ProcessChange.Transition.STARTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.core.trace.Kind;
+import dev.detsim.core.trace.Location;
+import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.Payload.FaultChange;
 import dev.detsim.core.trace.Payload.FaultChange.Cut;
 import dev.detsim.core.trace.Payload.ProcessChange;
 import dev.detsim.core.trace.Payload.ProcessChange.Transition;
-import dev.detsim.core.trace.Span.State;
+import dev.detsim.runner.viewer.Span.State;
+import dev.detsim.core.trace.TraceEvent;
 import dev.detsim.core.trace.TraceEvent.Reach;
 import java.util.List;
 import java.util.Optional;

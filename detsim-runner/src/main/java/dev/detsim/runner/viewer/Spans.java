@@ -1,9 +1,10 @@
-package dev.detsim.core.trace;
+package dev.detsim.runner.viewer;
 
 import dev.detsim.core.trace.Payload.Delay;
 import dev.detsim.core.trace.Payload.FaultChange;
 import dev.detsim.core.trace.Payload.ProcessChange;
-import dev.detsim.core.trace.Span.State;
+import dev.detsim.runner.viewer.Span.State;
+import dev.detsim.core.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

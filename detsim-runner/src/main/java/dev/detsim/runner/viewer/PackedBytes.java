@@ -1,4 +1,4 @@
-package dev.detsim.core.trace;
+package dev.detsim.runner.viewer;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 

@@ -1,4 +1,4 @@
-// The minimal trigger: the faults and delays that dev.detsim.core.trace.TraceViewer has added to the page, matched with events of this run.
+// The minimal trigger: the faults and delays that dev.detsim.runner.viewer.TraceViewer has added to the page, matched with events of this run.
 
 /** Returns the numbers of the matching events in the order of the run. Each event matches at most once. */
 function findTrigger(run) {

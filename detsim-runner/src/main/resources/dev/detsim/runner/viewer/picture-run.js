@@ -1,4 +1,4 @@
-// The run: its events, as dev.detsim.core.trace.EventBytes has written them, a column for each property, and which of them are shown.
+// The run: its events, as dev.detsim.runner.viewer.EventBytes has written them, a column for each property, and which of them are shown.
 // Events, texts and names are numbers everywhere: a million objects would fill the memory.
 const ACK = 'ACKNOWLEDGEMENT'
 const LOST = -1
@@ -75,14 +75,14 @@ function readRun(bytes) {
   })
   readEvents(run, new Reader(bytes))
   if (run.failed) nameFailure(run)
-  run.spans = run.spans.map(([state, node, from, to, words]) => ({ state, node, from: shifted(run, from), to: shifted(run, to), words }))
+  run.spans = run.spans.map(span => ({ ...span, from: shifted(run, span.from), to: shifted(run, span.to) }))
   run.places = placesOf(run)
   run.arrives = run.place.map((_, at) => run.end[at] > 0 ? arrival(run, at) : at)
   return run
 }
 
 function readEvents(run, from) {
-  const failedIn = run.failed?.[0] ?? Infinity
+  const failedIn = run.failed?.step ?? Infinity
   for (let i = 0, step = 0, second = 0, part = 0; i < run.count; i++) {
     step += from.number()
     second += from.number()
@@ -115,7 +115,7 @@ function readEvents(run, from) {
 const endOf = (second, part) => part >= 1e9 ? (second + 1) * 1e9 + (part - 1e9) : second * 1e9 + part
 
 function nameFailure(run) {
-  const at = run.failure ??= run.size++, [step, what] = run.failed
+  const at = run.failure ??= run.size++, { step, what } = run.failed
   run.step[at] = step
   run.time[at] = run.time[at - 1] ?? 0
   run.part[at] = run.part[at - 1] ?? 0

@@ -1,10 +1,14 @@
-package dev.detsim.core.trace;
+package dev.detsim.runner.viewer;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.core.trace.Ending;
 import dev.detsim.core.trace.Ending.Failed;
+import dev.detsim.core.trace.Kind;
+import dev.detsim.core.trace.Payload;
+import dev.detsim.core.trace.TraceEvent;
 import dev.detsim.core.trace.TraceEvent.Reach;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -55,7 +59,7 @@ class EventPictureTest {
     @Test
     void everyEventOfALongRunIsThereInAFewBytes() throws IOException {
         String page = page(lines(100_000), PASSED);
-        assertThat(new String(unpacked(page), UTF_8)).contains("line 0.", "line 99999.", "\"count\":100000}");
+        assertThat(new String(unpacked(page), UTF_8)).contains("line 0.", "line 99999.", "\"count\": 100000\n");
         assertThat(page.length()).isLessThan(1_000_000);
     }
 
@@ -85,7 +89,7 @@ class EventPictureTest {
                 new Ending("com.acme.BankTest.pays", 7, List.of("test", "a"), Optional.of(new Failed(1, nasty))));
         assertThat(page).doesNotContain("alert");
         assertThat(new String(unpacked(page), UTF_8)).contains(nasty.replace('\ud83d', '?'),
-                "\"failed\":[1,\"</script><script>alert(\\\"\\\\\\\")</script>\\u000d\\u000a\\u001b[31m \\ud83d \u00e4\u2028\"]");
+                "\"what\": \"</script><script>alert(\\\"\\\\\\\")</script>\\u000d\\n\\u001b[31m \\ud83d \u00e4\u2028\"}");
     }
 
     @Test
