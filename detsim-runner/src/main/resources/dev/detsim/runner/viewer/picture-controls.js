@@ -105,8 +105,8 @@ function listen() {
   window.onafterprint = () => { byId('paper').replaceChildren(); draw() }
 }
 
-function start() {
-  run = readRun(unpacked())
+function start(bytes) {
+  run = readRun(bytes)
   run.trigger = findTrigger(run)
   run.bars = arrangeFaults(run.spans)
   overview = new Overview(byId('overview'), run)
@@ -122,12 +122,3 @@ function start() {
   if (!location.hash) byId('whole').textContent = HELP
   scroller.focus()
 }
-
-document.addEventListener('DOMContentLoaded', () => {
-  try {
-    start()
-  } catch (problem) {
-    byId('verdict').textContent = `Cannot show this trace. Expected a complete file from a finished run, and a browser from 2024 or later. Replay the seed to write the file again, or update your browser. (${problem})`
-    throw problem
-  }
-})

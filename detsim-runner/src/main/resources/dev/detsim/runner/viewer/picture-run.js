@@ -4,12 +4,6 @@ const ACK = 'ACKNOWLEDGEMENT'
 const LOST = -1
 const LOSS_NOTICE = 1, OWN_ROW = 2 // the forms of an event besides the plain one
 
-function unpacked() {
-  const letters = atob(document.getElementById('packed').textContent), bytes = new Uint8Array(letters.length)
-  for (let i = 0; i < bytes.length; i++) bytes[i] = letters.charCodeAt(i)
-  return new Inflater(bytes).all()
-}
-
 /** Texts by their numbers. They are decoded when somebody asks. */
 class Texts {
   constructor(bytes) {

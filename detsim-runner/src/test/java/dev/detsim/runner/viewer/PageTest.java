@@ -2,7 +2,6 @@ package dev.detsim.runner.viewer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.detsim.core.trace.Ending;
 import dev.detsim.core.trace.Ending.Failed;
@@ -13,7 +12,6 @@ import dev.detsim.core.trace.Payload.FaultChange;
 import dev.detsim.core.trace.Payload.ProcessChange.Transition;
 import dev.detsim.core.trace.TraceEvent;
 import dev.detsim.core.trace.TraceEvent.Reach;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -24,6 +22,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
  * there is. Skipped where there is no Chromium.
  */
 class PageTest {
-    private static final List<String> BROWSERS = List.of("chromium", "chromium-browser", "google-chrome", "chrome");
     private static final Pattern RESULT = Pattern.compile("<pre[^>]* id=\"result\">(.*?)</pre>", Pattern.DOTALL);
 
     private static final String NASTY = "<img src=x onerror=alert(1)> & \u202e";
@@ -40,30 +38,17 @@ class PageTest {
     @TempDir
     Path directory;
 
-    private static String browser() {
-        return Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                .flatMap(folder -> BROWSERS.stream().map(name -> Path.of(folder, name))).filter(Files::isExecutable)
-                .findFirst().map(Path::toString)
-                .orElseGet(() -> abort("none of " + BROWSERS + " is in PATH: the page of a run is not tested"));
-    }
-
-    /** The lines that the script has written in that page. */
-    private List<String> used(String page, String script) throws IOException, InterruptedException {
-        Path file = directory.resolve("run.html");
+    /** The lines that the script has written in that page. It runs when the viewer has started. */
+    private List<String> used(String page, String script, String... options) throws IOException, InterruptedException {
+        String end = "</script>\n<script id=\"packed\"";
+        assertThat(page).containsOnlyOnce(end);
+        String document;
         try (InputStream code = PageTest.class.getResourceAsStream(script)) {
-            String end = "</script>\n<script id=\"packed\"";
-            assertThat(page).containsOnlyOnce(end);
-            Files.writeString(file, page.replace(end, new String(code.readAllBytes(), UTF_8) + end));
+            document =
+                    Browser.open(page.replace(end, new String(code.readAllBytes(), UTF_8) + end), directory, options);
         }
-        Path seen = directory.resolve("seen.html");
-        Process process = new ProcessBuilder(browser(), "--headless", "--no-sandbox", "--disable-gpu", "--no-first-run",
-                "--disable-quic", "--disable-background-networking", "--disable-component-update", "--disable-sync",
-                "--user-data-dir=" + directory.resolve("profile"), "--window-size=1200,800", "--dump-dom",
-                file.toUri().toString()).redirectOutput(seen.toFile())
-                .redirectError(directory.resolve("log").toFile()).start();
-        assertThat(process.waitFor()).isZero();
-        Matcher result = RESULT.matcher(Files.readString(seen));
-        assertThat(result.find()).as("a result in %s", seen).isTrue();
+        Matcher result = RESULT.matcher(document);
+        assertThat(result.find()).as("a result of %s", script).isTrue();
         return result.group(1).replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&").lines().toList();
     }
 
@@ -108,7 +93,7 @@ class PageTest {
         var ending = new Ending("com.acme.VotesTest.onlyOneLeads", 3, List.of("test", "n1", "n2", "n3"),
                 Optional.of(new Failed(10,
                         "java.lang.AssertionError: two leaders <b>\nn2 leads since step 5\nn1 leads since 0.01 s")));
-        assertThat(used(EventPictureTest.page(events, ending), "page-use.js")).containsExactly(
+        assertThat(used(EventPictureTest.page(events, ending), "page-use.js", Browser.UNTIL_IDLE)).containsExactly(
                 "title: VotesTest.onlyOneLeads, seed 3: failed at step 10",
                 "verdict: VotesTest.onlyOneLeads with seed 3 failed at step 10, 0.010000000 s java.lang.AssertionError: two leaders <b>",
                 "why: n2 leads since step 5|n1 leads since 0.01 s",
@@ -146,8 +131,9 @@ class PageTest {
         var ending = new Ending("", 3, List.of("test", "n1", "n2", "n3"), Optional.of(new Failed(44, "wrong")));
         Path page = Files.writeString(directory.resolve("marked.html"), EventPictureTest.page(events, ending));
         TraceViewer.markTrigger(page, List.of(partition(1)));
-        TraceViewer.markTrigger(page, List.of(delay(44, "a", 9, 7), partition(17), delay(44, "</script>", 9, 7)));
-        assertThat(used(Files.readString(page), "page-trigger.js")).containsExactly(
+        TraceViewer.markTrigger(page,
+                List.of(delay(44, "a", 9, 7), partition(17), delay(44, "</script><!--<script>\u2028", 9, 7)));
+        assertThat(used(Files.readString(page), "page-trigger.js", Browser.UNTIL_IDLE)).containsExactly(
                 "listed: 0.020000000 s  test/main partition between [n1] and [n2, n3] begins"
                         + "|0.040000000 s  n1/a is delayed for 5 ns at Bank.pay(Bank.java:7)",
                 "opens at: step 20, highlighted", "next trigger: step 40, highlighted", "failure: step 44",
@@ -155,11 +141,13 @@ class PageTest {
     }
 
     @Test
+    @Tag("proof")
     void aHundredThousandEventsAreReadyAtOnce() throws IOException, InterruptedException {
         Stream<TraceEvent> events = IntStream.range(0, 100_000)
                 .mapToObj(i -> i % 3 == 0 ? sent(i, "n" + i % 5, "n" + i % 4, (i + 2) * 1_000_000L)
                         : event(i, "n" + i % 5, "t" + i % 50, Kind.OUTPUT, "line " + i / 10));
         var ending = new Ending("", 3, List.of("test", "n0", "n1", "n2", "n3", "n4"), Optional.empty());
+        // The script needs the real clock. Chromium decompresses in microtasks, so the script ends before the load event.
         List<String> result = used(EventPictureTest.page(events, ending), "page-speed.js");
         assertThat(result).first().isEqualTo("events: 100000");
         // The yardstick takes a seventh of a second on an idle machine, so that this is half a second; the start takes a tenth of that.

@@ -1,9 +1,9 @@
 // Joins the page: how long the start takes, and the way to another event, each time the least of some. The yardstick is as slow as the machine.
-function least(action) {
+async function least(action) {
   let least = Infinity
   for (let i = 0; i < 7; i++) {
     const begin = performance.now()
-    action(i)
+    await action(i)
     least = Math.min(least, performance.now() - begin)
   }
   return least
@@ -15,9 +15,5 @@ function multiply() {
   return product
 }
 
-document.addEventListener('DOMContentLoaded', () => {
-  const yardstick = least(multiply), result = html('pre', '')
-  result.id = 'result'
-  result.textContent = [`events: ${run.size}`, least(start) / yardstick, least(i => choose(run.size * i / 8 | 0)) / yardstick].join('\n')
-  document.body.append(result)
-})
+const yardstick = await least(multiply), loading = await least(load), moving = await least(i => choose(run.size * i / 8 | 0))
+document.body.appendChild(html('pre', '', [`events: ${run.size}`, loading / yardstick, moving / yardstick].join('\n'))).id = 'result'

@@ -88,9 +88,5 @@ function useTheOverview() {
   tell('the overview leads to', `${click(LABELS + 1)}, ${click(box.width - 6)}`)
 }
 
-document.addEventListener('DOMContentLoaded', () => {
-  for (const use of [lookAtTheStart, useTheSwitches, find, move, useTheOverview]) use()
-  const result = html('pre', '', results.join('\n'))
-  result.id = 'result'
-  document.body.append(result)
-})
+for (const use of [lookAtTheStart, useTheSwitches, find, move, useTheOverview]) use()
+document.body.appendChild(html('pre', '', results.join('\n'))).id = 'result'
