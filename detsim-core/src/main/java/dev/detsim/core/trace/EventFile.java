@@ -56,15 +56,12 @@ final class EventFile {
                 "cannot write the event file [" + path + "]: expected a writable file in an existing directory", e);
     }
 
-    /** To be called in the world, which does not see the file. */
+    /** Writes an event. Call it in real mode or outside a world, so that the world does not see the file. */
     void add(TraceEvent e) {
-        DetsimMode.enterReal();
         try {
             format.add(e);
         } catch (IOException broken) {
             throw failed(broken);
-        } finally {
-            DetsimMode.exitReal();
         }
     }
 
