@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.detsim.Fault;
+import dev.detsim.Mailbox;
 import dev.detsim.net.jdk.FakeNode;
 import dev.detsim.net.jdk.FakeWorld;
 import java.net.InetAddress;
@@ -15,11 +16,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class SimulatedNetworkTest {
+    private FakeWorld world;
     private SimulatedNetwork network;
 
     @BeforeEach
     void make() throws UnknownHostException {
-        network = new SimulatedNetwork(new FakeWorld(3));
+        world = new FakeWorld(3);
+        network = new SimulatedNetwork(world);
     }
 
     @Test
@@ -58,11 +61,24 @@ class SimulatedNetworkTest {
     }
 
     @Test
-    void closingAFaultTwiceDoesNothing() {
+    void closingAFaultTwiceDoesNothing() throws InterruptedException {
+        Mailbox sender = network.mailbox();
+        world.on(1);
+        Mailbox receiver = network.mailbox();
         Fault fault = network.partition(nodes("n0"), nodes("n1"));
+        Fault equalFault = network.partition(nodes("n0"), nodes("n1"));
+        long whileOpen = world.hash;
         fault.close();
+        long afterFirstClose = world.hash;
+
         fault.close();
-        network.heal();
+
+        assertThat(world.hash).as("trace hash").isEqualTo(afterFirstClose).isNotEqualTo(whileOpen);
+        sender.send("n1", "dropped by the other partition");
+        equalFault.close();
+        world.pass(1000);
+        sender.send("n1", "delivered");
+        assertThat(receiver.receive(String.class).message()).isEqualTo("delivered");
     }
 
     private static List<FakeNode> nodes(String... names) {

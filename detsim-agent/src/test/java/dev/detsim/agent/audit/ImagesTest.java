@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -63,7 +64,7 @@ class ImagesTest {
     }
 
     private static Set<String> unseen(Image image, RewriteTable table) {
-        Methods methods = METHODS.get(image);
+        Methods methods = Objects.requireNonNull(METHODS.get(image));
         Set<String> unseen = new TreeSet<>(methods.openNatives(table));
         unseen.removeIf(NATIVES::has);
         methods.unseenOverrides(table).stream().filter(method -> !OVERRIDES.has(method)).forEach(unseen::add);
@@ -93,6 +94,7 @@ class ImagesTest {
         Map<String, byte[]> rewrites = new TreeMap<>(ProductFiles.rewrites());
         rewrites.computeIfPresent(file, (name, rows) -> without(row, rows));
         assertThat(IMAGES).filteredOn(image -> image.platform() == platform)
+                .as("images for %s, which build/images fetches", platform).isNotEmpty()
                 .allSatisfy(image -> assertThat(
                         unseen(image, RewriteTable.product(rewrites, platform, image.jdk().feature())))
                         .containsExactly(method));
