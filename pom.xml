@@ -62,9 +62,11 @@
     <jmh.version>1.37</jmh.version>
     <errorprone.version>2.53.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
+    <!-- NullAway checks these packages and their subpackages, with or without @NullMarked. -->
+    <lint.packages>dev.detsim,com.example</lint.packages>
     <!-- Off is what this house does on purpose: objects of a world are compared by identity, operators bind as the language says, and
          texts are split without another library. -->
-    <lint.checks>-Xep:ReferenceEquality:OFF -Xep:OperatorPrecedence:OFF -Xep:StringSplitter:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:HandleTestAssertionLibraries=true</lint.checks>
+    <lint.checks>-Xep:ReferenceEquality:OFF -Xep:OperatorPrecedence:OFF -Xep:StringSplitter:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=${lint.packages} -XepOpt:NullAway:HandleTestAssertionLibraries=true</lint.checks>
   </properties>
 
   <dependencyManagement>
@@ -123,7 +125,7 @@
               <!-- classfile: warns of annotations that third-party jars were compiled with. -->
               <arg>-Xlint:all,-classfile</arg>
               <arg>-Werror</arg>
-              <!-- Error Prone, and NullAway in packages that are @NullMarked: see the execution of this name. -->
+              <!-- Error Prone and NullAway: see the execution of this name. -->
               <arg>${lint}</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
@@ -194,7 +196,7 @@
                   return root.getCanonicalFile().toURI().relativize(file.getCanonicalFile().toURI()).getPath();
                 }
                 isNew(file) {
-                  if (file.isDirectory() && !file.getName().equals("resources")) {
+                  if (file.isDirectory() && !file.getPath().matches(".*src.(main|test).resources")) {
                     for (each : file.listFiles()) if (isNew(each)) return true;
                   }
                   return file.getName().endsWith(".java") && !older.contains(pathOf(file));
@@ -202,18 +204,25 @@
                 lint = "-XDlint=off";
                 list = new File(root, "build/older-than-lint.txt");
                 sources = new File(project.getBasedir(), "src");
-                if (list.exists() && sources.exists()) {
+                if (list.exists()) {
                   lines = new Scanner(list);
                   while (lines.hasNextLine()) older.add(lines.nextLine());
                   lines.close();
-                  if (isNew(sources)) {
+                  // A module without a src directory compiles the sources of other projects.
+                  if (!sources.exists() || isNew(sources)) {
                     module = pathOf(project.getBasedir());
-                    exempt = new StringBuilder(module + "target/.*");
+                    exempt = new StringBuilder(module + "target/generated-sources/annotations/.*");
+                    hooks = new StringBuilder();
                     for (file : older) {
                       // detsim-tests also compiles the sources of the example.
                       if (file.startsWith(module) || file.startsWith("example/")) exempt.append("|" + file);
+                      if (file.startsWith(module) && module.equals("detsim-hooks/")) {
+                        hooks.append(file.replaceAll("^.*?/java/|.java$", "").replace('/', '.') + ",");
+                      }
                     }
                     lint = "-Xplugin:ErrorProne -XepExcludedPaths:.*/(" + exempt + ") ${lint.checks}";
+                    // The exempt hooks do not declare where they accept null, so NullAway treats them as a library.
+                    if (hooks.length() > 0) lint += " -XepOpt:NullAway:UnannotatedClasses=" + hooks;
                   }
                 }
               ]]></source>
@@ -230,6 +239,9 @@
           <java>
             <includes>
               <include>src/**/*.java</include>
+              <!-- These match in the root project only. They are the sources of projects that do not inherit from it. -->
+              <include>example-suite/src/**/*.java</include>
+              <include>verification/example-spring/src/**/*.java</include>
             </includes>
             <excludes>
               <!-- Files that are kept as they were. -->
@@ -288,6 +300,22 @@
         <module>verification/programs</module>
         <module>verification/benchmarks</module>
       </modules>
+    </profile>
+    <profile>
+      <!-- mvn -Pothers: compiles, lints and checks the format of the modules that "mvn verify" leaves out. It runs no test. -->
+      <id>others</id>
+      <modules>
+        <module>integrations/detsim-gradle-plugin</module>
+        <module>integrations/detsim-gradle-plugin/marker</module>
+        <module>integrations/detsim-spark</module>
+        <module>verification/detsim-tests</module>
+        <module>verification/suites</module>
+        <module>verification/example-spring</module>
+        <module>verification/example-lint</module>
+      </modules>
+      <build>
+        <defaultGoal>test-compile</defaultGoal>
+      </build>
     </profile>
     <profile>
       <!-- As a part of another build, such as a submodule of Git: only what tests need. They are not detsim's own, nor is its format checked. -->

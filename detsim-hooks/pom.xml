@@ -12,6 +12,11 @@
   <name>detsim-hooks</name>
   <description>Methods that rewritten code calls instead of the JDK; they are defined inside java.base</description>
 
+  <properties>
+    <!-- Patterns for class names. Naming the packages would tell NullAway that the JDK's own classes never accept null. -->
+    <lint.packages>dev.detsim,java.lang.Detsim[^.]*,sun.nio.[a-z]*.Detsim[^.]*</lint.packages>
+  </properties>
+
   <build>
     <plugins>
       <plugin>
@@ -54,7 +59,7 @@
               <compileSourceRoots>
                 <compileSourceRoot>${project.basedir}/src/kernel/java</compileSourceRoot>
               </compileSourceRoots>
-              <compilerArgs combine.self="override">
+              <compilerArgs combine.children="append">
                 <arg>-XDstringConcat=inline</arg>
                 <arg>--patch-module</arg>
                 <arg>java.base=${project.basedir}/src/kernel/java${path.separator}${project.basedir}/src/stubs/java${path.separator}${project.build.outputDirectory}</arg>

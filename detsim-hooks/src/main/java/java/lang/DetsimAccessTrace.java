@@ -1,5 +1,6 @@
 package java.lang;
 
+import dev.detsim.hooks.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -12,7 +13,7 @@ public final class DetsimAccessTrace {
     /** The result of a call that has not returned. */
     public static final Object PENDING = new Object();
     /** Instruments the project's own classes, and the library classes that are named. Set by the agent. */
-    public static volatile Consumer<List<String>> instrument;
+    public static volatile @Nullable Consumer<List<String>> instrument;
     private static final List<Site> SITES = new ArrayList<>();
 
     private DetsimAccessTrace() {

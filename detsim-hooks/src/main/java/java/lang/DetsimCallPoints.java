@@ -1,5 +1,6 @@
 package java.lang;
 
+import dev.detsim.hooks.Nullable;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 
@@ -122,7 +123,7 @@ public final class DetsimCallPoints {
     }
 
     /** Calls in an initialiser that only the first world runs must not shift the count of later calls. */
-    private static void countFrequent(DetsimContinuation thread) {
+    private static void countFrequent(@Nullable DetsimContinuation thread) {
         if (thread != null && thread.accesses < UNLIMITED
                 && (thread.world.hasPlainPoints || ++thread.frequentCalls % FREQUENT_CALLS == 0)) {
             DetsimAccessPoints.access();
@@ -131,7 +132,7 @@ public final class DetsimCallPoints {
 
     /** Returns the calling thread if it is in a world that has these points, else null. */
     @ForceInline
-    private static DetsimContinuation running() {
+    private static @Nullable DetsimContinuation running() {
         return Thread.currentCarrierThread() instanceof DetsimCarrier c && c.inside != null && c.inside.hasCallPoints
                 ? c.current : null;
     }

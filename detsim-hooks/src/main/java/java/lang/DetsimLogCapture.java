@@ -1,8 +1,10 @@
 package java.lang;
 
+import dev.detsim.hooks.Nullable;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Delivers the Logback events of nodes to the appenders that the test has attached to its own loggers, in the body or around the
@@ -21,7 +23,7 @@ final class DetsimLogCapture {
     }
 
     /** Returns {@code FilterReply.ACCEPT} if the test captures a level that is disabled for the logger, and null otherwise. */
-    static Object decision(Object logger, Object level) {
+    static @Nullable Object decision(Object logger, Object level) {
         Class<?> replies;
         DetsimMode.enterReal();
         try {
@@ -72,7 +74,8 @@ final class DetsimLogCapture {
     private static List<Object> capturing(Object logger, int level, boolean isEnabled) {
         List<Object> appenders = new ArrayList<>();
         for (DetsimLogging test : listeners(logger)) {
-            Object threshold = origin(logger).levelByCode(logger) == null ? test.levelByCode(logger) : null;
+            Object threshold = Objects.requireNonNull(origin(logger)).levelByCode(logger) == null
+                    ? test.levelByCode(logger) : null;
             if (threshold == null ? isEnabled : level >= DetsimLogback.number(threshold)) {
                 collect(test, logger, appenders);
             }
@@ -82,7 +85,7 @@ final class DetsimLogCapture {
 
     /** Walks up the hierarchy as {@code Logger.callAppenders} does. */
     private static void collect(DetsimLogging test, Object logger, List<Object> appenders) {
-        Object own = DetsimLogback.namesake(test.context, logger);
+        Object own = DetsimLogback.namesake(Objects.requireNonNull(test.context), logger);
         if (own != null) {
             DetsimLogback.appenders(own).stream().filter(test::isCapturing).forEach(appenders::add);
         }
@@ -100,7 +103,7 @@ final class DetsimLogCapture {
     }
 
     /** Returns the instance that a logger belongs to, or null if it is from a private {@code LoggerContext}. */
-    private static DetsimLogging origin(Object logger) {
+    private static @Nullable DetsimLogging origin(Object logger) {
         DetsimLogging current = DetsimLogging.current();
         return List.of(current, current.body, DetsimLogging.OUTSIDE).stream().filter(one -> one.owns(logger))
                 .findFirst().orElse(null);

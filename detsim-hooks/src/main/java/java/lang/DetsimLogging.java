@@ -1,10 +1,12 @@
 package java.lang;
 
+import dev.detsim.hooks.Nullable;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * What detsim knows about the Logback instance of one process, or of the code outside simulations: which appenders and levels were set by
@@ -20,9 +22,9 @@ public final class DetsimLogging {
     /** That of the test body; this one if it belongs to the body or to no simulation. */
     final DetsimLogging body;
     /** The {@code LoggerContext} behind SLF4J, or null before its first use. */
-    volatile Object context;
+    volatile @Nullable Object context;
     /** The adapter behind SLF4J's {@code MDC}, or null before its first use. */
-    volatile Object mdcAdapter;
+    volatile @Nullable Object mdcAdapter;
     /** Whether the process has created a {@code FileAppender}. */
     volatile boolean writesFiles;
     /** Whether any appender was ever registered as capturing. */
@@ -33,7 +35,7 @@ public final class DetsimLogging {
     private final Map<Object, Object> levels = new HashMap<>();
 
     /** Creates the state of the process that has these static fields; {@code body} is null for the test body itself. */
-    public DetsimLogging(DetsimHolderTable statics, DetsimLogging body) {
+    public DetsimLogging(DetsimHolderTable statics, @Nullable DetsimLogging body) {
         this.statics = statics;
         this.body = body == null ? this : body;
     }
@@ -78,9 +80,9 @@ public final class DetsimLogging {
     }
 
     /** Returns the level that applies here to the name of {@code logger} if code has set it, and null if the configuration has. */
-    synchronized Object levelByCode(Object logger) {
+    synchronized @Nullable Object levelByCode(Object logger) {
         for (Object named = logger; named != null; named = DetsimLogback.field(named, "parent")) {
-            Object own = DetsimLogback.namesake(context, named);
+            Object own = DetsimLogback.namesake(Objects.requireNonNull(context), named);
             Object level = own == null ? null : DetsimLogback.field(own, "level");
             if (level != null) {
                 return levels.get(DetsimLogback.field(own, "name")) == level ? level : null;

@@ -12,6 +12,7 @@ public final class DetsimNativeCalls {
     /** Whether a thread runs the code of copies. */
     private static final AtomicBoolean TAKEN = new AtomicBoolean();
     /** The copies; null before the first world, and without the module detsim-natives, which sets it. */
+    @SuppressWarnings("NullAway.Init") // It is used only after a simulated library was loaded.
     public static volatile Libraries libraries;
 
     private DetsimNativeCalls() {

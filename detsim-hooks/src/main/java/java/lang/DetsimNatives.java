@@ -1,5 +1,6 @@
 package java.lang;
 
+import dev.detsim.hooks.Nullable;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -22,7 +23,7 @@ public final class DetsimNatives {
     /** Whether the library of a class, given by its internal name, may be loaded in worlds. Set by the agent. */
     public static volatile Predicate<String> admitted = name -> false;
     /** The last one that was loaded; guarded by the class. */
-    private static Library last;
+    private static @Nullable Library last;
 
     private DetsimNatives() {
     }
@@ -33,7 +34,7 @@ public final class DetsimNatives {
         private final long content;
         /** The number that it has if it is simulated. */
         private final int number;
-        private final Library before;
+        private final @Nullable Library before;
 
         Library(Class<?> caller, long content, int number) {
             loader = caller.getClassLoader();
@@ -189,7 +190,7 @@ public final class DetsimNatives {
         }
     }
 
-    private static Library find(Class<?> caller, long content) {
+    private static @Nullable Library find(Class<?> caller, long content) {
         Library found = last;
         while (found != null && (found.loader != caller.getClassLoader() || found.content != content)) {
             found = found.before;

@@ -1,5 +1,6 @@
 package java.lang;
 
+import dev.detsim.hooks.Nullable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
@@ -27,6 +28,7 @@ public final class DetsimObjectKinds {
     public static final int FREQUENT = 3;
 
     /** Returns the kind of a class. The agent sets it before it inserts the first point, and it is called in real mode. */
+    @SuppressWarnings("NullAway.Init")
     public static volatile ToIntFunction<Class<?>> classifier;
 
     private static final Unsafe U = Unsafe.getUnsafe();
@@ -45,9 +47,9 @@ public final class DetsimObjectKinds {
         final int kind;
         final boolean isThreadSafeInFormat1;
         /** The offsets of the fields that may hold a thread-safe collection, or null if there are none. */
-        final long[] delegates;
+        final long @Nullable [] delegates;
 
-        Entry(Class<?> type, int kind, long[] delegates) {
+        Entry(Class<?> type, int kind, long @Nullable [] delegates) {
             this.type = type;
             this.kind = kind;
             this.delegates = delegates;
@@ -59,7 +61,7 @@ public final class DetsimObjectKinds {
     }
 
     /** Returns the kind of an object, which may be null. */
-    static int of(Object target) {
+    static int of(@Nullable Object target) {
         return target == null ? NONE : kind(target, entry(target.getClass()), MAX_DEPTH);
     }
 
@@ -70,11 +72,12 @@ public final class DetsimObjectKinds {
     }
 
     private static int kind(Object target, Entry entry, int depth) {
-        return entry.delegates != null && depth > 0 && wrapsThreadSafe(target, entry, depth) ? THREAD_SAFE : entry.kind;
+        return entry.delegates != null && depth > 0 && wrapsThreadSafe(target, entry.delegates, depth) ? THREAD_SAFE
+                : entry.kind;
     }
 
-    private static boolean wrapsThreadSafe(Object wrapper, Entry entry, int depth) {
-        for (long offset : entry.delegates) {
+    private static boolean wrapsThreadSafe(Object wrapper, long[] delegates, int depth) {
+        for (long offset : delegates) {
             Object wrapped = U.getReference(wrapper, offset);
             if (wrapped != null && kind(wrapped, entry(wrapped.getClass()), depth - 1) == THREAD_SAFE) {
                 return true;
@@ -123,7 +126,7 @@ public final class DetsimObjectKinds {
     }
 
     /** Only final fields count: the others cache views, which point back to the collection. */
-    private static long[] delegates(Class<?> type) {
+    private static long @Nullable [] delegates(Class<?> type) {
         long[] offsets = new long[0];
         for (Class<?> c = type; c != null; c = c.getSuperclass()) {
             for (Field field : c.getPackageName().equals("java.util") ? c.getDeclaredFields() : new Field[0]) {

@@ -1,5 +1,6 @@
 package java.lang;
 
+import dev.detsim.hooks.Nullable;
 import java.io.FileDescriptor;
 import java.lang.ref.WeakReference;
 
@@ -13,7 +14,7 @@ public final class DetsimRealResources {
     private static final String SOCKET = "escapes: use of a real socket";
     private static final Entry[] TABLE = new Entry[1 << 10];
     /** Set by the core. */
-    public static Counter counter;
+    public static @Nullable Counter counter;
     /** Whether the table has ever had an entry. Most JVMs pay only for this test. */
     static boolean any;
 
@@ -28,9 +29,9 @@ public final class DetsimRealResources {
 
     private static final class Entry extends WeakReference<Object> {
         final String counter;
-        final Entry next;
+        final @Nullable Entry next;
 
-        Entry(Object resource, String counter, Entry next) {
+        Entry(Object resource, String counter, @Nullable Entry next) {
             super(resource);
             this.counter = counter;
             this.next = next;
@@ -74,7 +75,7 @@ public final class DetsimRealResources {
     }
 
     /** Never gives an object an identity hash, because that would be a random choice of the run. */
-    private static String counterOf(Object resource) {
+    private static @Nullable String counterOf(Object resource) {
         int hash = any && resource != null ? DetsimHashes.stored(resource) : 0;
         for (Entry e = hash == 0 ? null : TABLE[hash & TABLE.length - 1]; e != null; e = e.next) {
             if (e.refersTo(resource)) {

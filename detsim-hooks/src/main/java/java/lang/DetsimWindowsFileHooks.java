@@ -1,5 +1,6 @@
 package java.lang;
 
+import dev.detsim.hooks.Nullable;
 import java.io.File;
 import java.io.FileDescriptor;
 import java.lang.invoke.MethodHandle;
@@ -169,7 +170,7 @@ public final class DetsimWindowsFileHooks {
     }
 
     /** {@code RegistryFileTypeDetector.implProbeContentType(Path)}: the machine's registry does not count. */
-    public static String contentType(Object detector, Path file) {
+    public static @Nullable String contentType(Object detector, Path file) {
         return null;
     }
 

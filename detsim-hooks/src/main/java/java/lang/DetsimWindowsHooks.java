@@ -1,5 +1,6 @@
 package java.lang;
 
+import dev.detsim.hooks.Nullable;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Pipe;
@@ -53,7 +54,7 @@ public final class DetsimWindowsHooks {
     }
 
     /** The name of a file that is about to change. */
-    public static String changed(String name) {
+    public static @Nullable String changed(@Nullable String name) {
         if (DetsimMode.inWorld()) {
             DetsimFileHooks.disks();
         }

@@ -1,5 +1,6 @@
 package java.lang;
 
+import dev.detsim.hooks.Nullable;
 import java.util.List;
 import java.util.function.Consumer;
 import jdk.internal.vm.annotation.ForceInline;
@@ -12,7 +13,7 @@ public final class DetsimWrites {
     /**
      * Has all code tell of writes to some fields, each named as {@code com.example.Lease.owner}, from now on. Set by the agent.
      */
-    public static volatile Consumer<List<String>> watch;
+    public static volatile @Nullable Consumer<List<String>> watch;
     /** The number of running worlds that watch fields. A plain field, so that the others pay next to nothing. */
     static int watching;
 
@@ -147,7 +148,7 @@ public final class DetsimWrites {
     }
 
     /** Null in real mode, in the scheduler's own code, and if the process of the caller was killed: that one has no effect any more. */
-    static DetsimContinuation writer() {
+    static @Nullable DetsimContinuation writer() {
         DetsimContinuation c = Thread.currentCarrierThread() instanceof DetsimCarrier carrier && carrier.inside != null
                 ? carrier.current : null;
         return c == null || c.dead || c.world.writes == null ? null : c;

@@ -1,5 +1,6 @@
 package sun.nio.ch;
 
+import dev.detsim.hooks.Nullable;
 import java.io.FileDescriptor;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -10,6 +11,7 @@ import java.nio.channels.CompletionHandler;
 import java.nio.channels.FileLock;
 import java.nio.channels.NonReadableChannelException;
 import java.nio.channels.NonWritableChannelException;
+import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 
@@ -108,11 +110,11 @@ public final class DetsimAsynchronousFileChannel extends AsynchronousFileChannel
      * @param handler    null if there is a future
      * @param future     null if there is a handler
      */
-    private record Task<V, A>(Work<V> call, A attachment, CompletionHandler<V, ? super A> handler,
-            PendingFuture<V, A> future) {
-        void tell(V result, Throwable failure) {
+    private record Task<V, A>(Work<V> call, @Nullable A attachment, @Nullable CompletionHandler<V, ? super A> handler,
+            @Nullable PendingFuture<V, A> future) {
+        void tell(@Nullable V result, @Nullable Throwable failure) {
             if (handler == null) {
-                future.setResult(result, failure);
+                Objects.requireNonNull(future).setResult(result, failure);
             } else {
                 Invoker.invokeUnchecked(handler, attachment, result, failure);
             }
@@ -121,10 +123,12 @@ public final class DetsimAsynchronousFileChannel extends AsynchronousFileChannel
 
     /** A call with a result. */
     private interface Work<V> {
+        @Nullable
         V run() throws IOException;
     }
 
-    private <V, A> Future<V> execute(Work<V> call, A attachment, CompletionHandler<V, ? super A> handler) {
+    private <V, A> @Nullable Future<V> execute(Work<V> call, @Nullable A attachment,
+            @Nullable CompletionHandler<V, ? super A> handler) {
         Task<V, A> task =
                 new Task<>(call, attachment, handler, handler == null ? new PendingFuture<V, A>(this) : null);
         executor.execute(() -> run(task));
@@ -148,7 +152,8 @@ public final class DetsimAsynchronousFileChannel extends AsynchronousFileChannel
     }
 
     /** What a call comes to that need not be made. */
-    private <V, A> Future<V> complete(V result, A attachment, CompletionHandler<V, ? super A> handler) {
+    private <V, A> @Nullable Future<V> complete(@Nullable V result, @Nullable A attachment,
+            @Nullable CompletionHandler<V, ? super A> handler) {
         Throwable failure = isOpen() ? null : new ClosedChannelException();
         if (handler == null) {
             return CompletedFuture.withResult(result, failure);
@@ -158,7 +163,7 @@ public final class DetsimAsynchronousFileChannel extends AsynchronousFileChannel
     }
 
     @Override
-    <A> Future<Integer> implRead(ByteBuffer to, long position, A attachment,
+    <A> @Nullable Future<Integer> implRead(ByteBuffer to, long position, A attachment,
             CompletionHandler<Integer, ? super A> handler) {
         checkPosition(position);
         if (!reading) {
@@ -172,7 +177,7 @@ public final class DetsimAsynchronousFileChannel extends AsynchronousFileChannel
     }
 
     @Override
-    <A> Future<Integer> implWrite(ByteBuffer from, long position, A attachment,
+    <A> @Nullable Future<Integer> implWrite(ByteBuffer from, long position, A attachment,
             CompletionHandler<Integer, ? super A> handler) {
         checkPosition(position);
         if (!writing) {
@@ -201,7 +206,7 @@ public final class DetsimAsynchronousFileChannel extends AsynchronousFileChannel
     }
 
     /** Null if it did not get the lock, which is then forgotten. */
-    private FileLock take(FileLockImpl lock, boolean blocking) throws IOException {
+    private @Nullable FileLock take(FileLockImpl lock, boolean blocking) throws IOException {
         boolean taken = false;
         try {
             taken = dispatcher.lock(fdObj, blocking, lock.position(), lock.size(),
@@ -215,7 +220,7 @@ public final class DetsimAsynchronousFileChannel extends AsynchronousFileChannel
     }
 
     @Override
-    <A> Future<FileLock> implLock(long position, long size, boolean shared, A attachment,
+    <A> @Nullable Future<FileLock> implLock(long position, long size, boolean shared, A attachment,
             CompletionHandler<FileLock, ? super A> handler) {
         FileLockImpl lock = newLock(position, size, shared);
         return lock == null ? complete(null, attachment, handler)
@@ -223,7 +228,7 @@ public final class DetsimAsynchronousFileChannel extends AsynchronousFileChannel
     }
 
     @Override
-    public FileLock tryLock(long position, long size, boolean shared) throws IOException {
+    public @Nullable FileLock tryLock(long position, long size, boolean shared) throws IOException {
         FileLockImpl lock = newLock(position, size, shared);
         if (lock == null) {
             throw new ClosedChannelException();

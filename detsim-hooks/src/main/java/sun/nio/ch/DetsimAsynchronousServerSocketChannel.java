@@ -1,5 +1,6 @@
 package sun.nio.ch;
 
+import dev.detsim.hooks.Nullable;
 import java.io.FileDescriptor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -9,6 +10,7 @@ import java.nio.channels.AsynchronousSocketChannel;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.CompletionHandler;
 import java.nio.channels.NotYetBoundException;
+import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -22,9 +24,9 @@ public final class DetsimAsynchronousServerSocketChannel extends AsynchronousSer
     private final AtomicBoolean isAccepting = new AtomicBoolean();
     private final Object updateLock = new Object();
     private boolean isPending;
-    private CompletionHandler<AsynchronousSocketChannel, Object> handler;
-    private Object attachment;
-    private PendingFuture<AsynchronousSocketChannel, Object> future;
+    private @Nullable CompletionHandler<AsynchronousSocketChannel, Object> handler;
+    private @Nullable Object attachment;
+    private @Nullable PendingFuture<AsynchronousSocketChannel, Object> future;
 
     /** A new channel of a group. */
     public DetsimAsynchronousServerSocketChannel(DetsimPort port) throws IOException {
@@ -52,7 +54,7 @@ public final class DetsimAsynchronousServerSocketChannel extends AsynchronousSer
         }
         AsynchronousCloseException e = new AsynchronousCloseException();
         if (handler == null) {
-            future.setFailure(e);
+            Objects.requireNonNull(future).setFailure(e);
         } else {
             Invoker.invokeIndirectly(this, handler, attachment, null, e);
         }
@@ -65,7 +67,7 @@ public final class DetsimAsynchronousServerSocketChannel extends AsynchronousSer
      * @param channel null if it failed
      * @param failure what it failed of
      */
-    private record Accepted(boolean isOver, AsynchronousSocketChannel channel, Throwable failure) {
+    private record Accepted(boolean isOver, @Nullable AsynchronousSocketChannel channel, @Nullable Throwable failure) {
     }
 
     /** {@code ifNone} is run if nobody has come. */
@@ -129,7 +131,7 @@ public final class DetsimAsynchronousServerSocketChannel extends AsynchronousSer
             Invoker.invoke(this, toldHandler, told, accepted.channel, accepted.failure);
             return;
         }
-        toldFuture.setResult(accepted.channel, accepted.failure);
+        Objects.requireNonNull(toldFuture).setResult(accepted.channel, accepted.failure);
         if (accepted.channel != null && toldFuture.isCancelled()) {
             try {
                 accepted.channel.close();
@@ -140,8 +142,9 @@ public final class DetsimAsynchronousServerSocketChannel extends AsynchronousSer
     }
 
     @Override
-    Future<AsynchronousSocketChannel> implAccept(Object given,
-            CompletionHandler<AsynchronousSocketChannel, Object> callback) {
+    @Nullable
+    Future<AsynchronousSocketChannel> implAccept(@Nullable Object given,
+            @Nullable CompletionHandler<AsynchronousSocketChannel, Object> callback) {
         if (!isOpen()) {
             Throwable e = new ClosedChannelException();
             if (callback == null) {
@@ -172,8 +175,8 @@ public final class DetsimAsynchronousServerSocketChannel extends AsynchronousSer
         return null;
     }
 
-    private void await(Object given, CompletionHandler<AsynchronousSocketChannel, Object> callback,
-            PendingFuture<AsynchronousSocketChannel, Object> pending) {
+    private void await(@Nullable Object given, @Nullable CompletionHandler<AsynchronousSocketChannel, Object> callback,
+            @Nullable PendingFuture<AsynchronousSocketChannel, Object> pending) {
         synchronized (updateLock) {
             handler = callback;
             attachment = given;

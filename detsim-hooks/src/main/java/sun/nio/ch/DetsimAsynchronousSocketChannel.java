@@ -1,5 +1,6 @@
 package sun.nio.ch;
 
+import dev.detsim.hooks.Nullable;
 import java.io.FileDescriptor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -10,6 +11,7 @@ import java.nio.channels.AsynchronousCloseException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.CompletionHandler;
 import java.nio.channels.ConnectionPendingException;
+import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import jdk.internal.util.Exceptions;
@@ -25,10 +27,10 @@ public final class DetsimAsynchronousSocketChannel extends AsynchronousSocketCha
     private final DetsimTransfer reading = new DetsimTransfer(this, true);
     private final DetsimTransfer writing = new DetsimTransfer(this, false);
     private boolean isConnecting;
-    private InetSocketAddress target;
-    private CompletionHandler<Void, Object> handler;
-    private Object attachment;
-    private PendingFuture<Void, Object> future;
+    private @Nullable InetSocketAddress target;
+    private @Nullable CompletionHandler<Void, Object> handler;
+    private @Nullable Object attachment;
+    private @Nullable PendingFuture<Void, Object> future;
 
     /** A new channel of a group. */
     public DetsimAsynchronousSocketChannel(DetsimPort port) throws IOException {
@@ -124,7 +126,7 @@ public final class DetsimAsynchronousSocketChannel extends AsynchronousSocketCha
     }
 
     /** Why a step failed, after the channel was closed; null if it did not. {@code isOver[0]} says whether it has an end. */
-    private Throwable connect(Step step, boolean[] isOver) {
+    private @Nullable Throwable connect(Step step, boolean[] isOver) {
         Throwable failure = null;
         try {
             begin();
@@ -166,7 +168,7 @@ public final class DetsimAsynchronousSocketChannel extends AsynchronousSocketCha
             return true;
         }, new boolean[1]);
         if (handler == null) {
-            future.setResult(null, failure);
+            Objects.requireNonNull(future).setResult(null, failure);
         } else if (mayInvokeDirect) {
             Invoker.invokeUnchecked(handler, attachment, null, failure);
         } else {
@@ -176,7 +178,8 @@ public final class DetsimAsynchronousSocketChannel extends AsynchronousSocketCha
 
     @Override
     @SuppressWarnings("unchecked")
-    <A> Future<Void> implConnect(SocketAddress remote, A given, CompletionHandler<Void, ? super A> callback) {
+    <A> @Nullable Future<Void> implConnect(SocketAddress remote, @Nullable A given,
+            @Nullable CompletionHandler<Void, ? super A> callback) {
         if (!isOpen()) {
             return tell(given, callback, new ClosedChannelException());
         }
@@ -203,7 +206,8 @@ public final class DetsimAsynchronousSocketChannel extends AsynchronousSocketCha
         return isOver[0] ? tell(given, callback, failure) : pending;
     }
 
-    private void await(Object given, CompletionHandler<Void, Object> callback, PendingFuture<Void, Object> pending) {
+    private void await(@Nullable Object given, @Nullable CompletionHandler<Void, Object> callback,
+            @Nullable PendingFuture<Void, Object> pending) {
         synchronized (updateLock) {
             handler = callback;
             attachment = given;
@@ -213,7 +217,8 @@ public final class DetsimAsynchronousSocketChannel extends AsynchronousSocketCha
         }
     }
 
-    private <A> Future<Void> tell(A given, CompletionHandler<Void, ? super A> callback, Throwable failure) {
+    private <A> @Nullable Future<Void> tell(@Nullable A given, @Nullable CompletionHandler<Void, ? super A> callback,
+            @Nullable Throwable failure) {
         if (callback == null) {
             return CompletedFuture.withResult(null, failure);
         }
@@ -224,14 +229,15 @@ public final class DetsimAsynchronousSocketChannel extends AsynchronousSocketCha
     // ---- bytes
 
     @Override
-    <V extends Number, A> Future<V> implRead(boolean scatters, ByteBuffer to, ByteBuffer[] all, long timeout,
-            TimeUnit unit, A given, CompletionHandler<V, ? super A> callback) {
+    <V extends Number, A> @Nullable Future<V> implRead(boolean scatters, ByteBuffer to, ByteBuffer[] all, long timeout,
+            TimeUnit unit, @Nullable A given, @Nullable CompletionHandler<V, ? super A> callback) {
         return reading.start(new DetsimTransfer.Buffers(scatters ? null : to, all), timeout, unit, given, callback);
     }
 
     @Override
-    <V extends Number, A> Future<V> implWrite(boolean gathers, ByteBuffer from, ByteBuffer[] all, long timeout,
-            TimeUnit unit, A given, CompletionHandler<V, ? super A> callback) {
+    <V extends Number, A> @Nullable Future<V> implWrite(boolean gathers, ByteBuffer from, ByteBuffer[] all,
+            long timeout,
+            TimeUnit unit, @Nullable A given, @Nullable CompletionHandler<V, ? super A> callback) {
         return writing.start(new DetsimTransfer.Buffers(gathers ? null : from, all), timeout, unit, given, callback);
     }
 

@@ -1,5 +1,6 @@
 package sun.nio.ch;
 
+import dev.detsim.hooks.Nullable;
 import java.io.Closeable;
 import java.io.FileDescriptor;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
@@ -64,10 +66,10 @@ public final class DetsimPort extends AsynchronousChannelGroupImpl {
 
     /** What a thread of the group is to do next: to call a channel, unless it is one of the two that each group has. */
     private static final class Event {
-        private final PollableChannel channel;
+        private final @Nullable PollableChannel channel;
         private final int events;
 
-        Event(PollableChannel channel, int events) {
+        Event(@Nullable PollableChannel channel, int events) {
             this.channel = channel;
             this.events = events;
         }
@@ -278,7 +280,7 @@ public final class DetsimPort extends AsynchronousChannelGroupImpl {
                     command.run();
                 } else if (event != null) {
                     isReplaced = true;
-                    event.channel.onEvent(event.events, invokes != null);
+                    Objects.requireNonNull(event.channel).onEvent(event.events, invokes != null);
                 }
             }
         } catch (IOException e) {
@@ -291,7 +293,7 @@ public final class DetsimPort extends AsynchronousChannelGroupImpl {
     }
 
     /** Null if the thread was interrupted. */
-    private Event next() throws IOException {
+    private @Nullable Event next() throws IOException {
         try {
             Event event = queue.take();
             return event == poll ? poll() : event;
@@ -320,7 +322,7 @@ public final class DetsimPort extends AsynchronousChannelGroupImpl {
     }
 
     /** Leaves all events but the last one to other threads. */
-    private Event take(Deque<int[]> ready) throws IOException {
+    private @Nullable Event take(Deque<int[]> ready) throws IOException {
         channelsLock.readLock().lock();
         try {
             Event last = null;
@@ -337,7 +339,7 @@ public final class DetsimPort extends AsynchronousChannelGroupImpl {
         }
     }
 
-    private static Event event(PollableChannel channel, int events) {
+    private static @Nullable Event event(@Nullable PollableChannel channel, int events) {
         return channel == null ? null : new Event(channel, events);
     }
 

@@ -1,11 +1,13 @@
 package sun.nio.ch;
 
+import dev.detsim.hooks.Nullable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.AsynchronousCloseException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.CompletionHandler;
 import java.nio.channels.InterruptedByTimeoutException;
+import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import sun.net.ConnectionResetException;
@@ -16,12 +18,12 @@ final class DetsimTransfer {
     private final boolean reads;
     /** Guarded by the channel's lock, as all that it waits with. */
     boolean isPending;
-    private Buffers buffers;
-    private Runnable scopes;
-    private CompletionHandler<Number, Object> handler;
-    private Object attachment;
-    private PendingFuture<Number, Object> future;
-    private Future<?> timer;
+    private @Nullable Buffers buffers;
+    private @Nullable Runnable scopes;
+    private @Nullable CompletionHandler<Number, Object> handler;
+    private @Nullable Object attachment;
+    private @Nullable PendingFuture<Number, Object> future;
+    private @Nullable Future<?> timer;
 
     DetsimTransfer(DetsimAsynchronousSocketChannel channel, boolean reads) {
         this.channel = channel;
@@ -30,10 +32,10 @@ final class DetsimTransfer {
 
     /** Where bytes come from or go to: one buffer, or else several. */
     static final class Buffers {
-        final ByteBuffer one;
+        final @Nullable ByteBuffer one;
         final ByteBuffer[] all;
 
-        Buffers(ByteBuffer one, ByteBuffer[] all) {
+        Buffers(@Nullable ByteBuffer one, ByteBuffer[] all) {
             this.one = one;
             this.all = all;
         }
@@ -60,8 +62,8 @@ final class DetsimTransfer {
     // ---- when it is asked for
 
     @SuppressWarnings("unchecked")
-    <V extends Number, A> Future<V> start(Buffers given, long timeout, TimeUnit unit, A toTell,
-            CompletionHandler<V, ? super A> callback) {
+    <V extends Number, A> @Nullable Future<V> start(Buffers given, long timeout, TimeUnit unit, @Nullable A toTell,
+            @Nullable CompletionHandler<V, ? super A> callback) {
         Invoker.GroupAndInvokeCount invokes = Invoker.getGroupAndInvokeCount();
         boolean direct = Invoker.mayInvokeDirect(invokes, channel.port);
         boolean waits = false;
@@ -104,8 +106,8 @@ final class DetsimTransfer {
         return null;
     }
 
-    private void await(Buffers given, Object toTell, CompletionHandler<Number, Object> callback,
-            PendingFuture<Number, Object> pending) {
+    private void await(Buffers given, @Nullable Object toTell, @Nullable CompletionHandler<Number, Object> callback,
+            @Nullable PendingFuture<Number, Object> pending) {
         buffers = given;
         scopes = IOUtil.acquireScopes(given.one, given.all);
         handler = callback;
@@ -116,7 +118,7 @@ final class DetsimTransfer {
     // ---- when the socket is ready
 
     void finish(boolean mayInvokeDirect) {
-        Buffers given = buffers;
+        Buffers given = Objects.requireNonNull(buffers);
         CompletionHandler<Number, Object> callback = handler;
         Object toTell = attachment;
         PendingFuture<Number, Object> pending = future;
@@ -150,7 +152,7 @@ final class DetsimTransfer {
         }
         Number result = failure == null ? given.count(count) : null;
         if (callback == null) {
-            pending.setResult(result, failure);
+            Objects.requireNonNull(pending).setResult(result, failure);
         } else if (mayInvokeDirect) {
             Invoker.invokeUnchecked(callback, toTell, result, failure);
         } else {
@@ -178,7 +180,7 @@ final class DetsimTransfer {
         }
         Exception e = new InterruptedByTimeoutException();
         if (callback == null) {
-            pending.setFailure(e);
+            Objects.requireNonNull(pending).setFailure(e);
         } else {
             Invoker.invokeIndirectly(channel, callback, toTell, null, e);
         }

@@ -1,5 +1,6 @@
 package sun.nio.fs;
 
+import dev.detsim.hooks.Nullable;
 import java.io.IOException;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.file.AtomicMoveNotSupportedException;
@@ -34,12 +35,13 @@ final class DetsimDirectoryStream implements SecureDirectoryStream<Path> {
     private final int handle;
     /** The open directory; -1 for a stream that is only listed. */
     private final int directory;
-    private final DirectoryStream.Filter<? super Path> filter;
+    private final DirectoryStream.@Nullable Filter<? super Path> filter;
     private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock(true);
     private volatile boolean isClosed;
-    private Entries entries;
+    private @Nullable Entries entries;
 
-    private DetsimDirectoryStream(Path name, int handle, int directory, DirectoryStream.Filter<? super Path> filter) {
+    private DetsimDirectoryStream(Path name, int handle, int directory,
+            DirectoryStream.@Nullable Filter<? super Path> filter) {
         this.name = name;
         this.handle = handle;
         this.directory = directory;
@@ -64,7 +66,7 @@ final class DetsimDirectoryStream implements SecureDirectoryStream<Path> {
     }
 
     private static DetsimDirectoryStream open(Path name, String path, int flags,
-            DirectoryStream.Filter<? super Path> filter, Path told) throws IOException {
+            DirectoryStream.@Nullable Filter<? super Path> filter, Path told) throws IOException {
         int first = -1;
         int second = -1;
         try {
@@ -111,9 +113,9 @@ final class DetsimDirectoryStream implements SecureDirectoryStream<Path> {
 
     private final class Entries implements Iterator<Path> {
         private boolean isAtEnd;
-        private Path next;
+        private @Nullable Path next;
 
-        private Path read() {
+        private @Nullable Path read() {
             for (String entry = readName(); entry != null; entry = readName()) {
                 Path path = name.resolve(entry);
                 try {
@@ -128,7 +130,7 @@ final class DetsimDirectoryStream implements SecureDirectoryStream<Path> {
             return null;
         }
 
-        private String readName() {
+        private @Nullable String readName() {
             lock.readLock().lock();
             try {
                 return isClosed ? null : DetsimDisk.calls().readdir(handle);
@@ -150,7 +152,7 @@ final class DetsimDirectoryStream implements SecureDirectoryStream<Path> {
             if (!hasNext()) {
                 throw new NoSuchElementException();
             }
-            Path result = next;
+            Path result = Objects.requireNonNull(next);
             next = null;
             return result;
         }
@@ -199,7 +201,7 @@ final class DetsimDirectoryStream implements SecureDirectoryStream<Path> {
     public void deleteFile(Path entry) throws IOException {
         use(entry, path -> {
             DetsimDisk.remove(path, false);
-            return null;
+            return path;
         });
     }
 
@@ -208,7 +210,7 @@ final class DetsimDirectoryStream implements SecureDirectoryStream<Path> {
         use(entry, path -> {
             try {
                 DetsimDisk.remove(path, true);
-                return null;
+                return path;
             } catch (DetsimDiskException e) {
                 throw e.isNotEmpty() ? new DirectoryNotEmptyException(null) : e.of(entry);
             }
@@ -234,12 +236,13 @@ final class DetsimDirectoryStream implements SecureDirectoryStream<Path> {
     // ---- attributes
 
     @Override
-    public <V extends FileAttributeView> V getFileAttributeView(Class<V> type) {
+    public <V extends FileAttributeView> @Nullable V getFileAttributeView(Class<V> type) {
         return getFileAttributeView(DetsimPath.parse(""), type);
     }
 
     @Override
-    public <V extends FileAttributeView> V getFileAttributeView(Path entry, Class<V> type, LinkOption... options) {
+    public <V extends FileAttributeView> @Nullable V getFileAttributeView(Path entry, Class<V> type,
+            LinkOption... options) {
         Objects.requireNonNull(type);
         boolean isKnown = type == BasicFileAttributeView.class || type == PosixFileAttributeView.class
                 || type == FileOwnerAttributeView.class;

@@ -1,5 +1,6 @@
 package sun.nio.fs;
 
+import dev.detsim.hooks.Nullable;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -22,13 +23,13 @@ final class DetsimDiskException extends Exception {
     /** An error of Linux. */
     final int errno;
     /** What else is to be said; null if the number says it. */
-    private final String text;
+    private final @Nullable String text;
 
     DetsimDiskException(int errno) {
         this(errno, null);
     }
 
-    DetsimDiskException(int errno, String text) {
+    DetsimDiskException(int errno, @Nullable String text) {
         super(null, null, false, false);
         this.errno = errno;
         this.text = text;
@@ -54,7 +55,7 @@ final class DetsimDiskException extends Exception {
     }
 
     /** What the JDK throws for an error about two files. */
-    IOException of(Object file, Object other) {
+    IOException of(Object file, @Nullable Object other) {
         String name = file == null ? null : file.toString();
         String second = other == null ? null : other.toString();
         return text != null ? new IOException(text) : switch (errno) {

@@ -1,5 +1,6 @@
 package sun.nio.fs;
 
+import dev.detsim.hooks.Nullable;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.attribute.AclFileAttributeView;
@@ -83,7 +84,7 @@ final class DetsimFileStore extends FileStore {
     }
 
     @Override
-    public <V extends FileStoreAttributeView> V getFileStoreAttributeView(Class<V> type) {
+    public <V extends FileStoreAttributeView> @Nullable V getFileStoreAttributeView(Class<V> type) {
         Objects.requireNonNull(type);
         return null;
     }

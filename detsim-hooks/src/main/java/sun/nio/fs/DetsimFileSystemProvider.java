@@ -1,5 +1,6 @@
 package sun.nio.fs;
 
+import dev.detsim.hooks.Nullable;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.channels.AsynchronousFileChannel;
@@ -251,7 +252,8 @@ final class DetsimFileSystemProvider extends AbstractFileSystemProvider {
     // ---- attributes
 
     @Override
-    public <V extends FileAttributeView> V getFileAttributeView(Path path, Class<V> type, LinkOption... options) {
+    public <V extends FileAttributeView> @Nullable V getFileAttributeView(Path path, Class<V> type,
+            LinkOption... options) {
         DetsimPath file = DetsimPath.of(path);
         boolean follow = Util.followLinks(options);
         FileAttributeView view = Objects.requireNonNull(type) == BasicFileAttributeView.class
@@ -269,6 +271,7 @@ final class DetsimFileSystemProvider extends AbstractFileSystemProvider {
     }
 
     @Override
+    @Nullable
     DynamicFileAttributeView getFileAttributeView(Path path, String name, LinkOption... options) {
         DetsimPath file = DetsimPath.of(path);
         boolean follow = Util.followLinks(options);
@@ -293,11 +296,12 @@ final class DetsimFileSystemProvider extends AbstractFileSystemProvider {
         if (view == null) {
             throw new UnsupportedOperationException();
         }
-        return type.cast(getFileAttributeView(path, view, options).readAttributes());
+        return type.cast(Objects.requireNonNull(getFileAttributeView(path, view, options)).readAttributes());
     }
 
     @Override
-    public <A extends BasicFileAttributes> A readAttributesIfExists(Path path, Class<A> type, LinkOption... options)
+    public <A extends BasicFileAttributes> @Nullable A readAttributesIfExists(Path path, Class<A> type,
+            LinkOption... options)
             throws IOException {
         if (type != BasicFileAttributes.class || !Util.followLinks(options)) {
             return super.readAttributesIfExists(path, type, options);

@@ -1,5 +1,6 @@
 package sun.nio.fs;
 
+import dev.detsim.hooks.Nullable;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.InvalidPathException;
@@ -20,7 +21,7 @@ public final class DetsimPath implements Path {
     /** Without a slash at the end or two in a row. */
     private final String text;
     /** Made when they are asked for. */
-    private String[] names;
+    private String @Nullable [] names;
     private int hash;
 
     private DetsimPath(String text) {
@@ -95,18 +96,18 @@ public final class DetsimPath implements Path {
     }
 
     @Override
-    public Path getRoot() {
+    public @Nullable Path getRoot() {
         return isAbsolute() ? ROOT : null;
     }
 
     @Override
-    public DetsimPath getFileName() {
+    public @Nullable DetsimPath getFileName() {
         int count = getNameCount();
         return count == 0 ? null : count == 1 && !isAbsolute() ? this : getName(count - 1);
     }
 
     @Override
-    public DetsimPath getParent() {
+    public @Nullable DetsimPath getParent() {
         int end = text.lastIndexOf('/');
         return getNameCount() == 0 || end < 0 ? null : end == 0 ? ROOT : new DetsimPath(text.substring(0, end));
     }

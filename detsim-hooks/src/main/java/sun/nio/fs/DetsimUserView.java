@@ -116,7 +116,7 @@ final class DetsimUserView extends AbstractUserDefinedFileAttributeView {
     public void delete(String name) throws IOException {
         open("Unable to delete extended attribute '" + name + "'", fd -> {
             DetsimDisk.check(DetsimDisk.calls().fsetxattr(fd, full(name), null));
-            return null;
+            return name;
         });
     }
 }

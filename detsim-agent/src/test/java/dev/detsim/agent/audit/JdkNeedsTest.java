@@ -92,7 +92,8 @@ class JdkNeedsTest {
         Set<String> allowed = Set.of("java/lang/DetsimMembers", "java/lang/DetsimLogback");
         assertThat(ProductFiles.hooks()).allSatisfy((name, classFile) -> assertThat(callsOfClass(classFile))
                 .filteredOn(call -> !allowed.contains(name)).doesNotContainAnyElementsOf(lookups));
-        assertThat(callsOfClass(ProductFiles.hooks().get("java/lang/DetsimMembers"))).contains("getDeclaredField");
+        assertThat(callsOfClass(Objects.requireNonNull(ProductFiles.hooks().get("java/lang/DetsimMembers"))))
+                .contains("getDeclaredField");
     }
 
     /** Without those that have no name as an argument. */

@@ -4,6 +4,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** {@code sun.misc.Signal} by reflection, since the compiler warns of whoever names it. */
 final class Signals {
@@ -77,7 +78,7 @@ final class Signals {
         }
     }
 
-    private static Object invoke(Method method, Object receiver, Object... arguments) {
+    private static Object invoke(Method method, @Nullable Object receiver, Object... arguments) {
         try {
             return method.invoke(receiver, arguments);
         } catch (InvocationTargetException e) {

@@ -93,7 +93,7 @@ final class TooManyFiles {
                 open.push(opening.open());
             } catch (IOException e) {
                 told.add(kind + ": " + e.toString().replace(file.toString(), "FILE")
-                        .replace(file.getParent().toString(), "DIRECTORY"));
+                        .replace(String.valueOf(file.getParent()), "DIRECTORY"));
                 return open;
             }
         }

@@ -64,6 +64,7 @@ class OperationsTest {
     }
 
     @Test
+    @SuppressWarnings("NullAway") // Passes null on purpose.
     void eachHasANameAndSomethingToDo() {
         Node.Main nothing = () -> {
         };

@@ -19,7 +19,7 @@ final class PlainJunit {
             var summary = listener.getSummary();
             System.out.println(summary.getTestsSucceededCount() + " passed");
             summary.getFailures().forEach(failure -> System.out.println("failed: "
-                    + failure.getException().getMessage().replaceAll("\\s+", " ")));
+                    + String.valueOf(failure.getException().getMessage()).replaceAll("\\s+", " ")));
         }
     }
 }
