@@ -1,8 +1,6 @@
 package dev.detsim.agent.rewrite;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import dev.detsim.agent.ClassFileReader;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -166,24 +164,21 @@ public final class JdkRaceHooks {
 
     /** Returns the superclass. */
     private static @Nullable String addFields(String type, Set<String> found) {
-        try (InputStream in = ClassLoader.getSystemResourceAsStream(type + ".class")) {
-            if (in == null) {
+        byte[] classFile = ClassFileReader.read(ClassLoader.getSystemClassLoader(), type);
+        if (classFile == null) {
+            return null;
+        }
+        ClassReader reader = new ClassReader(classFile);
+        reader.accept(new ClassVisitor(Opcodes.ASM9) {
+            @Override
+            public @Nullable FieldVisitor visitField(int access, String name, String descriptor,
+                    @Nullable String signature, @Nullable Object value) {
+                if ((access & Opcodes.ACC_VOLATILE) != 0) {
+                    found.add(name);
+                }
                 return null;
             }
-            ClassReader reader = new ClassReader(in.readAllBytes());
-            reader.accept(new ClassVisitor(Opcodes.ASM9) {
-                @Override
-                public @Nullable FieldVisitor visitField(int access, String name, String descriptor,
-                        @Nullable String signature, @Nullable Object value) {
-                    if ((access & Opcodes.ACC_VOLATILE) != 0) {
-                        found.add(name);
-                    }
-                    return null;
-                }
-            }, ClassReader.SKIP_CODE);
-            return reader.getSuperName();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        }, ClassReader.SKIP_CODE);
+        return reader.getSuperName();
     }
 }

@@ -1,14 +1,12 @@
 package dev.detsim.agent.start;
 
+import dev.detsim.agent.ClassFileReader;
 import dev.detsim.agent.cache.CachedModules;
 import dev.detsim.agent.cache.JdkCache;
 import dev.detsim.agent.classfile.Relevance;
-import java.io.IOException;
-import java.io.InputStream;
 import java.lang.instrument.Instrumentation;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Rewrites the classes that were loaded before the agent. */
 final class Retransformation implements Runnable {
@@ -50,19 +48,12 @@ final class Retransformation implements Runnable {
 
     /** A class whose class file cannot be had is looked at by the transformer. */
     private boolean isConcerned(String name, Class<?> loaded) {
-        try (InputStream in = classFile(name + ".class", loaded)) {
-            return in == null || relevance.concerns(name, in.readAllBytes());
-        } catch (IOException | RuntimeException | LinkageError | StackOverflowError e) {
+        try {
+            byte[] classFile = ClassFileReader.read(loaded);
+            return classFile == null || relevance.concerns(name, classFile);
+        } catch (RuntimeException | LinkageError | StackOverflowError e) {
             return true;
         }
-    }
-
-    private static @Nullable InputStream classFile(String resource, Class<?> loaded) throws IOException {
-        ClassLoader loader = loaded.getClassLoader();
-        if (loaded.getModule().isNamed() || loader == null) {
-            return loaded.getModule().getResourceAsStream(resource);
-        }
-        return loader.getResourceAsStream(resource);
     }
 
     /** In bulk, which is many times faster; if the JVM refuses, halves show which class is refused. */

@@ -1,5 +1,6 @@
 package dev.detsim.agent.start;
 
+import dev.detsim.agent.ClassFileReader;
 import dev.detsim.agent.cache.CachedModules;
 import dev.detsim.agent.classfile.ClassOutline;
 import dev.detsim.agent.classfile.Relevance;
@@ -7,8 +8,6 @@ import dev.detsim.agent.rewrite.AccessTraceHooks;
 import dev.detsim.agent.rewrite.WriteHooks;
 import dev.detsim.agent.statics.JdkPackages;
 import dev.detsim.agent.statics.StaticsTransformer.Origin;
-import java.io.IOException;
-import java.io.InputStream;
 import java.lang.instrument.Instrumentation;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +25,7 @@ final class WatchedFields {
     private static final String HOLDER = "$$Statics";
     private final Instrumentation instrumentation;
     private final Retransformation retransformation;
+    private final JdkSuperclasses jdkSuperclasses = new JdkSuperclasses();
     private volatile Wanted wanted = new Wanted(Set.of(), Set.of(), false);
     /** The library classes that report all accesses, as the project's own classes do; null until a run asks for accesses. */
     private volatile @Nullable Set<String> traced;
@@ -91,20 +91,12 @@ final class WatchedFields {
 
     /** A class whose class file cannot be had is looked at by the transformer. */
     private boolean isConcerned(Class<?> loaded) {
-        byte[] classFile = classFile(loaded.getClassLoader(), loaded.getName().replace('.', '/'));
+        byte[] classFile = ClassFileReader.tryRead(loaded.getClassLoader(), loaded.getName());
         return classFile == null || wanted.concern(classFile, OwnClasses.contain(loaded.getProtectionDomain()));
     }
 
-    static byte @Nullable [] classFile(@Nullable ClassLoader loader, String name) {
-        try (InputStream in = loader == null ? null : loader.getResourceAsStream(name + ".class")) {
-            return in == null ? null : in.readAllBytes();
-        } catch (IOException | RuntimeException | LinkageError | StackOverflowError e) {
-            return null;
-        }
-    }
-
     private static Optional<ClassOutline> outline(@Nullable ClassLoader loader, String name) {
-        return Optional.ofNullable(classFile(loader, name)).map(ClassOutline::of);
+        return Optional.ofNullable(ClassFileReader.tryRead(loader, name)).map(ClassOutline::of);
     }
 
     /** The class with its hooks, if it has to have any; else what became of it without them, which is null if nothing did. */
@@ -116,12 +108,7 @@ final class WatchedFields {
             return watching;
         }
         return AccessTraceHooks.insert(watching == null ? original : watching,
-                type -> jdkSuperclass(from.loader(), type), DetsimClasses.gaps::add);
-    }
-
-    private static String jdkSuperclass(@Nullable ClassLoader loader, String type) {
-        return JdkPackages.contains(type) ? type : outline(loader, type).map(ClassOutline::superName)
-                .map(parent -> jdkSuperclass(loader, parent)).orElse("java/lang/Object");
+                jdkSuperclasses.in(from.loader()), DetsimClasses.gaps::add);
     }
 
     private byte @Nullable [] watching(Origin from, byte[] original, byte @Nullable [] rewritten) {

@@ -1,6 +1,6 @@
 package dev.detsim.agent.statics;
 
-import java.io.InputStream;
+import dev.detsim.agent.ClassFileReader;
 import java.lang.ref.WeakReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -28,19 +28,8 @@ final class LoaderSource implements ClassSource {
         if (l == null || ignored.test(className)) {
             return null;
         }
-        try (InputStream in = l.getResourceAsStream(className + ".class")) {
-            return in == null ? null : in.readAllBytes();
-        } catch (Throwable e) {
-            return nothing(l, className, e);
-        }
-    }
-
-    /** The loader may be the application's, and its code throw anything: then it has no class file to show. */
-    private static byte @Nullable [] nothing(ClassLoader loader, String className, Throwable thrown) {
-        if (loader == SYSTEM) {
-            throw new IllegalStateException("the class file of [" + className + "] cannot be read: " + thrown, thrown);
-        }
-        return null;
+        // An application's own loader may fail for reasons of its own. It then has no class file to show.
+        return l == SYSTEM ? ClassFileReader.read(l, className) : ClassFileReader.tryRead(l, className);
     }
 
     /** The loader of the class path is asked for the many classes that are used, but not loaded: it need not read them. */

@@ -1,7 +1,6 @@
 package dev.detsim.core.process;
 
-import java.io.IOException;
-import java.io.InputStream;
+import dev.detsim.agent.ClassFileReader;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassHierarchyResolver;
 import java.lang.classfile.ClassModel;
@@ -15,6 +14,7 @@ import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.invoke.MethodHandle;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -48,7 +48,7 @@ final class InitializerCopy {
     private MethodHandle define() {
         ClassFile files = ClassFile.of(ClassFile.DebugElementsOption.DROP_DEBUG, ClassFile.ClassHierarchyResolverOption
                 .of(ClassHierarchyResolver.ofClassLoading(ClassLoader.getPlatformClassLoader())));
-        ClassModel original = files.parse(bytes());
+        ClassModel original = files.parse(Objects.requireNonNull(ClassFileReader.read(type), type.getName()));
         CodeModel code = original.methods().stream().filter(m -> m.methodName().equalsString("<clinit>")).findFirst()
                 .flatMap(m -> m.code()).orElseThrow();
         byte[] copy = files.build(ClassDesc.of(type.getName() + "$$Again"),
@@ -56,15 +56,6 @@ final class InitializerCopy {
                         ConstantDescs.MTD_void, ClassFile.ACC_STATIC,
                         method -> method.transformCode(code, this::copy)));
         return DetsimJdkStaticHooks.beside(type, copy);
-    }
-
-    private byte[] bytes() {
-        String name = type.getName();
-        try (InputStream in = type.getResourceAsStream(name.substring(name.lastIndexOf('.') + 1) + ".class")) {
-            return in.readAllBytes();
-        } catch (IOException e) {
-            throw new IllegalStateException("cannot read the class file of [" + name + "]", e);
-        }
     }
 
     private void copy(CodeBuilder code, CodeElement element) {

@@ -1,7 +1,6 @@
 package dev.detsim.core.world;
 
-import java.io.IOException;
-import java.io.InputStream;
+import dev.detsim.agent.ClassFileReader;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeElement;
@@ -39,18 +38,9 @@ final class PlainReads {
     }
 
     private static Optional<ClassModel> classFile(String name) {
-        String file = name.replace('.', '/') + ".class";
         return Stream.of(Thread.currentThread().getContextClassLoader(), ClassLoader.getSystemClassLoader())
-                .filter(loader -> loader != null).flatMap(loader -> Stream.ofNullable(loader.getResourceAsStream(file)))
-                .findFirst().map(PlainReads::parsed);
-    }
-
-    private static ClassModel parsed(InputStream file) {
-        try (file) {
-            return ClassFile.of().parse(file.readAllBytes());
-        } catch (IOException e) {
-            throw new IllegalStateException("cannot read the class file of the stuck thread's method", e);
-        }
+                .filter(loader -> loader != null).flatMap(loader -> Stream.ofNullable(ClassFileReader.read(loader, name)))
+                .findFirst().map(ClassFile.of()::parse);
     }
 
     /** The smallest loop with code of this line: from the target of a jump backwards to the jump. */

@@ -1,7 +1,6 @@
 package dev.detsim.junit.entry;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.detsim.agent.ClassFileReader;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 
@@ -21,11 +20,7 @@ public final class ClassFiles {
     }
 
     private static boolean namesAnnotation(Class<?> type) {
-        var file = type.getName().substring(type.getName().lastIndexOf('.') + 1) + ".class";
-        try (var in = type.getResourceAsStream(file)) {
-            return in != null && new String(in.readAllBytes(), StandardCharsets.ISO_8859_1).contains(ANNOTATION);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + file, e);
-        }
+        var file = ClassFileReader.read(type);
+        return file != null && new String(file, StandardCharsets.ISO_8859_1).contains(ANNOTATION);
     }
 }

@@ -1,5 +1,6 @@
 package dev.detsim.junit.suite;
 
+import dev.detsim.agent.ClassFileReader;
 import dev.detsim.core.plan.EditedText;
 import dev.detsim.runner.option.Spelling;
 import java.io.File;
@@ -66,8 +67,7 @@ final class MissingNames {
         if (name.contains("$")) {
             return false;
         }
-        var path = name.replace('.', '/');
-        return loader.getResource(path + CLASS) != null || loader.getResource(path + "/") != null;
+        return ClassFileReader.locate(loader, name) != null || loader.getResource(name.replace('.', '/') + "/") != null;
     }
 
     /** Those in directories, as classes under test are. */

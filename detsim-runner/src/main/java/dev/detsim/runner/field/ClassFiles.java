@@ -1,5 +1,6 @@
 package dev.detsim.runner.field;
 
+import dev.detsim.agent.ClassFileReader;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
@@ -33,24 +34,20 @@ public final class ClassFiles {
     }
 
     private Optional<ClassModel> read(String name) {
-        var url = loader.getResource(path(name));
+        var url = ClassFileReader.locate(loader, name);
         if (url == null || url.getProtocol().equals("jrt")) {
             return Optional.empty();
         }
-        try (var in = url.openStream()) {
-            return Optional.of(ClassFile.of().parse(in.readAllBytes()));
-        } catch (IOException | IllegalArgumentException unreadable) {
+        try {
+            return Optional.ofNullable(ClassFileReader.tryRead(loader, name)).map(ClassFile.of()::parse);
+        } catch (IllegalArgumentException malformed) {
             return Optional.empty();
         }
-    }
-
-    private static String path(String name) {
-        return name.replace('.', '/') + SUFFIX;
     }
 
     /** Whether it is one of the project's own, which come from directories. */
     boolean isOwn(String name) {
-        var url = loader.getResource(path(name));
+        var url = ClassFileReader.locate(loader, name);
         return url != null && url.getProtocol().equals("file");
     }
 

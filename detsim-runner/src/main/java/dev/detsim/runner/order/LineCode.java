@@ -1,7 +1,6 @@
 package dev.detsim.runner.order;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.detsim.agent.ClassFileReader;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.CodeModel;
 import java.lang.classfile.Instruction;
@@ -32,21 +31,13 @@ final class LineCode {
      */
     static List<Integer> places(ClassLoader loader, String type, String method, int line, String called) {
         var code = new LineCode(called.substring(called.lastIndexOf('.') + 1));
-        model(loader, type).ifPresent(bytes -> ClassFile.of().parse(bytes).methods().stream()
+        Optional.ofNullable(ClassFileReader.read(loader, type)).ifPresent(bytes -> ClassFile.of().parse(bytes).methods().stream()
                 .filter(one -> one.methodName().equalsString(method)).flatMap(one -> one.code().stream())
                 .forEach(body -> code.read(body, line)));
         var places = new LinkedHashSet<>(code.returns);
         places.addAll(code.accesses.reversed());
         places.add(0);
         return List.copyOf(places);
-    }
-
-    private static Optional<byte[]> model(ClassLoader loader, String type) {
-        try (var file = loader.getResourceAsStream(type.replace('.', '/') + ".class")) {
-            return file == null ? Optional.empty() : Optional.of(file.readAllBytes());
-        } catch (IOException e) {
-            throw new UncheckedIOException("the class [" + type + "] cannot be read", e);
-        }
     }
 
     /** Code of a {@code finally} is there several times: the first of them counts. */

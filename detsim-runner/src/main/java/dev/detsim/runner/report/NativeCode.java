@@ -1,6 +1,7 @@
 package dev.detsim.runner.report;
 
 import dev.detsim.EscapeError;
+import dev.detsim.agent.ClassFileReader;
 import dev.detsim.runner.sweep.FailureKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -44,7 +45,7 @@ public final class NativeCode {
 
     /** The jar that a class comes from; empty if it is in a directory. */
     private static Optional<JarFile> jar(String type, ClassLoader loader) {
-        var file = loader.getResource(type.replace('.', '/') + ".class");
+        var file = ClassFileReader.locate(loader, type);
         try {
             return file != null && file.openConnection() instanceof JarURLConnection connection
                     ? Optional.of(connection.getJarFile()) : Optional.empty();

@@ -27,7 +27,6 @@ class ArrowsTest {
     /** The hooks by which continuations run, and HotSpot is read and changed. */
     private static final Set<String> HOT_SPOT =
             Set.of("java.lang.DetsimVirtualThreads", "java.lang.DetsimPatience", "java.lang.DetsimVm");
-    private static final String[] API_AND_CORE = {"dev.detsim", "dev.detsim.api", "dev.detsim.core.."};
 
     @Test
     void theHooksKnowNothingOfDetsim() {
@@ -39,9 +38,10 @@ class ArrowsTest {
         nothingBut("dev.detsim.agent..", "dev.detsim.agent..");
     }
 
+    /** Of the agent, it uses only the top package, for {@code ClassFileReader}. */
     @Test
     void theCoreKnowsOnlyItselfAndTheHooks() {
-        nothingBut("dev.detsim.core..", API_AND_CORE);
+        nothingBut("dev.detsim.core..", "dev.detsim", "dev.detsim.api", "dev.detsim.agent", "dev.detsim.core..");
     }
 
     @Test
