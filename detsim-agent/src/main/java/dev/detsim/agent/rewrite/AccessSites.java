@@ -3,9 +3,7 @@ package dev.detsim.agent.rewrite;
 import java.lang.DetsimAccessTrace.Kind;
 import java.lang.DetsimAccessTrace.Site;
 import java.util.List;
-import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -21,9 +19,6 @@ final class AccessSites {
     private static final List<String> IGNORED = List.of("java/util/stream/", "java/util/function/",
             "java/util/regex/", "java/util/logging/", "java/util/Optional", "java/util/Iterator",
             "java/util/concurrent/locks/", "java/util/concurrent/TimeUnit", "java/util/concurrent/Callable");
-    private static final Set<String> WRITES = Set.of("take", "drainTo", "countDown", "complete",
-            "completeExceptionally", "cancel", "acquire", "tryAcquire", "release", "increment", "decrement", "reset",
-            "accumulate", "close", "shutdown", "shutdownNow", "lazySet", "compareAndExchange");
     private final ClassNode type;
     private final UnaryOperator<String> jdkSuperclass;
 
@@ -58,20 +53,16 @@ final class AccessSites {
                 .anyMatch(one -> one.name.equals(field.name) && (one.access & Opcodes.ACC_FINAL) != 0);
         return isFinal && (isWrite || field.desc.length() == 1) ? null
                 : new Site(isFinal ? Kind.FINAL_FIELD : Kind.FIELD, isWrite,
-                        field.owner.replace("$$Statics", "").replace('/', '.') + "." + field.name, frame);
+                        field.owner.replace(DetsimClasses.HOLDER, "").replace('/', '.') + "." + field.name, frame);
     }
 
     private @Nullable Site ofCall(MethodInsnNode call, StackTraceElement frame) {
         String owner = jdkSuperclass.apply(call.owner);
         if (owner.equals("java/lang/invoke/VarHandle") || owner.endsWith("FieldUpdater")) {
-            return call.desc.startsWith("(L") ? new Site(Kind.HANDLE, isWrite(call.name), call.name, frame) : null;
+            return call.desc.startsWith("(L") ? new Site(Kind.HANDLE, Changes.isWrite(call.name), call.name, frame)
+                    : null;
         }
         return STATEFUL.stream().anyMatch(owner::startsWith) && IGNORED.stream().noneMatch(owner::startsWith)
-                ? new Site(Kind.CALL, isWrite(call.name), call.name, frame) : null;
-    }
-
-    private static boolean isWrite(String method) {
-        return Changes.isOne(method) || WRITES.contains(method)
-                || Stream.of("getAnd", "AndGet", "ompareAndSet").anyMatch(method::contains);
+                ? new Site(Kind.CALL, Changes.isWrite(call.name), call.name, frame) : null;
     }
 }

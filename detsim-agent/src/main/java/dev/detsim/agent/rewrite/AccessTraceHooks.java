@@ -2,14 +2,10 @@ package dev.detsim.agent.rewrite;
 
 import java.lang.DetsimAccessTrace.Kind;
 import java.lang.DetsimAccessTrace.Site;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.MethodTooLargeException;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -70,26 +66,11 @@ public final class AccessTraceHooks {
      * @param jdkSuperclass returns the nearest JDK class among a class and its superclasses
      */
     public static byte[] insert(byte[] classFile, UnaryOperator<String> jdkSuperclass, Consumer<String> gaps) {
-        Set<String> tooLarge = new HashSet<>(); // never iterated
-        while (true) {
-            ClassNode type = new ClassNode();
-            ClassReader reader = new ClassReader(classFile);
-            reader.accept(type, 0);
-            AccessSites sites = new AccessSites(type, jdkSuperclass);
-            type.methods.stream().filter(method -> !tooLarge.contains(method.name + method.desc))
-                    .forEach(method -> insert(type, method, sites));
-            try {
-                return ClassBytes.of(type, new ClassWriter(reader, ClassWriter.COMPUTE_MAXS));
-            } catch (MethodTooLargeException e) {
-                if (!tooLarge.add(e.getMethodName() + e.getDescriptor())) {
-                    throw e;
-                }
-                gaps.accept(Gap.UNWATCHED.in(type.name, e.getMethodName()));
-            }
-        }
+        return Objects.requireNonNullElse(OptionalHooks.insert(classFile,
+                (type, method) -> insert(type, method, new AccessSites(type, jdkSuperclass)), gaps), classFile);
     }
 
-    private static void insert(ClassNode type, MethodNode method, AccessSites sites) {
+    private static boolean insert(ClassNode type, MethodNode method, AccessSites sites) {
         AbstractInsnNode[] instructions = method.instructions.toArray();
         int constructed = method.name.equals("<init>") ? Constructors.afterSuper(instructions) : 0;
         var frame = frame(type, method, -1);
@@ -102,6 +83,7 @@ public final class AccessTraceHooks {
                 insert(method, instructions[i], site);
             }
         }
+        return method.instructions.size() > instructions.length;
     }
 
     private static StackTraceElement frame(ClassNode type, MethodNode method, int line) {

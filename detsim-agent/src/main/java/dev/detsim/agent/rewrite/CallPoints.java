@@ -58,8 +58,11 @@ public final class CallPoints {
 
     private boolean insert(Function<MethodInsnNode, SharedCalls.When> existing) {
         for (AbstractInsnNode i : method.instructions.toArray()) {
-            if (i instanceof MethodInsnNode call && existing.apply(call) != SharedCalls.When.ALWAYS) {
-                insertBefore(call, existing.apply(call) != SharedCalls.When.NEVER);
+            if (i instanceof MethodInsnNode call) {
+                SharedCalls.When when = existing.apply(call);
+                if (when != SharedCalls.When.ALWAYS) {
+                    insertBefore(call, when != SharedCalls.When.NEVER);
+                }
             }
         }
         return code.isChanged();

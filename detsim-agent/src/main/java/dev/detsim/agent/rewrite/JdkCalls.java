@@ -1,20 +1,15 @@
 package dev.detsim.agent.rewrite;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** The rules of {@code jdk-calls.txt}, which says which calls of JDK methods are scheduling points. Threads may share it. */
 public final class JdkCalls {
     /** The rules that ship with the agent. */
-    public static final JdkCalls PRODUCT = new JdkCalls(read());
+    public static final JdkCalls PRODUCT = new JdkCalls(RuleFile.read(JdkCalls.class, "jdk-calls.txt"));
     private static final String METHODS = "methods=";
     private final List<Rule> rules = new ArrayList<>();
     /** The rules that match each class that was asked for. */
@@ -26,19 +21,11 @@ public final class JdkCalls {
     }
 
     /** One line of the file. It applies to all methods if {@code methods} is empty. */
-    record Rule(Kind kind, List<String> classes, List<String> methods) {
+    private record Rule(Kind kind, List<String> classes, List<String> methods) {
     }
 
     JdkCalls(String text) {
-        text.lines().filter(line -> !line.isBlank() && !line.startsWith("#")).forEach(this::add);
-    }
-
-    private static String read() {
-        try (InputStream in = JdkCalls.class.getResourceAsStream("jdk-calls.txt")) {
-            return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        RuleFile.rules(text).forEach(this::add);
     }
 
     private void add(String line) {
@@ -47,10 +34,6 @@ public final class JdkCalls {
         rules.add(new Rule(Kind.valueOf(words.getFirst().toUpperCase(Locale.ROOT)),
                 words.subList(1, words.size() - (hasMethods ? 1 : 0)),
                 hasMethods ? List.of(words.getLast().substring(METHODS.length()).split(",")) : List.of()));
-    }
-
-    List<Rule> rules() {
-        return rules;
     }
 
     /** Returns the kind of a call, given the internal name of a JDK class and the name of the method. */

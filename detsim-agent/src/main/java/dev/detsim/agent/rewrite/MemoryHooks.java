@@ -75,7 +75,7 @@ final class MemoryHooks {
     private void insert(FieldInsnNode field, String place) {
         boolean isPlain = (modifiers.applyAsInt(field) & (Opcodes.ACC_VOLATILE | Opcodes.ACC_FINAL)) == 0
                 && !field.name.startsWith("this$") && !field.name.startsWith("val$");
-        String name = field.owner.replace('/', '.').replace("$$Statics", "") + "." + field.name;
+        String name = field.owner.replace('/', '.').replace(DetsimClasses.HOLDER, "") + "." + field.name;
         if (isPlain && field.getOpcode() == Opcodes.GETFIELD) {
             code.onTop(field, hook("read", FIELD), name, place);
             stale.afterRead(field);

@@ -17,7 +17,6 @@ public final class RaceHooks {
     public static final String PROPERTY = "dev.detsim.seesRaces";
     /** Whether the classes of this JVM tell. */
     public static final boolean ON = Boolean.getBoolean(PROPERTY);
-    private static final String HOLDER = "$$Statics";
     private final ClassNode type;
     private final MethodNode method;
     private final HookCode code;
@@ -50,7 +49,7 @@ public final class RaceHooks {
     private int withInherited(FieldInsnNode field, int modifiers) {
         boolean isOwn = field.owner.equals(type.name);
         if (modifiers != 0 || field.getOpcode() == Opcodes.GETSTATIC || field.getOpcode() == Opcodes.PUTSTATIC
-                || field.owner.endsWith(HOLDER)
+                || field.owner.endsWith(DetsimClasses.HOLDER)
                 || isOwn && type.fields.stream().anyMatch(f -> f.name.equals(field.name))) {
             return modifiers;
         }
@@ -75,7 +74,7 @@ public final class RaceHooks {
     }
 
     private void insert(AbstractInsnNode i) {
-        boolean isStatic = i instanceof FieldInsnNode field && field.owner.endsWith(HOLDER);
+        boolean isStatic = i instanceof FieldInsnNode field && field.owner.endsWith(DetsimClasses.HOLDER);
         // What a constructor writes is seen by others through a reference, for which they race if at all; final fields need no order.
         if (looksAtMemory && !isProbe.test(i) && (isStatic ? !method.name.equals("$clinit") : !constructs)) {
             memory.insert(i, place);
@@ -85,7 +84,7 @@ public final class RaceHooks {
     /** Every use that initialises a class asks for its holder, and happens after the initialiser (JLS 12.4.2). */
     private void afterInitialisation(AbstractInsnNode i) {
         if (i instanceof MethodInsnNode call && call.getOpcode() == Opcodes.INVOKESTATIC
-                && call.desc.endsWith(HOLDER + ";")) {
+                && call.desc.endsWith(DetsimClasses.HOLDER + ";")) {
             code.after(call, new InsnNode(Opcodes.DUP), OrderHooks.hook("holder"));
         }
     }

@@ -1,19 +1,14 @@
 package dev.detsim.agent.rewrite;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Set;
 
 /** The calls of the JDK that are scheduling points, as the file {@code points.txt} says, which describes itself. */
 final class SharedCalls {
     /** Those of the product. */
-    static final SharedCalls PRODUCT = new SharedCalls(read());
+    static final SharedCalls PRODUCT = new SharedCalls(RuleFile.read(SharedCalls.class, "points.txt"));
     private static final String EXCEPT = "except=";
     private final List<Line> lines = new ArrayList<>();
 
@@ -31,15 +26,7 @@ final class SharedCalls {
     }
 
     SharedCalls(String text) {
-        text.lines().filter(line -> !line.isBlank() && !line.startsWith("#")).forEach(this::add);
-    }
-
-    private static String read() {
-        try (InputStream in = SharedCalls.class.getResourceAsStream("points.txt")) {
-            return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        RuleFile.rules(text).forEach(this::add);
     }
 
     private void add(String line) {

@@ -1,12 +1,7 @@
 package dev.detsim.agent.rewrite;
 
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.MethodTooLargeException;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -22,10 +17,8 @@ import org.objectweb.asm.tree.VarInsnNode;
 /** Has a class tell {@code DetsimWrites} of its writes to fields that somebody watches. It changes nothing that the class does, nor where others may run. */
 public final class WriteHooks {
     private static final String HOOKS = "java/lang/DetsimWrites";
-    private static final int UNTOUCHABLE = Opcodes.ACC_NATIVE | Opcodes.ACC_ABSTRACT;
-    private final ClassNode type = new ClassNode();
+    private final ClassNode type;
     private final Fields fields;
-    private boolean changed;
 
     /** The fields that are watched. */
     public interface Fields {
@@ -37,31 +30,17 @@ public final class WriteHooks {
         String watched(String owner, String name);
     }
 
-    private WriteHooks(byte[] classFile, Fields fields) {
-        new ClassReader(classFile).accept(type, 0);
+    private WriteHooks(ClassNode type, Fields fields) {
+        this.type = type;
         this.fields = fields;
     }
 
     /** The class with its hooks; null if it writes no such field. A method that would become too large gets none, and {@code gaps} is told. */
     public static byte @Nullable [] insert(byte[] classFile, Fields fields, Consumer<String> gaps) {
-        Set<String> tooLarge = new TreeSet<>();
-        while (true) {
-            WriteHooks hooks = new WriteHooks(classFile, fields);
-            hooks.type.methods.stream().filter(method -> (method.access & UNTOUCHABLE) == 0)
-                    .filter(method -> !tooLarge.contains(method.name + method.desc)).forEach(hooks::insert);
-            try {
-                return hooks.changed ? ClassBytes.of(hooks.type,
-                        new ClassWriter(new ClassReader(classFile), ClassWriter.COMPUTE_MAXS)) : null;
-            } catch (MethodTooLargeException e) {
-                if (!tooLarge.add(e.getMethodName() + e.getDescriptor())) {
-                    throw e;
-                }
-                gaps.accept(Gap.UNWATCHED.in(hooks.type.name, e.getMethodName()));
-            }
-        }
+        return OptionalHooks.insert(classFile, (type, method) -> new WriteHooks(type, fields).insert(method), gaps);
     }
 
-    private void insert(MethodNode method) {
+    private boolean insert(MethodNode method) {
         HookCode code = new HookCode(method);
         AbstractInsnNode[] instructions = method.instructions.toArray();
         int constructed = method.name.equals("<init>") ? Constructors.afterSuper(instructions) : 0;
@@ -80,7 +59,7 @@ public final class WriteHooks {
                 }
             }
         }
-        changed |= code.isChanged();
+        return code.isChanged();
     }
 
     private static boolean isWrite(FieldInsnNode field) {

@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * somebody asked are rewritten once more.
  */
 final class WatchedFields {
-    private static final String HOLDER = "$$Statics";
     private final Instrumentation instrumentation;
     private final Retransformation retransformation;
     private final JdkSuperclasses jdkSuperclasses = new JdkSuperclasses();
@@ -133,7 +132,8 @@ final class WatchedFields {
     /** The field of these that is meant by a name in a class: its own, or one that it inherits. */
     private static @Nullable String declared(Set<String> fields, @Nullable ClassLoader loader, String owner,
             String name) {
-        String type = owner.endsWith(HOLDER) ? owner.substring(0, owner.length() - HOLDER.length()) : owner;
+        String type = owner.endsWith(DetsimClasses.HOLDER)
+                ? owner.substring(0, owner.length() - DetsimClasses.HOLDER.length()) : owner;
         while (!fields.contains(type.replace('/', '.') + '.' + name)) {
             Optional<ClassOutline> outline = outline(loader, type);
             String parent = outline.map(ClassOutline::superName).orElse(null);

@@ -30,24 +30,24 @@ final class Names {
             "(Ljava/lang/invoke/MethodHandles$Lookup;Ljava/lang/String;Ljava/lang/invoke/MethodType;Ljava/lang/Class;)"
                     + "Ljava/lang/invoke/CallSite;",
             false);
-    private static final String SUFFIX = "$$Statics";
 
     private Names() {
     }
 
     /** The class of the holders of a class. */
     static String holder(String className) {
-        return className + SUFFIX;
+        return className + DetsimClasses.HOLDER;
     }
 
     /** Whether a class is one of ours. */
     static boolean isHolder(String className) {
-        return className.endsWith(SUFFIX);
+        return className.endsWith(DetsimClasses.HOLDER);
     }
 
     /** The class whose static fields a holder has; another class is its own. */
     static String held(String className) {
-        return isHolder(className) ? className.substring(0, className.length() - SUFFIX.length()) : className;
+        return isHolder(className) ? className.substring(0, className.length() - DetsimClasses.HOLDER.length())
+                : className;
     }
 
     /** The descriptor of what returns the holder of a class. */

@@ -1,11 +1,6 @@
 package dev.detsim.agent.statics;
 
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.detsim.agent.rewrite.RuleFile;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -24,22 +19,12 @@ final class PureMembers {
 
     private PureMembers(List<String> lines) {
         for (String line : lines) {
-            if (!line.isBlank() && !line.startsWith("#")) {
-                add(line.trim().split("\\s+"));
-            }
+            add(line.trim().split("\\s+"));
         }
     }
 
     static PureMembers load(String resource) {
-        try (InputStream in = PureMembers.class.getResourceAsStream(resource)) {
-            if (in == null) {
-                throw new IllegalStateException("the agent's jar has no [" + resource + "]");
-            }
-            return new PureMembers(
-                    new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8)).lines().toList());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return new PureMembers(RuleFile.rules(RuleFile.read(PureMembers.class, resource)));
     }
 
     private void add(String[] words) {

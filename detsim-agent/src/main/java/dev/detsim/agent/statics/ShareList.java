@@ -1,13 +1,9 @@
 package dev.detsim.agent.statics;
 
 import dev.detsim.agent.AgentException;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.detsim.agent.rewrite.RuleFile;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,18 +98,7 @@ public final class ShareList {
     }
 
     private static List<String> lines() {
-        try (InputStream in = ShareList.class.getResourceAsStream("shared.txt")) {
-            List<String> names = new ArrayList<>();
-            for (String line : new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8)
-                    .split("\n")) {
-                if (!line.isBlank() && !line.startsWith("#")) {
-                    names.add(line);
-                }
-            }
-            return names;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return RuleFile.rules(RuleFile.read(ShareList.class, "shared.txt"));
     }
 
     private static String internal(String name) {

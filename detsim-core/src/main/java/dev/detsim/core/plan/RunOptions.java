@@ -55,11 +55,6 @@ public record RunOptions(RunPlan plan, Duration watchdog, Optional<RecordingPlan
         return with(copy -> copy.plan = other);
     }
 
-    /** The same options for a run of another seed. */
-    public RunOptions seeded(long seed) {
-        return planned(plan.seeded(seed));
-    }
-
     /** The same options for a run of another test. */
     public RunOptions named(String test) {
         return planned(plan.named(test));

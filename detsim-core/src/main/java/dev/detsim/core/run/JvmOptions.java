@@ -76,7 +76,8 @@ public final class JvmOptions {
         return !plan.get(option).orElse(plan.isFormat1() ? here : "").equals(here);
     }
 
-    private static String valueOf(Option option, Properties system) {
+    /** Returns the value of an option in these system properties, without white space; empty if it is not set. */
+    static String valueOf(Option option, Properties system) {
         return system.getProperty(property(option), "").replaceAll("\\s", "");
     }
 

@@ -34,7 +34,7 @@ public final class OwnLoggers {
      * Logback by default. The scheduling points in each node's own copy would shift the accesses that such a plan counts.
      */
     public static PlanSettings asWritten(PlanSettings plan, ClassLoader test) {
-        String asked = System.getProperty(PROPERTY, "").replaceAll("\\s", "");
+        String asked = JvmOptions.valueOf(Option.SHARE, System.getProperties());
         if (!plan.isFormat1() || plan.get(Option.SHARE).isPresent() || PACKAGES.stream().anyMatch(asked::contains)) {
             return plan;
         }

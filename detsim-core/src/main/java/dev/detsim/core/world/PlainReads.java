@@ -39,7 +39,8 @@ final class PlainReads {
 
     private static Optional<ClassModel> classFile(String name) {
         return Stream.of(Thread.currentThread().getContextClassLoader(), ClassLoader.getSystemClassLoader())
-                .filter(loader -> loader != null).flatMap(loader -> Stream.ofNullable(ClassFileReader.read(loader, name)))
+                .filter(loader -> loader != null)
+                .flatMap(loader -> Stream.ofNullable(ClassFileReader.read(loader, name)))
                 .findFirst().map(ClassFile.of()::parse);
     }
 

@@ -31,9 +31,10 @@ final class LineCode {
      */
     static List<Integer> places(ClassLoader loader, String type, String method, int line, String called) {
         var code = new LineCode(called.substring(called.lastIndexOf('.') + 1));
-        Optional.ofNullable(ClassFileReader.read(loader, type)).ifPresent(bytes -> ClassFile.of().parse(bytes).methods().stream()
-                .filter(one -> one.methodName().equalsString(method)).flatMap(one -> one.code().stream())
-                .forEach(body -> code.read(body, line)));
+        Optional.ofNullable(ClassFileReader.read(loader, type))
+                .ifPresent(bytes -> ClassFile.of().parse(bytes).methods().stream()
+                        .filter(one -> one.methodName().equalsString(method)).flatMap(one -> one.code().stream())
+                        .forEach(body -> code.read(body, line)));
         var places = new LinkedHashSet<>(code.returns);
         places.addAll(code.accesses.reversed());
         places.add(0);
