@@ -17,7 +17,7 @@ final class DetsimConsole extends ByteArrayOutputStream {
 
     /** Where the calling logger is to write if {@code set} is the stream of its process: {@code real} unless a test has set it. */
     static PrintStream of(DetsimCarrier c, PrintStream set, PrintStream real) {
-        if (c.outer.isStandard(set)) {
+        if (c.outer.streams.isStandard(set)) {
             return real;
         }
         if (c.current.console == null || c.current.console.target != set) {

@@ -20,7 +20,7 @@ public final class DetsimEnvironmentHooks {
 
     public static int availableProcessors(Runtime runtime) {
         DetsimWorld w = DetsimWorld.current();
-        return w == null ? runtime.availableProcessors() : w.availableProcessors();
+        return w == null ? runtime.availableProcessors() : w.runtime.availableProcessors();
     }
 
     public static long freeMemory(Runtime runtime) {
@@ -47,19 +47,19 @@ public final class DetsimEnvironmentHooks {
 
     /** {@code Runtime.exit}. */
     public static void exit(Runtime runtime, int status) {
-        DetsimWorld.current().exit(status, true);
+        DetsimWorld.current().runtime.exit(status, true);
     }
 
     /** {@code Runtime.halt}: no shutdown hooks. */
     public static void halt(Runtime runtime, int status) {
-        DetsimWorld.current().exit(status, false);
+        DetsimWorld.current().runtime.exit(status, false);
     }
 
     /** Before the return of {@code Reference}'s constructor. */
     public static void retain(Object reference, Object referent, Object queue) {
         DetsimWorld w = DetsimWorld.current();
         if (w != null && referent != null) {
-            w.retain(referent);
+            w.runtime.retain(referent);
         }
     }
 
@@ -80,25 +80,25 @@ public final class DetsimEnvironmentHooks {
     /** The cached number of processors. */
     public static int number(int real) {
         DetsimWorld w = DetsimWorld.current();
-        return w == null ? real : w.processors();
+        return w == null ? real : w.runtime.processors();
     }
 
     /** Whether there is only one processor. */
     public static boolean isSingle(boolean real) {
         DetsimWorld w = DetsimWorld.current();
-        return w == null ? real : w.processors() == 1;
+        return w == null ? real : w.runtime.processors() == 1;
     }
 
     /** The number of parts into which a parallel stream splits its work. */
     public static int leafTarget(int real) {
         DetsimWorld w = DetsimWorld.current();
-        return w == null ? real : w.processors() << 2;
+        return w == null ? real : w.runtime.processors() << 2;
     }
 
     /** How often a {@code Phaser} looks for others before it blocks. */
     public static int spinsPerArrival(int real) {
         DetsimWorld w = DetsimWorld.current();
-        return w == null ? real : w.processors() < 2 ? 1 : SPINS_PER_ARRIVAL;
+        return w == null ? real : w.runtime.processors() < 2 ? 1 : SPINS_PER_ARRIVAL;
     }
 
     /** In a world, the modules of a layer are in the order of their names. */

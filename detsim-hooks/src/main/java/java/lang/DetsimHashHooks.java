@@ -49,13 +49,13 @@ public final class DetsimHashHooks {
     /** Where {@code Set.of} and {@code Map.of} begin to iterate: 32 bits. */
     public static long salt(long real) {
         DetsimWorld w = DetsimWorld.current();
-        return w == null ? real : w.salt(real);
+        return w == null ? real : w.identifiers.salt(real);
     }
 
     /** Whether they iterate backwards. */
     public static boolean reverse(boolean real) {
         DetsimWorld w = DetsimWorld.current();
-        return w == null ? real : (w.salt(1) & 1) == 0;
+        return w == null ? real : (w.identifiers.salt(1) & 1) == 0;
     }
 
     /** Head of {@code ClassLoader.postDefineClass}: before the verifier gives the mirror a hash of its own. */

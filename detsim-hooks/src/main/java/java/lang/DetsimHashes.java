@@ -146,7 +146,7 @@ public final class DetsimHashes {
         if (shared != 0) {
             give(o, shared);
         } else if (w != null && !DetsimOldObjects.isNamedBy(o.getClass(), o)) {
-            give(o, w.hashFor(o.getClass()));
+            give(o, w.identifiers.hashFor(o.getClass()));
         }
     }
 

@@ -17,7 +17,7 @@ public final class DetsimJdkStaticHooks {
 
     private static Object read(Object real, String field, int begin) {
         DetsimWorld w = DetsimWorld.current();
-        DetsimProcess owner = w == null ? null : w.ownerOf(field);
+        DetsimStaticFields owner = w == null ? null : w.runtime.ownerOf(field);
         return owner == null ? real : owner.read(field, real, begin);
     }
 
@@ -88,7 +88,7 @@ public final class DetsimJdkStaticHooks {
 
     /** Called by such an initialiser when it sets a field. */
     public static void initialize(Object value, String field) {
-        DetsimProcess owner = DetsimWorld.current().ownerOf(field);
+        DetsimStaticFields owner = DetsimWorld.current().runtime.ownerOf(field);
         if (owner != null) {
             owner.initialize(field, value);
         }
@@ -97,7 +97,7 @@ public final class DetsimJdkStaticHooks {
     /** Hook of writes: in a world the process keeps the value, and the real field keeps what it has. */
     public static Object write(Object value, Object real, String field) {
         DetsimWorld w = DetsimWorld.current();
-        DetsimProcess owner = w == null ? null : w.ownerOf(field);
+        DetsimStaticFields owner = w == null ? null : w.runtime.ownerOf(field);
         if (owner == null) {
             return value;
         }
@@ -129,7 +129,7 @@ public final class DetsimJdkStaticHooks {
     public static boolean setIn(InputStream stream) {
         DetsimWorld w = DetsimWorld.current();
         if (w != null) {
-            w.process().write(IN, stream);
+            w.process().fields().write(IN, stream);
         }
         return w != null;
     }

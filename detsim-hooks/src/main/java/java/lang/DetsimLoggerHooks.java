@@ -53,7 +53,7 @@ public final class DetsimLoggerHooks {
     public static void written(Object logger, StringBuilder line, Throwable thrown) {
         DetsimWorld w = DetsimWorld.current();
         if (w != null) {
-            w.logged(line, thrown);
+            w.streams.logged(line, thrown);
         }
     }
 

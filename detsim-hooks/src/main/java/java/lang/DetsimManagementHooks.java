@@ -60,7 +60,7 @@ public final class DetsimManagementHooks {
 
     /** {@code OperatingSystemMXBean.getAvailableProcessors}, and how many carriers virtual threads have. */
     public static int processors(Object bean) {
-        return DetsimWorld.current().availableProcessors();
+        return DetsimWorld.current().runtime.availableProcessors();
     }
 
     /** {@code getTotalMemorySize}. */
@@ -96,7 +96,7 @@ public final class DetsimManagementHooks {
     // memory
 
     private static DetsimBeans beans() {
-        return DetsimWorld.current().beans();
+        return DetsimWorld.current().runtime.beans();
     }
 
     /** {@code MemoryImpl.getMemoryManagers}. */

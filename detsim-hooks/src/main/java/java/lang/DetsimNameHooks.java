@@ -26,30 +26,30 @@ public final class DetsimNameHooks {
     /** {@code Executors$DefaultThreadFactory.poolNumber}. */
     public static int nextPool(AtomicInteger counter) {
         DetsimWorld w = DetsimWorld.current();
-        return w == null ? counter.getAndIncrement() : 1 + w.count("pool");
+        return w == null ? counter.getAndIncrement() : 1 + w.identifiers.count("pool");
     }
 
     /** {@code Timer.nextSerialNumber}. */
     public static int nextTimer(AtomicInteger counter) {
         DetsimWorld w = DetsimWorld.current();
-        return w == null ? counter.getAndIncrement() : w.count("timer");
+        return w == null ? counter.getAndIncrement() : w.identifiers.count("timer");
     }
 
     /** {@code CleanerImpl$InnocuousThreadFactory.cleanerThreadNumber}. */
     public static int nextCleaner(AtomicInteger counter) {
         DetsimWorld w = DetsimWorld.current();
-        return w == null ? counter.getAndIncrement() : w.count("cleaner");
+        return w == null ? counter.getAndIncrement() : w.identifiers.count("cleaner");
     }
 
     /** {@code ForkJoinPool.getAndAddPoolIds}. */
     public static int nextForkJoinPool(int increment) {
-        return DetsimWorld.current().count("fork-join pool");
+        return DetsimWorld.current().identifiers.count("fork-join pool");
     }
 
     /** {@code ScheduledThreadPoolExecutor.sequencer}. */
     public static long nextSequence(java.util.concurrent.atomic.AtomicLong counter) {
         DetsimWorld w = DetsimWorld.current();
-        return w == null ? counter.getAndIncrement() : w.count("scheduled task");
+        return w == null ? counter.getAndIncrement() : w.identifiers.count("scheduled task");
     }
 
     /** The VM lists methods in the order of their names' addresses. */
@@ -117,7 +117,7 @@ public final class DetsimNameHooks {
     private static int number(String prefix) {
         DetsimWorld w = DetsimWorld.current();
         return w == null || DetsimHiddenClassHooks.isOfJdk(prefix.replace('.', '/')) ? next(prefix)
-                : w.count("hidden class " + prefix);
+                : w.identifiers.count("hidden class " + prefix);
     }
 
     static int next(String prefix) {

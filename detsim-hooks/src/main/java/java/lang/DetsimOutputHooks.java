@@ -12,20 +12,20 @@ public final class DetsimOutputHooks {
     /** After each read of {@code System.out}. */
     public static PrintStream out(PrintStream real) {
         DetsimWorld w = DetsimWorld.current();
-        return w == null ? real : w.out(real);
+        return w == null ? real : w.streams.out(real);
     }
 
     /** After each read of {@code System.err}. */
     public static PrintStream err(PrintStream real) {
         DetsimWorld w = DetsimWorld.current();
-        return w == null ? real : w.err(real);
+        return w == null ? real : w.streams.err(real);
     }
 
     /** {@code System.setOut}: of the calling process only. */
     public static boolean setOut(PrintStream stream) {
         DetsimWorld w = DetsimWorld.current();
         if (w != null) {
-            w.setOut(stream);
+            w.streams.setOut(stream);
         }
         return w != null;
     }
@@ -34,7 +34,7 @@ public final class DetsimOutputHooks {
     public static boolean setErr(PrintStream stream) {
         DetsimWorld w = DetsimWorld.current();
         if (w != null) {
-            w.setErr(stream);
+            w.streams.setErr(stream);
         }
         return w != null;
     }
@@ -78,7 +78,7 @@ public final class DetsimOutputHooks {
             return DetsimAppenders.isOfAnother(appender, c == null ? null : c.home);
         }
         if (w != null) {
-            w.logged(event, null);
+            w.streams.logged(event, null);
         }
         return false;
     }
@@ -86,13 +86,13 @@ public final class DetsimOutputHooks {
     /** {@code System.out} as loggers see it that print there. */
     public static PrintStream consoleOut(PrintStream real) {
         DetsimCarrier c = DetsimCarrier.current();
-        return isShared(c) ? DetsimConsole.of(c, c.outer.out(real), real) : out(real);
+        return isShared(c) ? DetsimConsole.of(c, c.outer.streams.out(real), real) : out(real);
     }
 
     /** The same for {@code System.err}. */
     public static PrintStream consoleErr(PrintStream real) {
         DetsimCarrier c = DetsimCarrier.current();
-        return isShared(c) ? DetsimConsole.of(c, c.outer.err(real), real) : err(real);
+        return isShared(c) ? DetsimConsole.of(c, c.outer.streams.err(real), real) : err(real);
     }
 
     /** Whether a thread of a world is in a logger that works in real mode. */
@@ -209,7 +209,7 @@ public final class DetsimOutputHooks {
     public static void filed(Object logger, Object event) {
         DetsimWorld w = DetsimWorld.current();
         if (w != null && DetsimLogging.current().writesFiles && isOnlyInFiles(logger)) {
-            w.logged(event, null);
+            w.streams.logged(event, null);
         }
     }
 

@@ -21,7 +21,7 @@ public final class DetsimPoolHooks {
     /** After each read of a field where the JDK keeps the common pool, of that of whoever came first. */
     public static Object common(Object real) {
         DetsimWorld w = DetsimWorld.current();
-        return w == null ? real : w.processPool();
+        return w == null ? real : w.runtime.commonPool();
     }
 
     /** As many as {@code ForkJoinPool} makes; the number decides in which order threads look for work. */

@@ -30,17 +30,8 @@ public abstract class DetsimProcess {
     protected DetsimProcess() {
     }
 
-    /**
-     * The value of a static field of the JDK in this process. At first it is what {@code begin} says, one of the
-     * constants.
-     */
-    public abstract Object read(String field, Object real, int begin);
-
-    /** The initialiser of the class sets such a field, unless somebody has written it before. */
-    public abstract void initialize(String field, Object value);
-
-    /** Sets such a field. */
-    public abstract void write(String field, Object value);
+    /** Returns its copies of the JDK's static fields. */
+    public abstract DetsimStaticFields fields();
 
     /** The process id. */
     public abstract long pid();

@@ -168,7 +168,7 @@ public final class DetsimRaces {
         if (me != null && me.printsOn == monitor) {
             me.printDepth++;
         } else if (me != null && me.printsOn == null && monitor instanceof PrintStream stream
-                && me.thread.world.isStandard(stream)) {
+                && me.thread.world.streams.isStandard(stream)) {
             me.printsOn = stream;
             me.printDepth = 1;
             me.accessedInPrint = false;

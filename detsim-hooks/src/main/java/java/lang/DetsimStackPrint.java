@@ -15,7 +15,7 @@ final class DetsimStackPrint extends PrintStream {
     /** Begins a trace that is printed on {@code to}; returns the stream to use instead. */
     static PrintStream begin(PrintStream to) {
         DetsimWorld w = DetsimWorld.current();
-        return w != null && w.isStandard(to) ? new DetsimStackPrint(to) : to;
+        return w != null && w.streams.isStandard(to) ? new DetsimStackPrint(to) : to;
     }
 
     /** Ends a trace that was printed on {@code on}. */

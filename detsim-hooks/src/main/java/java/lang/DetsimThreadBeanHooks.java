@@ -12,11 +12,11 @@ public final class DetsimThreadBeanHooks {
     }
 
     private static DetsimBeans beans() {
-        return DetsimWorld.current().beans();
+        return DetsimWorld.current().runtime.beans();
     }
 
     private static Thread[] live() {
-        return DetsimWorld.current().liveThreads();
+        return DetsimWorld.current().runtime.liveThreads();
     }
 
     /** {@code getThreadCount}. */

@@ -6,19 +6,24 @@ import dev.detsim.FaultKind;
 import dev.detsim.Faults;
 import dev.detsim.Partition;
 import dev.detsim.Traffic;
+import dev.detsim.core.driver.InstalledDrivers;
 import dev.detsim.core.driver.NetworkDriver;
 import dev.detsim.core.node.SimNode;
 import dev.detsim.core.node.SimNodes;
 import dev.detsim.core.plan.FaultEvent;
 import dev.detsim.core.plan.PlanText;
+import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.random.Draws;
+import dev.detsim.core.time.Clock;
 import dev.detsim.core.time.TimerEntry;
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.Kind;
-import dev.detsim.core.world.Effects;
-import dev.detsim.core.world.World;
+import dev.detsim.core.world.diagnostics.RunLog;
+import dev.detsim.core.world.injection.Choices;
+import dev.detsim.core.world.injection.Effects;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -33,8 +38,12 @@ public final class Nemesis {
     private static final Duration OVERTAKEN = Duration.ofMillis(50);
     /** What a drawn link holds of what does not fit through it. */
     private static final Duration QUEUE = Duration.ofMillis(500);
-    private final World world;
-    private final Iterator<FaultEvent> plan;
+    private final Clock clock;
+    private final Choices choices;
+    private final Effects effects;
+    private final InstalledDrivers drivers;
+    private final RunLog log;
+    private Iterator<FaultEvent> plan = Collections.emptyIterator();
     /** Listed faults that wait for the program to come to a place, and not for a time. */
     private List<FaultEvent> placed = List.of();
     private final SimNodes nodes;
@@ -44,25 +53,29 @@ public final class Nemesis {
     private final List<TimerEntry> timers = new ArrayList<>();
 
     /** A nemesis of {@code targets}, which are some of the {@code nodes}. It has not begun. */
-    public Nemesis(World world, Faults wishes, SimNodes nodes, List<SimNode> targets) {
-        this.world = world;
+    public Nemesis(Clock clock, Choices choices, Effects effects, InstalledDrivers drivers, RunLog log, SimNodes nodes,
+            List<SimNode> targets) {
+        this.clock = clock;
+        this.choices = choices;
+        this.effects = effects;
+        this.drivers = drivers;
+        this.log = log;
         this.nodes = nodes;
         this.targets = targets;
         names = targets.stream().map(SimNode::name).toList();
-        plan = world.options().plan().faults().map(this::listed).orElseGet(() -> drawn(wishes));
     }
 
-    private Iterator<FaultEvent> drawn(Faults wishes) {
+    private Iterator<FaultEvent> drawn(long key, Faults wishes) {
         DrawnFaults drawn =
-                new DrawnFaults(new Draws(world.options().plan().key(), "faults"), wishes, names, world.now());
-        drawn.impossible().ifPresent(kinds -> world.count(kinds, 1));
+                new DrawnFaults(new Draws(key, "faults"), wishes, names, clock.now());
+        drawn.impossible().ifPresent(kinds -> log.count(kinds, 1));
         return drawn;
     }
 
     /** The listed faults that are still to come; an earlier nemesis has carried out the others. */
     private Iterator<FaultEvent> listed(List<FaultEvent> faults) {
         List<FaultEvent> coming = faults.stream()
-                .filter(e -> e.place().isPresent() ? world.effects.isComing(e) : e.at() >= world.now())
+                .filter(e -> e.place().isPresent() ? effects.isComing(e) : e.at() >= clock.now())
                 .sorted(Comparator.comparingLong(FaultEvent::at)).toList();
         coming.stream().flatMap(e -> e.targets().stream()).filter(name -> !names.contains(name)).findFirst()
                 .ifPresent(name -> {
@@ -73,9 +86,10 @@ public final class Nemesis {
         return coming.stream().filter(e -> e.place().isEmpty()).iterator();
     }
 
-    /** The first fault will strike. */
-    public void start() {
-        placed.forEach(e -> world.effects.before(e, () -> {
+    /** The first fault will strike: one that the plan lists, or else one of the wishes. */
+    public void start(RunPlan run, Faults wishes) {
+        plan = run.faults().map(this::listed).orElseGet(() -> drawn(run.key(), wishes));
+        placed.forEach(e -> effects.before(e, () -> {
             drawn(e);
             strike(e);
         }));
@@ -85,7 +99,7 @@ public final class Nemesis {
     /** No more faults; those in force end: killed nodes start, paused ones go on, the network is whole. */
     public void stop() {
         timers.forEach(TimerEntry::cancel);
-        world.effects.callOff();
+        effects.callOff();
         List.copyOf(active.keySet()).forEach(this::end);
     }
 
@@ -93,7 +107,7 @@ public final class Nemesis {
         if (plan.hasNext()) {
             FaultEvent e = plan.next();
             timers.removeIf(TimerEntry::isDone);
-            timers.add(world.after(Math.max(0, e.at() - world.now()), () -> begin(e)));
+            timers.add(clock.after(Math.max(0, e.at() - clock.now()), () -> begin(e)));
         }
     }
 
@@ -102,22 +116,22 @@ public final class Nemesis {
         if (e.effect() == 0) {
             strike(e);
         } else {
-            Effects.Aim aim = world.effects.before(e, () -> strike(e));
-            timers.add(world.after(e.duration() / 2, aim::strike));
+            Effects.Aim aim = effects.before(e, () -> strike(e));
+            timers.add(clock.after(e.duration() / 2, aim::strike));
         }
         scheduleNext();
     }
 
     private void drawn(FaultEvent e) {
-        world.count(CounterNames.INJECTED + PlanText.name(e.kind()), 1);
-        world.choices.struck(e);
+        log.count(CounterNames.INJECTED + PlanText.name(e.kind()), 1);
+        choices.struck(e);
     }
 
     private void strike(FaultEvent e) {
         fold(e);
         active.put(e, apply(e));
-        long lasts = e.place().isPresent() ? e.duration() : e.end() - world.now();
-        timers.add(world.after(Math.max(0, lasts), () -> end(e)));
+        long lasts = e.place().isPresent() ? e.duration() : e.end() - clock.now();
+        timers.add(clock.after(Math.max(0, lasts), () -> end(e)));
     }
 
     private void end(FaultEvent e) {
@@ -128,7 +142,7 @@ public final class Nemesis {
     /** What it does is an event of the network, or of the processes that it strikes. */
     private void fold(FaultEvent e) {
         List<Integer> numbers = e.targets().stream().map(names::indexOf).toList();
-        world.fold(Kind.FAULT, e.kind().ordinal() * 31L + numbers.hashCode());
+        log.fold(Kind.FAULT, e.kind().ordinal() * 31L + numbers.hashCode());
     }
 
     private List<SimNode> chosen(FaultEvent e) {
@@ -146,7 +160,7 @@ public final class Nemesis {
     }
 
     private Fault apply(FaultEvent e) {
-        NetworkDriver network = world.networkDriver();
+        NetworkDriver network = drivers.network();
         return switch (e.kind()) {
             case KILL -> end(chosen(e), SimNode::kill);
             case POWER_OFF -> end(chosen(e), SimNode::powerOff);

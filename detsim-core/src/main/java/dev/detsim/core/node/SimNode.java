@@ -11,11 +11,14 @@ import dev.detsim.Node;
 import dev.detsim.RestartPolicy;
 import dev.detsim.core.driver.DiskDriver;
 import dev.detsim.core.driver.Host;
-import dev.detsim.core.process.Region;
+import dev.detsim.core.driver.InstalledDrivers;
 import dev.detsim.core.process.Settings;
+import dev.detsim.core.time.Clock;
 import dev.detsim.core.time.NodeClock;
 import dev.detsim.core.time.Span;
-import dev.detsim.core.world.World;
+import dev.detsim.core.vm.Threads;
+import dev.detsim.core.world.diagnostics.RunLog;
+import dev.detsim.core.world.lifecycle.Processes;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,17 +32,27 @@ import java.util.function.Predicate;
 public final class SimNode implements Node {
     /** In microseconds a second: a clock that is as wrong as that stands still, or runs twice as fast. */
     private static final int MOST_DRIFT = 1_000_000;
-    private final World world;
     private final Host host;
     private final Settings settings;
-    private final NodeClock clock = new NodeClock();
+    private final NodeClock clock;
     private final Supervisor supervisor;
+    private final Clock time;
+    private final Threads threads;
+    private final Processes processes;
+    private final InstalledDrivers drivers;
+    private final RunLog log;
 
-    SimNode(World world, Host host, DetsimHolderTable body) {
-        this.world = world;
-        this.host = host;
-        settings = new Settings(host.name(), Region.drawn(world.options().plan().key()));
-        supervisor = new Supervisor(world, host, settings, clock, body);
+    SimNode(Machine machine, Supervisor supervisor, Clock time, Threads threads, Processes processes,
+            InstalledDrivers drivers, RunLog log) {
+        host = machine.host();
+        settings = machine.settings();
+        clock = machine.clock();
+        this.supervisor = supervisor;
+        this.time = time;
+        this.threads = threads;
+        this.processes = processes;
+        this.drivers = drivers;
+        this.log = log;
     }
 
     /** The machine. */
@@ -89,7 +102,7 @@ public final class SimNode implements Node {
 
     private Class<?> named(String mainClass) {
         try {
-            return Class.forName(mainClass, false, world.running().visible().getContextClassLoader());
+            return Class.forName(mainClass, false, threads.running().visible().getContextClassLoader());
         } catch (ClassNotFoundException e) {
             throw new IllegalArgumentException(
                     "main class [" + mainClass + "] of node [" + name() + "] was not found on the class path ["
@@ -124,9 +137,9 @@ public final class SimNode implements Node {
             throw new IllegalArgumentException("clock drift of node [" + name() + "] is [" + drift + "] microseconds"
                     + " per second: expected -" + MOST_DRIFT + " to " + MOST_DRIFT);
         }
-        long before = clock.at(world.now());
-        clock.set(world.now(), ahead.toNanos(), drift);
-        world.processes.clockJumped(host, clock.at(world.now()) - before);
+        long before = clock.at(time.now());
+        clock.set(time.now(), ahead.toNanos(), drift);
+        processes.clockJumped(host, clock.at(time.now()) - before);
         supervisor.note(NodeEvent.CLOCK_SET, "has its clock offset set to " + ahead);
         return this;
     }
@@ -134,13 +147,13 @@ public final class SimNode implements Node {
     /** Its wall clock jumps by so much, and back when the fault is closed. */
     public Fault jump(Duration by) {
         jump(by.toNanos());
-        world.count("effective.clock-jump", isRunning() ? 1 : 0);
+        log.count("effective.clock-jump", isRunning() ? 1 : 0);
         return () -> jump(-by.toNanos());
     }
 
     private void jump(long nanos) {
         clock.jump(nanos);
-        world.processes.clockJumped(host, nanos);
+        processes.clockJumped(host, nanos);
         supervisor.note(NodeEvent.CLOCK_JUMPED,
                 "has a clock jump of " + String.format(Locale.ROOT, "%+.3f s", nanos / 1e9));
     }
@@ -161,7 +174,7 @@ public final class SimNode implements Node {
     @Override
     public Node disk(Node other) {
         requireNonNull(other, "node [null]: expected the node whose disk to share");
-        if (!(other instanceof SimNode node) || node.world != world) {
+        if (!(other instanceof SimNode node) || node.processes != processes) {
             throw new IllegalArgumentException("node [" + other.name() + "] belongs to another simulation: create"
                     + " nodes in the test method, not in static fields");
         }
@@ -197,10 +210,10 @@ public final class SimNode implements Node {
     }
 
     private DiskDriver disks() {
-        if (world.diskDriver() == null) {
+        if (drivers.disks() == null) {
             throw new IllegalStateException("the simulation has no disks: add dev.detsim:detsim-fs to the class path");
         }
-        return world.diskDriver();
+        return drivers.disks();
     }
 
     @Override

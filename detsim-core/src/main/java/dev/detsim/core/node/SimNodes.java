@@ -7,8 +7,10 @@ import dev.detsim.core.driver.Host;
 import dev.detsim.core.process.SimProcess;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.vm.SimThread;
-import dev.detsim.core.world.Nodes;
-import dev.detsim.core.world.World;
+import dev.detsim.core.world.diagnostics.EventLog;
+import dev.detsim.core.world.diagnostics.Outcome;
+import dev.detsim.core.world.lifecycle.Nodes;
+import dev.detsim.core.world.lifecycle.Processes;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -29,8 +31,10 @@ public final class SimNodes implements Nodes {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.-]*");
     /** The JDK takes shorter ones for addresses, too: 1 is 0.0.0.1. But programs may call their nodes 1, 2 and 3, if nobody looks them up. */
     private static final Pattern ADDRESS = Pattern.compile("\\d+(\\.\\d+){3}");
-    private final World world;
-    private final DetsimHolderTable statics;
+    private final NodeFactory factory;
+    private final Processes processes;
+    private final EventLog events;
+    private final Outcome outcome;
     private final List<SimNode> all = new ArrayList<>();
     private final List<Host> hosts = new ArrayList<>();
     private final Map<String, SimNode> byName = new LinkedHashMap<>();
@@ -38,21 +42,16 @@ public final class SimNodes implements Nodes {
     private final Map<String, SimNode> bySmallName = new LinkedHashMap<>();
     private final Map<InetAddress, SimNode> byAddress = new LinkedHashMap<>();
 
-    /**
-     * With the node of the test's body, whose process has the statics of the class {@code host} for all, and finds what {@code prepare}
-     * sets.
-     */
-    public SimNodes(World world, @Nullable String host, Consumer<Node> prepare) {
-        this.world = world;
-        statics = DetsimHolderTable.ofBody(host);
+    /** With the node of the test's body, whose process finds what {@code prepare} sets. */
+    public SimNodes(NodeFactory factory, Processes processes, EventLog events, Outcome outcome,
+            Consumer<Node> prepare) {
+        this.factory = factory;
+        this.processes = processes;
+        this.events = events;
+        this.outcome = outcome;
         SimNode test = add(TEST, address(0, TEST));
         prepare.accept(test);
         test.supervisor().beginBody();
-    }
-
-    @Override
-    public SimProcess test() {
-        return all.get(0).supervisor().process().orElseThrow();
     }
 
     @Override
@@ -144,7 +143,7 @@ public final class SimNodes implements Nodes {
                     + "]: give each node an address of its own");
         }
         Host.refuseShared(address, name);
-        SimNode m = new SimNode(world, new Host(all.size(), name, address), statics);
+        SimNode m = factory.create(new Host(all.size(), name, address));
         all.add(m);
         hosts.add(m.host());
         byName.put(name, m);
@@ -177,9 +176,9 @@ public final class SimNodes implements Nodes {
     @Override
     public void exit(SimThread caller, int status, boolean withHooks) {
         SimNode m = get(caller.process.host().number());
-        world.event(Kind.PROCESS, m.name(), () -> "calls System.exit(" + status + ")");
+        events.add(Kind.PROCESS, m.name(), () -> "calls System.exit(" + status + ")");
         if (caller.process.host().number() == 0) {
-            world.fail(new IllegalStateException(
+            outcome.fail(new IllegalStateException(
                     "the test method called System.exit(" + status + "): call it in a node instead"));
         }
         if (withHooks) {
@@ -192,7 +191,7 @@ public final class SimNodes implements Nodes {
     @Override
     public void killAll() {
         all.stream().flatMap(node -> node.supervisor().process().stream()).filter(SimProcess::alive)
-                .forEach(world.processes::kill);
+                .forEach(processes::kill);
     }
 
     /** All of these are nodes of this world. */

@@ -6,46 +6,49 @@ import dev.detsim.Exit;
 import dev.detsim.Node.Main;
 import dev.detsim.RestartPolicy;
 import dev.detsim.core.driver.DiskDriver;
-import dev.detsim.core.driver.FileTable;
 import dev.detsim.core.driver.Host;
-import dev.detsim.core.process.FileLimit;
-import dev.detsim.core.process.ProcessId;
+import dev.detsim.core.driver.InstalledDrivers;
+import dev.detsim.core.driver.NetworkDriver;
 import dev.detsim.core.process.ProcessKilled;
-import dev.detsim.core.process.Region;
-import dev.detsim.core.process.Settings;
 import dev.detsim.core.process.SimProcess;
-import dev.detsim.core.time.NodeClock;
+import dev.detsim.core.time.Clock;
 import dev.detsim.core.time.Span;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.vm.SimThread;
-import dev.detsim.core.world.World;
+import dev.detsim.core.vm.Threads;
+import dev.detsim.core.world.diagnostics.EventLog;
+import dev.detsim.core.world.diagnostics.RunLog;
+import dev.detsim.core.world.lifecycle.Processes;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Starts and ends the processes of a node, one after the other, and another one by itself where the node is set to do so. */
+/** The supervisor of a node's processes. It starts and ends one at a time, and restarts them according to the node's policy. */
 final class Supervisor {
-    /** Exit statuses of the shell: 128 and the number of the signal. */
+    /** Exit statuses as a shell reports them: 128 plus the signal number. */
     private static final int KILLED = 137;
     private static final int TERMINATED = 143;
-    private final World world;
+    private final Machine machine;
     private final Host host;
-    private final Settings settings;
-    private final NodeClock clock;
-    /** The static fields of the process of the test's body. */
-    private final DetsimHolderTable body;
+    private final ProcessFactory factory;
+    private final Clock clock;
+    private final Threads threads;
+    private final Processes processes;
+    private final InstalledDrivers drivers;
+    private final RunLog log;
+    private final EventLog events;
     private @Nullable Main main;
-    /** Has what the node runs, if that is not on the test's class path. */
+    /** The class loader for the next process, if the node has its own class path. */
     private @Nullable ProgramLoader program;
     private RestartPolicy policy = RestartPolicy.NEVER;
     private long pause;
     private @Nullable SimProcess process;
-    /** The latest that was asked to end: if it does so, that is not by itself. */
+    /** The latest process that received SIGTERM. It is not restarted when it exits. */
     private @Nullable SimProcess stopped;
-    /** That of the process. */
+    /** The class loader of the current process. */
     private @Nullable ProgramLoader loader;
     private int incarnations;
     private boolean powerless;
@@ -53,63 +56,41 @@ final class Supervisor {
     private @Nullable Exit exit;
     private boolean paused;
 
-    Supervisor(World world, Host host, Settings settings, NodeClock clock, DetsimHolderTable body) {
-        this.world = world;
-        this.host = host;
-        this.settings = settings;
+    Supervisor(Machine machine, ProcessFactory factory, Clock clock, Threads threads, Processes processes,
+            InstalledDrivers drivers, RunLog log, EventLog events) {
+        this.machine = machine;
+        host = machine.host();
+        this.factory = factory;
         this.clock = clock;
-        this.body = body;
+        this.threads = threads;
+        this.processes = processes;
+        this.drivers = drivers;
+        this.log = log;
+        this.events = events;
     }
 
-    /** What the next process runs. */
+    /** Sets the main method of the next process. */
     void runs(Main body) {
         main = body;
     }
 
-    /** Where the next process has its classes from. */
+    /** Sets the class loader of the next process. */
     void loadsFrom(ProgramLoader loader) {
         program = loader;
     }
 
-    /** When a process is started again that has ended by itself, and after how many nanoseconds. */
+    /** Sets the restart policy for processes that exit on their own, and the delay in nanoseconds. */
     void restarts(RestartPolicy when, long after) {
         policy = when;
         pause = after;
     }
 
-    /** The process of the test's body begins; its thread is started later. */
+    /** Creates the process of the test body. Its thread starts later. */
     void beginBody() {
-        process = newProcess(body);
-        if (!settings.region().equals(Region.USUAL)) {
-            world.event(Kind.PROCESS, host.name(), () -> "starts with " + settings.region());
-        }
+        process = factory.newBody(machine, ++incarnations);
     }
 
-    private SimProcess newProcess(DetsimHolderTable statics) {
-        incarnations++;
-        SimProcess made = new SimProcess(host, incarnations, statics, settings,
-                new SimProcess.Birth(idOf(statics), world.numbersOf(host, incarnations), clock, world.date,
-                        world.now(), files(statics)));
-        made.logging = new DetsimLogging(statics, statics == body ? null : world.processes.body().logging);
-        return made;
-    }
-
-    /** The test itself may open as many as it likes: it may have the clients of all nodes. */
-    private FileTable files(DetsimHolderTable statics) {
-        return statics == body ? new FileTable()
-                : FileLimit.drawn(world.options().plan().key(),
-                        most -> world.event(Kind.PROCESS, host.name(),
-                                () -> "reaches its limit of " + most + " open files"));
-    }
-
-    private ProcessId idOf(DetsimHolderTable statics) {
-        return statics == body ? ProcessId.ofBody(host.number(), incarnations)
-                : ProcessId.drawn(world.options().plan().key(), host.number(), incarnations,
-                        () -> world.event(Kind.PROCESS, host.name(),
-                                () -> "sees process ID 1, as in a container"));
-    }
-
-    /** Its latest process; empty before the first. */
+    /** Returns the latest process, or empty before the first start. */
     Optional<SimProcess> process() {
         return Optional.ofNullable(process);
     }
@@ -128,14 +109,15 @@ final class Supervisor {
             throw new IllegalStateException(
                     "node [" + host.name() + "] is already running: call kill() first, or restart()");
         }
-        if (powerless && world.networkDriver() != null) {
-            world.networkDriver().powerReturned(host);
+        NetworkDriver network = drivers.network();
+        if (powerless && network != null) {
+            network.powerReturned(host);
         }
         powerless = false;
-        process = newProcess(body.beside());
+        process = factory.newProcess(machine, ++incarnations);
         note(NodeEvent.STARTED, incarnations == 1 ? "starts" : "restarts (run " + incarnations + ")");
         if (program != null) {
-            world.fold(Kind.PROCESS, program.fingerprint());
+            log.fold(Kind.PROCESS, program.fingerprint());
         }
         mainStatus = 0;
         loader = program;
@@ -144,7 +126,7 @@ final class Supervisor {
     }
 
     private void checkHere() {
-        world.checkInside("node [" + host.name() + "]");
+        threads.checkInside("node [" + host.name() + "]");
     }
 
     private void run(Main starts) {
@@ -169,13 +151,13 @@ final class Supervisor {
     }
 
     private SimThread startThread(Runnable body, String threadName) {
-        return world.processes.spawnIn(current(), () -> {
+        return processes.spawnIn(current(), () -> {
             Thread t = new Thread(current().group(), body, threadName, 0, false);
             t.setDaemon(false);
             if (loader != null) {
                 t.setContextClassLoader(loader);
             }
-            return world.processes.launch(t);
+            return threads.launch(t);
         });
     }
 
@@ -183,7 +165,7 @@ final class Supervisor {
         checkHere();
         if (isRunning()) {
             note(NodeEvent.KILLED, "is killed");
-            world.count("effective.kill", 1);
+            log.count("effective.kill", 1);
             terminate(KILLED);
         }
     }
@@ -200,7 +182,7 @@ final class Supervisor {
                     shutDown(asked, NodeEvent.STOPPED, TERMINATED);
                 }
             }, "SIGTERM handler");
-            var _ = world.after(nanos, () -> {
+            var _ = clock.after(nanos, () -> {
                 if (asked.alive()) {
                     kill();
                 }
@@ -216,7 +198,7 @@ final class Supervisor {
         SimProcess ending = current();
         boolean again = policy == RestartPolicy.ALWAYS || policy == RestartPolicy.ON_FAILURE && status != 0;
         if (again && ending != stopped) {
-            var _ = world.after(pause, () -> {
+            var _ = clock.after(pause, () -> {
                 if (process == ending && !ending.alive() && !powerless) {
                     start();
                 }
@@ -225,7 +207,7 @@ final class Supervisor {
         terminate(status);
     }
 
-    /** The last non-daemon thread has ended: shutdown hooks first, if there are any. */
+    /** Ends the process after its last non-daemon thread has ended. Shutdown hooks run first. */
     void ended() {
         if (current().hasShutdownWork()) {
             startThread(() -> shutDown(current(), NodeEvent.ENDED, mainStatus), "DestroyJavaVM");
@@ -235,18 +217,18 @@ final class Supervisor {
         }
     }
 
-    /** {@code System.exit} on a thread of the process. */
+    /** Implements {@code System.exit} for a thread of the process. */
     void exit(int status) {
         shutDown(current(), NodeEvent.EXITED, status & 0xff);
     }
 
-    /** {@code Runtime.halt} on a thread of the process. */
+    /** Implements {@code Runtime.halt} for a thread of the process. */
     void halt(int status) {
         note(NodeEvent.HALTED, "halts with status " + (status & 0xff));
         endedByItself(status & 0xff);
     }
 
-    /** Shuts the process down. A second thread that wants to waits until the process is gone. */
+    /** Shuts the process down. A second caller blocks until the process is gone. */
     private void shutDown(SimProcess ending, NodeEvent how, int status) {
         if (!ending.beginShutdown()) {
             waitForEnd();
@@ -270,14 +252,14 @@ final class Supervisor {
         SimProcess ending = current();
         exit = new Exit(status, ending.lastWords().toString());
         end(ending);
-        world.processes.closeDevices(ending);
-        world.processes.kill(ending);
+        drivers.processEnded(ending);
+        processes.kill(ending);
     }
 
     private void end(SimProcess ending) {
         paused = false;
         while (ending.state().isPaused()) {
-            world.processes.resume(ending);
+            processes.resume(ending);
         }
         ending.end();
     }
@@ -291,17 +273,18 @@ final class Supervisor {
         exit = null;
         devicesLosePower();
         if (running.isPresent()) {
-            world.count("effective.power-off", 1);
-            world.processes.kill(running.get());
+            log.count("effective.power-off", 1);
+            processes.kill(running.get());
         }
     }
 
     private void devicesLosePower() {
         var last = process;
-        if (last != null && world.networkDriver() != null) {
-            world.networkDriver().powerLost(last);
+        NetworkDriver network = drivers.network();
+        if (last != null && network != null) {
+            network.powerLost(last);
         }
-        DiskDriver disks = world.diskDriver();
+        DiskDriver disks = drivers.disks();
         if (disks != null) {
             if (last != null) {
                 disks.processEnded(last);
@@ -320,7 +303,7 @@ final class Supervisor {
         if (isRunning() && !paused) {
             paused = true;
             note(NodeEvent.PAUSED, "is paused");
-            world.processes.pause(current());
+            processes.pause(current());
         }
     }
 
@@ -329,8 +312,8 @@ final class Supervisor {
         if (isRunning() && paused) {
             paused = false;
             note(NodeEvent.RESUMED, "is resumed");
-            if (world.processes.resume(current()) > 0) {
-                world.count("effective.pause", 1);
+            if (processes.resume(current()) > 0) {
+                log.count("effective.pause", 1);
             }
         }
     }
@@ -351,10 +334,10 @@ final class Supervisor {
         return call.result(host.name());
     }
 
-    /** Something has happened to the node. */
+    /** Records a change of the node in the trace and as an event. */
     void note(NodeEvent event, String text) {
-        world.fold(Kind.PROCESS, host.number() * 31L + event.name().hashCode());
-        world.event(Kind.PROCESS, host.name(), world.running(),
+        log.fold(Kind.PROCESS, host.number() * 31L + event.name().hashCode());
+        events.add(Kind.PROCESS, host.name(), threads.running(),
                 () -> new Payload.ProcessChange(event.transition(), text));
     }
 }

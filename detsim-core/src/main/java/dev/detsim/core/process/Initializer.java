@@ -18,7 +18,7 @@ public final class Initializer {
     private final String className;
     private final DetsimHolderTable caller;
     private final int accesses;
-    private @Nullable DetsimProcess scratch;
+    private @Nullable DetsimStaticFields scratch;
 
     /** The initialiser of a class, called by that of another one or null; {@code caller} has used the class first. */
     public Initializer(Initializer outer, String className, DetsimHolderTable caller, int accesses) {
@@ -50,9 +50,9 @@ public final class Initializer {
     }
 
     /** Returns the process whose static fields of the JDK this initializer uses when a thread of {@code running} runs it. */
-    public DetsimProcess fieldsIn(SimProcess running) {
+    public DetsimStaticFields fieldsIn(SimProcess running) {
         if (isPerProcess()) {
-            return outer == null ? running : outer.fieldsIn(running);
+            return outer == null ? running.fields() : outer.fieldsIn(running);
         }
         if (scratch == null) {
             scratch = running.scratch();

@@ -57,23 +57,13 @@ public final class SimProcess extends DetsimProcess implements Owner {
     }
 
     @Override
-    public Object read(String field, Object real, int begin) {
-        return fields.read(field, real, begin);
-    }
-
-    @Override
-    public void initialize(String field, Object value) {
-        fields.initialize(field, value);
-    }
-
-    @Override
-    public void write(String field, Object value) {
-        fields.write(field, value);
+    public DetsimStaticFields fields() {
+        return fields;
     }
 
     /** Returns throwaway static fields for a class initializer that this process triggers. */
-    DetsimProcess scratch() {
-        return new ScratchProcess(this, fields.scratch());
+    DetsimStaticFields scratch() {
+        return fields.scratch();
     }
 
     /** The wall clock of its node. */

@@ -8,7 +8,7 @@ import java.util.Properties;
 import java.util.Set;
 
 /** The static fields of the JDK in one process, each from its first read or write on. */
-final class Statics {
+final class Statics extends DetsimStaticFields {
     private static final Object NULL = new Object();
     private static final String PROPERTIES = "java/lang/System.props";
     /** Never iterated. */
@@ -23,7 +23,11 @@ final class Statics {
         this.first = first;
     }
 
-    /** Returns the fields of a new process that has a copy of this one's system properties. */
+    /**
+     * Returns throwaway fields for a class initializer that runs once per JVM: those of a new process with a copy of this one's system
+     * properties. If it used the fields of the calling process, the first run in a JVM would find caches filled and defaults fixed that all
+     * later runs have yet to fill: {@code JceSecurity}, for example, looks up the URL handler for HTTP.
+     */
     Statics scratch() {
         Statics scratch = new Statics(first);
         if (values.get(PROPERTIES) instanceof Properties properties) {
@@ -32,7 +36,8 @@ final class Statics {
         return scratch;
     }
 
-    Object read(String field, Object real, int begin) {
+    @Override
+    public Object read(String field, Object real, int begin) {
         Object value = begin == DetsimProcess.INITIAL ? initial(field, real) : values.get(field);
         if (value == null) {
             Object made = make(field, real, begin);
@@ -84,14 +89,15 @@ final class Statics {
         return field.substring(0, field.lastIndexOf('.'));
     }
 
-    /** The initialiser of the class sets a field. */
-    void initialize(String field, Object value) {
+    @Override
+    public void initialize(String field, Object value) {
         if (!writtenBefore.contains(field)) {
             values.put(field, value == null ? NULL : value);
         }
     }
 
-    void write(String field, Object value) {
+    @Override
+    public void write(String field, Object value) {
         if (!initialized.contains(typeOf(field))) {
             writtenBefore.add(field);
         }

@@ -2,7 +2,7 @@ package dev.detsim.core.run;
 
 import dev.detsim.RunResult;
 import dev.detsim.Sim;
-import dev.detsim.core.world.WorldHooks;
+import dev.detsim.core.world.World;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -50,7 +50,7 @@ final class WarmUpWorld {
     }
 
     private static boolean hasNetwork() {
-        return ((WorldHooks) DetsimWorld.current()).world.networkDriver() != null;
+        return World.of(DetsimWorld.current()).drivers.network() != null;
     }
 
     private static void threads() throws Exception {

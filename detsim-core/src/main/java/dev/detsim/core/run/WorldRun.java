@@ -5,14 +5,14 @@ import dev.detsim.Node;
 import dev.detsim.RunResult;
 import dev.detsim.SimBody;
 import dev.detsim.StuckError;
-import dev.detsim.core.node.SimNodes;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.vm.Unblocker;
-import dev.detsim.core.world.SharedOutput;
-import dev.detsim.core.world.Watchdog;
-import dev.detsim.core.world.WatchedWorld;
 import dev.detsim.core.world.World;
+import dev.detsim.core.world.diagnostics.Outcome;
+import dev.detsim.core.world.diagnostics.Watchdog;
+import dev.detsim.core.world.diagnostics.WatchedWorld;
+import dev.detsim.core.world.output.SharedOutput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -35,15 +35,13 @@ final class WorldRun {
     private final RunOptions options;
     private final CountDownLatch over = new CountDownLatch(1);
     private final World world;
-    private final SimNodes nodes;
     private final WatchedWorld watched;
     private final Watchdog watchdog;
 
     private WorldRun(RunOptions options, @Nullable String host, Consumer<Node> prepare) {
         this.options = options;
-        world = new World(options, over::countDown);
-        nodes = new SimNodes(world, host, prepare);
-        watched = new WatchedWorld(world);
+        world = new World(options, host, prepare);
+        watched = world.watched();
         watchdog = new Watchdog(options.watchdog());
     }
 
@@ -60,16 +58,14 @@ final class WorldRun {
 
     private RunResult run(SimBody body) {
         DetsimObjectPaths old = DetsimObjectPaths.hand(body);
-        begin(world.hooks);
-        world.lookForRaces();
-        world.watchFields();
-        world.waitForDebugger();
+        begin(world.hooks());
+        world.enableDiagnostics();
         try {
             return await(body);
         } finally {
-            DetsimRaces.end(world.hooks);
-            DetsimWrites.end(world.hooks);
-            end(world.hooks);
+            DetsimRaces.end(world.hooks());
+            DetsimWrites.end(world.hooks());
+            end(world.hooks());
             DetsimObjectPaths.takeBack(old);
         }
     }
@@ -96,33 +92,33 @@ final class WorldRun {
     }
 
     private RunResult await(SimBody body) {
-        world.start(nodes, Devices.FACTORIES, new BodyThread(world, nodes, body));
+        world.start(Devices.FACTORIES, new BodyThread(world, body), over::countDown);
         Stuck stuck = awaitEnd() ? null : stuck();
         boolean ended = stuck == null || stop(stuck.error);
-        World.End end = world.outcome();
+        Outcome.End end = world.outcome.state();
         options.planFile().ifPresent(file -> write(file, PlanText.of(world.choices.asRun(), end.hash())));
-        if (world.diskDriver() != null) {
-            options.disksTo().ifPresent(directory -> world.diskDriver().writeTo(Path.of(directory)));
+        if (world.drivers.disks() != null) {
+            options.disksTo().ifPresent(directory -> world.drivers.disks().writeTo(Path.of(directory)));
         }
         Throwable failure = failure(stuck);
-        options.printing().file().ifPresent(file -> world.printedTo(Path.of(file)));
+        options.printing().file().ifPresent(file -> world.appendOutputTo(Path.of(file)));
         List<Leftover> leftovers = ended ? world.leftovers() : List.of(stuck.running);
         if (leftovers.isEmpty()) {
-            NativeMemory.free(world.hooks);
-            if (world.diskDriver() != null) {
-                world.diskDriver().worldEnded();
+            NativeMemory.free(world.hooks());
+            if (world.drivers.disks() != null) {
+                world.drivers.disks().worldEnded();
             }
         }
         RunResult whole = new RunResult(options.seed(), Optional.ofNullable(failure), end.steps(), end.nanos(),
                 end.hash(), world.recording(), new TreeMap<>(end.counters()), leftovers, world.races.found(),
                 world.tests.verdicts(failure), missingServers(failure));
-        return world.tests.failedBy(failure).map(whole::until).orElse(whole);
+        return world.outcome.momentOf(failure).map(whole::until).orElse(whole);
     }
 
     /** A failure may come from what is not in the world. */
     private List<String> missingServers(@Nullable Throwable failure) {
-        return failure == null || world.networkDriver() == null ? List.of()
-                : world.networkDriver().missing().stream().distinct().sorted().toList();
+        return failure == null || world.drivers.network() == null ? List.of()
+                : world.drivers.network().missing().stream().distinct().sorted().toList();
     }
 
     private static void write(String file, String plan) {
@@ -163,7 +159,7 @@ final class WorldRun {
         if (broken != null) {
             return broken;
         }
-        return stuck == null ? world.failure() : stuck.error;
+        return stuck == null ? world.outcome.failure() : stuck.error;
     }
 
     /** False if the watchdog gives the world up. */

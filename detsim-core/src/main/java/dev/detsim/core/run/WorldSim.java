@@ -24,29 +24,29 @@ final class WorldSim implements Sim {
     private final SimNodes nodes;
     private @Nullable Nemesis nemesis;
 
-    WorldSim(World world, SimNodes nodes) {
+    WorldSim(World world) {
         this.world = world;
-        this.nodes = nodes;
+        nodes = world.nodes;
     }
 
     private World here() {
-        world.checkInside("Sim");
+        world.threads.checkInside("Sim");
         return world;
     }
 
     @Override
     public long seed() {
-        return world.options().seed();
+        return world.options.seed();
     }
 
     @Override
     public Duration now() {
-        return Duration.ofNanos(world.now());
+        return Duration.ofNanos(world.clock.now());
     }
 
     @Override
     public long step() {
-        return world.steps();
+        return world.clock.steps();
     }
 
     private SimNodes addable() {
@@ -80,11 +80,11 @@ final class WorldSim implements Sim {
 
     @Override
     public Network network() {
-        if (here().networkDriver() == null) {
+        if (here().drivers.network() == null) {
             throw new IllegalStateException("the simulation has no network: add dev.detsim:detsim-net to the class"
                     + " path");
         }
-        return world.networkDriver();
+        return world.drivers.network();
     }
 
     @Override
@@ -92,9 +92,12 @@ final class WorldSim implements Sim {
         if (nemesis != null) {
             nemesis.stop();
         }
-        nemesis = new Nemesis(here(), requireNonNull(faults, "faults [null]: expected, for example, Faults.swarm()"),
-                nodes, nodes.checked(requireNonNull(targets, "fault targets [null]: expected a list of nodes")));
-        nemesis.start();
+        here();
+        requireNonNull(faults, "faults [null]: expected, for example, Faults.swarm()");
+        Nemesis next = new Nemesis(world.clock, world.choices, world.effects, world.drivers, world.log, nodes,
+                nodes.checked(requireNonNull(targets, "fault targets [null]: expected a list of nodes")));
+        next.start(world.options.plan(), faults);
+        nemesis = next;
     }
 
     @Override
@@ -104,8 +107,8 @@ final class WorldSim implements Sim {
             nemesis.stop();
             nemesis = null;
         }
-        if (world.networkDriver() != null) {
-            world.networkDriver().heal();
+        if (world.drivers.network() != null) {
+            world.drivers.network().heal();
         }
         nodes.nodes().forEach(Node::resume);
     }
@@ -117,7 +120,7 @@ final class WorldSim implements Sim {
 
     @Override
     public void always(String invariant, int every, BooleanSupplier holds) {
-        here().always(invariant, every, holds);
+        here().invariants.add(invariant, every, holds);
     }
 
     @Override
@@ -125,10 +128,10 @@ final class WorldSim implements Sim {
         here();
         requireNonNull(goal, "goal of eventually is [null]: expected a description of the condition");
         requireNonNull(holds, () -> "condition of eventually [" + goal + "] is [null]: expected a BooleanSupplier");
-        long deadline = world.now() + Span.nanos(within, () -> "timeout of eventually [" + goal + "] is");
+        long deadline = world.clock.now() + Span.nanos(within, () -> "timeout of eventually [" + goal + "] is");
         Goal wanted = new Goal(goal, holds);
         while (!wanted.isReached()) {
-            if (world.now() >= deadline) {
+            if (world.clock.now() >= deadline) {
                 throw wanted.missed(within);
             }
             Thread.sleep(POLL_MILLIS);
@@ -158,6 +161,6 @@ final class WorldSim implements Sim {
 
     @Override
     public void count(String counter, long delta) {
-        here().count(requireNonNull(counter, "counter [null]: expected a name"), delta);
+        here().log.count(requireNonNull(counter, "counter [null]: expected a name"), delta);
     }
 }

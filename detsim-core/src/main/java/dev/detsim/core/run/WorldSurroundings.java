@@ -4,7 +4,6 @@ import dev.detsim.InvariantViolation;
 import dev.detsim.api.Surroundings;
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.world.World;
-import dev.detsim.core.world.WorldHooks;
 import java.lang.StackWalker.StackFrame;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +22,8 @@ final class WorldSurroundings extends Surroundings {
 
     @Override
     protected boolean buggify() {
-        return DetsimWorld.current() instanceof WorldHooks h && !h.isInitializing()
-                && h.world.choices.buggify(h.world, site());
+        return World.of(DetsimWorld.current()) instanceof World world && !world.hooks().isInitializing()
+                && world.choices.buggify(site());
     }
 
     private static String site() {
@@ -43,7 +42,7 @@ final class WorldSurroundings extends Surroundings {
     protected void always(boolean holds, String what) {
         count("always ", what, 1);
         if (!holds && world() instanceof World world) {
-            world.fail(new InvariantViolation(what, world.steps()));
+            world.outcome.fail(new InvariantViolation(what, world.clock.steps()));
         }
     }
 
@@ -59,19 +58,19 @@ final class WorldSurroundings extends Surroundings {
 
     /** Folds nothing into the trace: the program takes the same course without its assertions. */
     private static void count(String kind, String what, long times) {
-        if (DetsimWorld.current() instanceof WorldHooks h) {
+        if (World.of(DetsimWorld.current()) instanceof World world) {
             if (what == null || what.isBlank()) {
                 throw new IllegalArgumentException("the name passed to Detsim." + kind.strip() + " is [" + what + "]:"
                         + " expected a description that identifies it in reports");
             }
-            h.world.count(kind + what, times);
+            world.log.count(kind + what, times);
         }
     }
 
     @Override
     protected <T> T escape(String why, Callable<T> call) throws Exception {
-        if (DetsimWorld.current() instanceof WorldHooks h) {
-            h.world.count(CounterNames.ESCAPES + why, 1);
+        if (World.of(DetsimWorld.current()) instanceof World world) {
+            world.log.count(CounterNames.ESCAPES + why, 1);
         }
         DetsimMode.enterReal();
         escaped(1, why);
@@ -96,12 +95,12 @@ final class WorldSurroundings extends Surroundings {
     @Override
     protected String where() {
         World world = world();
-        return world == null ? "" : world.where();
+        return world == null ? "" : world.log.position();
     }
 
     /** That of the calling carrier, in real mode as well. */
     private static @Nullable World world() {
         DetsimCarrier c = DetsimCarrier.current();
-        return c != null && c.home instanceof WorldHooks h ? h.world : null;
+        return c == null ? null : World.of(c.home);
     }
 }

@@ -5,9 +5,9 @@ import dev.detsim.SimBody;
 import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.vm.Debugger;
-import dev.detsim.core.world.LinePrefix;
-import dev.detsim.core.world.TestLog;
-import dev.detsim.core.world.WorldHooks;
+import dev.detsim.core.world.World;
+import dev.detsim.core.world.diagnostics.TestLog;
+import dev.detsim.core.world.output.LinePrefix;
 import java.lang.invoke.MethodHandles.Lookup;
 
 /** Runs worlds: what engines and {@link dev.detsim.Simulator} stand on. */
@@ -48,25 +48,25 @@ public final class Worlds {
 
     /** Takes the verdicts of a body that consists of several tests; to be called in its world. */
     public static TestLog tests() {
-        return ((WorldHooks) DetsimWorld.current()).world.tests;
+        return World.of(DetsimWorld.current()).tests;
     }
 
     /** Returns the settings of the plan that the caller's world runs; to be called in that world. */
     public static PlanSettings settings() {
-        return ((WorldHooks) DetsimWorld.current()).world.options().plan().settings();
+        return World.of(DetsimWorld.current()).options.plan().settings();
     }
 
     /** Tells the world of the caller, if there is one, that its test has failed by this, and cleans up next. */
     public static void failing(Throwable thrown) {
-        if (DetsimWorld.current() instanceof WorldHooks h) {
-            h.world.tests.failing(thrown);
+        if (World.of(DetsimWorld.current()) instanceof World world) {
+            world.outcome.testFailing(thrown);
         }
     }
 
     /** Checks the invariants of the caller's world, if there is one, before the test's teardown runs. */
     public static void beforeTeardown() {
-        if (DetsimWorld.current() instanceof WorldHooks h) {
-            h.world.tests.beforeTeardown();
+        if (World.of(DetsimWorld.current()) instanceof World world) {
+            world.invariants.checkBeforeTeardown();
         }
     }
 

@@ -24,7 +24,6 @@ public final class Turns {
     private final ReadySet ready = new ReadySet();
     private final WaitingLoops loops;
     private int atMonitor;
-    private long steps;
     /** The thread that has the next turn, or null if none was chosen yet. */
     private @Nullable ThreadState chosen;
 
@@ -61,7 +60,7 @@ public final class Turns {
 
     /** How many turns there were. */
     public long steps() {
-        return steps;
+        return clock.steps();
     }
 
     // the loop
@@ -87,8 +86,7 @@ public final class Turns {
         if (t.at == Point.GO_ON) {
             t.hasWaited();
         }
-        steps++;
-        clock.pass(pace.stepTime(t));
+        clock.step(pace.stepTime(t));
         trace.fold(Kind.STEP, t.number, clock.now());
         return t;
     }

@@ -9,10 +9,22 @@ public final class Clock {
     private static final int READ_TIME = 20;
     private final EventQueue timers = new EventQueue();
     private long now;
+    private long steps;
 
     /** Nanoseconds since the start; to ask takes no time. */
     public long now() {
         return now;
+    }
+
+    /** Returns the number of steps so far. */
+    public long steps() {
+        return steps;
+    }
+
+    /** Counts a step, and advances the time by its duration in nanoseconds. */
+    public void step(long nanos) {
+        steps++;
+        now += nanos;
     }
 
     /** The code under test reads it. */

@@ -16,7 +16,6 @@ public final class Baton {
     private static final Unsafe U = Unsafe.getUnsafe();
     private final Stepper stepper;
     private final Threads threads;
-    private final DetsimWorld world;
     private String name = "";
     private Consumer<DetsimCarrier> loop;
     private final ArrayDeque<DetsimCarrier> spares = new ArrayDeque<>();
@@ -27,7 +26,6 @@ public final class Baton {
     Baton(Stepper stepper, Threads threads) {
         this.stepper = stepper;
         this.threads = threads;
-        world = threads.world();
     }
 
     /** The carrier that runs at the moment. */
@@ -36,7 +34,7 @@ public final class Baton {
     }
 
     /** Starts the first carrier: whichever has the baton runs {@code loop}. */
-    public void start(String carriers, Consumer<DetsimCarrier> loop) {
+    void start(String carriers, Consumer<DetsimCarrier> loop) {
         name = carriers;
         this.loop = loop;
         give(newCarrier());
@@ -48,7 +46,7 @@ public final class Baton {
 
     /** A carrier that runs {@code body}, which is to wait for the baton; {@code stackSize} is 0 for that of any thread. */
     DetsimCarrier newCarrier(long stackSize, Runnable body) {
-        DetsimCarrier made = PooledCarrier.begin(world, name + "-" + carriers.size(), stackSize, body);
+        DetsimCarrier made = PooledCarrier.begin(threads.world(), name + "-" + carriers.size(), stackSize, body);
         carriers.add(made);
         return made;
     }
@@ -91,7 +89,7 @@ public final class Baton {
         give(spares.isEmpty() ? newCarrier() : spares.pop());
         awaitReturn(me);
         me.current = t;
-        me.inside = world;
+        me.inside = threads.world();
         DetsimNativeCalls.resume(me);
         if (timer != null) {
             timer.cancel();

@@ -7,6 +7,7 @@ import dev.detsim.core.trace.Point;
 import dev.detsim.core.trace.Trace;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +18,7 @@ public final class Stepper {
     /** So many spins are a step: the loop looks at limits and invariants. */
     private static final int SPINS = 1 << 16;
     /** The time of the world. */
-    public final Clock clock = new Clock();
+    public final Clock clock;
     /** Who runs next. */
     public final Turns turns;
     /** What threads may access before others run. */
@@ -29,8 +30,8 @@ public final class Stepper {
     /** What ends threads. */
     public final Unwinder unwinder;
     private final Threads threads;
-    private final Course course;
-    private final Inbox inbox;
+    private Course course;
+    private final Inbox inbox = new Inbox();
     private final boolean plain;
     private final DeepCarriers deep;
     private final DetsimVirtualThreads kernel = DetsimVirtualThreads.get();
@@ -42,12 +43,11 @@ public final class Stepper {
     /** Set to end the loop on all carriers; by the watchdog, too, for a world that it has given up. */
     private volatile boolean finished;
 
-    /** The loop for the threads of a world, whose turns are folded into {@code trace}. */
-    public Stepper(Threads threads, Schedule schedule, Trace trace, Course course) {
+    /** The loop for the threads of a world, whose turns are folded into {@code trace}; see {@link DetsimWorld#plain} for {@code plain}. */
+    public Stepper(Threads threads, Clock clock, Schedule schedule, Trace trace, boolean plain) {
         this.threads = threads;
-        this.course = course;
-        inbox = ((HasInbox) threads.world()).inbox();
-        plain = threads.world().plain();
+        this.clock = clock;
+        this.plain = plain;
         turns = new Turns(schedule, clock, trace, inbox::hasArrived);
         accesses = new Accesses(this, schedule.accesses());
         baton = new Baton(this, threads);
@@ -55,14 +55,20 @@ public final class Stepper {
         unwinder = new Unwinder(this, threads);
     }
 
-    /** Virtual time since the start, in nanoseconds. */
-    public long now() {
-        return clock.now();
+    /** Starts the first carrier. Each carrier that gets the baton runs {@code body}, which must call {@link #loop}. */
+    public void start(Course course, String carrierName, Consumer<DetsimCarrier> body) {
+        this.course = course;
+        baton.start(carrierName, body);
     }
 
-    /** How many steps there were. */
-    public long steps() {
-        return turns.steps();
+    /** Returns the inbox for threads whose monitor has become free. */
+    public Inbox inbox() {
+        return inbox;
+    }
+
+    /** Returns whether steps use only the JDK's own methods. */
+    public boolean isPlain() {
+        return plain;
     }
 
     /** A read of the clock by a simulated thread: a loop on time must end. False if the thread waits for something else. */

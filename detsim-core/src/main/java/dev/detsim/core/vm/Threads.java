@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The live threads of a world, in the order in which they were made, and how new ones come to be. */
 public final class Threads {
-    private final DetsimWorld world;
+    private DetsimWorld world;
     private final long seed;
     /** The numbers of all processes that there were. */
     private final List<Numbers> numbers = new ArrayList<>();
@@ -23,9 +23,13 @@ public final class Threads {
     private boolean launching;
 
     /** No threads yet. */
-    public Threads(DetsimWorld world, long seed) {
-        this.world = world;
+    public Threads(long seed) {
         this.seed = seed;
+    }
+
+    /** Sets the world that the JVM knows these threads by. Call once, before the first thread is created. */
+    public void attachTo(DetsimWorld world) {
+        this.world = world;
     }
 
     /** Their world, as the JVM sees it. */
@@ -37,6 +41,15 @@ public final class Threads {
     public @Nullable SimThread running() {
         DetsimCarrier c = DetsimCarrier.current();
         return c == null || c.home != world ? null : (SimThread) c.current;
+    }
+
+    /** Throws unless the caller is a thread of this world, or its loop; {@code what} names the object that the caller used. */
+    public void checkInside(String what) {
+        DetsimCarrier c = DetsimCarrier.current();
+        if (c == null || c.home != world) {
+            throw new IllegalStateException(what + " was used outside its simulation: use it in the test method, or"
+                    + " in threads that the test method starts");
+        }
     }
 
     /** The numbers of a new process, the {@code run}-th of a node. */

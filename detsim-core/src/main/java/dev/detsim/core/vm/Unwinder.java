@@ -1,6 +1,7 @@
 package dev.detsim.core.vm;
 
 import dev.detsim.Leftover;
+import dev.detsim.core.process.ProcessKilled;
 import dev.detsim.core.process.SimProcess;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,7 @@ public final class Unwinder {
     private final List<Leftover> givenUp = new ArrayList<>();
     /** The threads that are to end, by their numbers. */
     private final NavigableMap<Integer, SimThread> dying = new TreeMap<>();
+    private final ProcessKilled death = new ProcessKilled();
     private boolean pending;
 
     Unwinder(Stepper stepper, Threads threads) {
@@ -109,11 +111,18 @@ public final class Unwinder {
     }
 
     /** The error that ends a dead thread; one that has met it too often never comes back from here. */
-    public Error deathOf(SimThread t, Error error) {
+    public Error deathOf(SimThread t) {
         if (++t.deaths > MOST_DEATHS) {
             giveUp(t);
             kernel.abandonSelf(t);
         }
-        return error;
+        return death;
+    }
+
+    /** Ends the calling thread if its process was killed. */
+    public void endIfDead(SimThread t) {
+        if (t.dead) {
+            throw deathOf(t);
+        }
     }
 }

@@ -8,6 +8,7 @@ import dev.detsim.core.vm.LockGraph;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Snapshot;
 import dev.detsim.core.vm.ThreadReport;
+import dev.detsim.core.vm.Threads;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -19,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 final class ProcessBeans implements DetsimBeans {
     /** Where a thread begins to ask. */
     private static final String ASKING = "java.lang.DetsimThreadBeanHooks";
-    private final World world;
+    private final Threads threads;
     private final SimProcess process;
 
-    ProcessBeans(World world, SimProcess process) {
-        this.world = world;
+    ProcessBeans(Threads threads, SimProcess process) {
+        this.threads = threads;
         this.process = process;
     }
 
@@ -78,7 +79,7 @@ final class ProcessBeans implements DetsimBeans {
     }
 
     private LockGraph graph() {
-        return new LockGraph(world.threads.list());
+        return new LockGraph(threads.list());
     }
 
     private static <T> T real(Supplier<T> look) {

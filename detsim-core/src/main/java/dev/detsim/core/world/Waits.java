@@ -1,9 +1,12 @@
 package dev.detsim.core.world;
 
+import dev.detsim.core.schedule.Turns;
 import dev.detsim.core.schedule.WakeUps;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Location;
 import dev.detsim.core.vm.SimThread;
+import dev.detsim.core.vm.Threads;
+import dev.detsim.core.world.diagnostics.EventLog;
 import java.lang.StackWalker.StackFrame;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -16,34 +19,34 @@ final class Waits extends DetsimWaits {
             "java\\.lang\\.(Object|VirtualThread|System\\$1|Detsim.*)|java\\.util\\.concurrent\\.locks\\.LockSupport|"
                     + Waits.class.getName());
     private static final Pattern OURS = Pattern.compile("dev\\.detsim\\.(core|fs|net|natives|runner|junit)\\..*");
-    private final World world;
+    private final Threads threads;
+    private final Turns turns;
+    private final EventLog events;
     private final WakeUps wakeUps;
 
-    Waits(World world) {
-        this(world, WakeUps.of(world.options.plan()));
-    }
-
-    private Waits(World world, WakeUps wakeUps) {
+    Waits(Threads threads, Turns turns, EventLog events, WakeUps wakeUps) {
         super(wakeUps.any());
-        this.world = world;
+        this.threads = threads;
+        this.turns = turns;
+        this.events = events;
         this.wakeUps = wakeUps;
     }
 
     @Override
     public boolean blocksCarrier(boolean on) {
-        SimThread t = world.running();
-        return t != null && world.stepper.turns.blocksCarrier(t.state, on);
+        SimThread t = threads.running();
+        return t != null && turns.blocksCarrier(t.state, on);
     }
 
     /** The waits of the program alone: those of the JDK have a loop around them, and turns of it would only take time. */
     @Override
     public boolean endsForNoReason() {
-        SimThread t = world.running();
+        SimThread t = threads.running();
         if (t == null || t.dead || !t.makesRoom() || !wakeUps.isDue()) {
             return false;
         }
         Optional<StackFrame> waiting = waiting();
-        waiting.ifPresent(frame -> world.event(Kind.WAKE_UP, t.process.host().name(),
+        waiting.ifPresent(frame -> events.add(Kind.WAKE_UP, t.process.host().name(),
                 () -> "has a spurious wakeup at " + Location.brief(frame.toStackTraceElement())));
         return waiting.isPresent();
     }

@@ -34,6 +34,8 @@ enum WayOut {
             "java.net.StandardSocketOptions"),
     /** No driver. */
     NO_NETWORK("add dev.detsim:detsim-net to the class path", "the network"),
+    /** The module detsim-natives is missing. */
+    NO_NATIVES("add dev.detsim:detsim-natives to the class path", "the native library"),
     /** No driver. */
     NO_DISK("add dev.detsim:detsim-fs to the class path", "the disk");
 

@@ -2,12 +2,12 @@ package dev.detsim.core.world;
 
 import dev.detsim.Node;
 import dev.detsim.core.driver.DriverContext;
-import dev.detsim.core.driver.DriverFactory;
 import dev.detsim.core.driver.Host;
 import dev.detsim.core.driver.Owner;
 import dev.detsim.core.driver.Reason;
 import dev.detsim.core.driver.WaitQueue;
 import dev.detsim.core.plan.EveryLoss;
+import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.process.ProcessKilled;
 import dev.detsim.core.random.Draws;
@@ -19,7 +19,15 @@ import dev.detsim.core.trace.Point;
 import dev.detsim.core.trace.TraceEvent.Reach;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.StackFinder;
+import dev.detsim.core.vm.Stepper;
 import dev.detsim.core.vm.ThreadQueue;
+import dev.detsim.core.vm.Threads;
+import dev.detsim.core.world.diagnostics.EventLog;
+import dev.detsim.core.world.diagnostics.Outcome;
+import dev.detsim.core.world.diagnostics.RunLog;
+import dev.detsim.core.world.injection.Effects;
+import dev.detsim.core.world.lifecycle.Nodes;
+import dev.detsim.core.world.lifecycle.Processes;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
@@ -31,105 +39,117 @@ import org.jspecify.annotations.Nullable;
 /** The implementation of {@link DriverContext}. */
 final class WorldContext implements DriverContext {
     private static final Reason WORKS = new Reason("simulated disk or network latency", false);
-    private final World world;
+    private final RunOptions options;
+    private final Threads threads;
+    private final Stepper stepper;
+    private final SchedulingPoints points;
+    private final ProgramClocks clocks;
+    private final Effects effects;
+    private final Processes processes;
+    private final Nodes nodes;
+    private final RunLog log;
+    private final EventLog events;
+    private final Outcome outcome;
     private final WaitQueue working;
 
-    private WorldContext(World world) {
-        this.world = world;
-        working = newQueue(() -> WORKS, true);
-    }
-
-    /** Gives the world its devices. */
-    static void install(World world, List<DriverFactory> factories) {
-        WorldContext context = new WorldContext(world);
-        for (DriverFactory f : factories) {
-            world.disks = world.disks != null ? world.disks : f.disks(context);
-            world.network = world.network != null ? world.network : f.network(context);
-        }
+    WorldContext(RunOptions options, Threads threads, Stepper stepper, SchedulingPoints points, ProgramClocks clocks,
+            Effects effects, Processes processes, Nodes nodes, RunLog log, EventLog events, Outcome outcome) {
+        this.options = options;
+        this.threads = threads;
+        this.stepper = stepper;
+        this.points = points;
+        this.clocks = clocks;
+        this.effects = effects;
+        this.processes = processes;
+        this.nodes = nodes;
+        this.log = log;
+        this.events = events;
+        this.outcome = outcome;
+        working = new ThreadQueue(threads, stepper.clock, () -> WORKS, true);
     }
 
     @Override
     public RunPlan plan() {
-        return world.options.plan();
+        return options.plan();
     }
 
     @Override
     public Optional<EveryLoss> losses() {
-        return world.options.losses();
+        return options.losses();
     }
 
     @Override
     public long now() {
-        return world.now();
+        return stepper.clock.now();
     }
 
     @Override
     public void showTime(long time) {
-        world.date.show(time);
+        clocks.show(time);
     }
 
     @Override
     public long wallClock() {
-        return world.wallClock(world.now());
+        return clocks.peekWallClock();
     }
 
     @Override
     public TimerEntry after(long delay, Runnable action) {
-        return world.after(delay, action);
+        return stepper.clock.after(delay, action);
     }
 
     @Override
     public Draws draws(String purpose) {
-        return new Draws(world.options.plan().key(), purpose);
+        return new Draws(options.plan().key(), purpose);
     }
 
     @Override
     public void fold(Kind kind, long value) {
-        world.fold(kind, value);
+        log.fold(kind, value);
     }
 
     @Override
     public void fold(Kind kind, byte[] bytes, int from, int length) {
-        world.fold(kind, bytes, from, length);
+        log.fold(kind, bytes, from, length);
     }
 
     @Override
     public Owner process() {
-        return world.processes.current();
+        return processes.current();
     }
 
     @Override
     public List<Host> hosts() {
-        return world.nodes().hosts();
+        return nodes.hosts();
     }
 
     @Override
     public Host hostNamed(String name) {
-        return world.nodes().named(name);
+        return nodes.named(name);
     }
 
     @Override
     public Host hostAt(InetAddress address) {
-        return world.nodes().at(address);
+        return nodes.at(address);
     }
 
     @Override
     public Host hostOf(Node node) {
-        return world.nodes().hostOf(node);
+        return nodes.hostOf(node);
     }
 
     @Override
     public <T> @Nullable T ask(String what, Supplier<T> question) {
-        SimThread t = world.running();
+        SimThread t = threads.running();
         if (t != null) {
             t.wholeSteps++;
         }
         try {
-            return world.processes.spawnIn(world.nodes().test(), question);
+            return processes.spawnIn(processes.body(), question);
         } catch (ProcessKilled e) {
             throw e;
         } catch (RuntimeException | Error e) {
-            world.fail(new IllegalStateException(what + " threw: " + e, e));
+            outcome.fail(new IllegalStateException(what + " threw: " + e, e));
             return null;
         } finally {
             if (t != null) {
@@ -145,20 +165,23 @@ final class WorldContext implements DriverContext {
 
     @Override
     public void point(Point at, Supplier<String> what) {
-        world.effects.next(what);
-        world.point(at);
+        effects.next(what);
+        points.beforeEffect(at);
     }
 
     @Override
     public void moved() {
-        world.moved();
+        SimThread t = threads.running();
+        if (t != null) {
+            t.state.moved();
+        }
     }
 
     @Override
     public void work(LongSupplier nanos) {
-        SimThread t = world.running();
+        SimThread t = threads.running();
         long time = t.initializer() == null ? nanos.getAsLong() : 0;
-        if (time > 0 && !world.stepper.completesAtOnce(t, time)) {
+        if (time > 0 && !stepper.completesAtOnce(t, time)) {
             working.await(time, false);
         }
     }
@@ -179,56 +202,55 @@ final class WorldContext implements DriverContext {
     }
 
     private WaitQueue newQueue(Supplier<Reason> reason, boolean pins) {
-        return new ThreadQueue(world.threads, world.stepper.clock, reason, pins);
+        return new ThreadQueue(threads, stepper.clock, reason, pins);
     }
 
     @Override
     public void timedOut(Supplier<Reason> waited) {
-        if (world.log.isRecording()) {
-            SimThread t = world.running();
-            Location location = new StackFinder(world.threads).whereabouts(t).locationWithCaller();
-            world.event(Kind.TIMEOUT, t.process.host().name(), t,
+        if (events.isRecording()) {
+            SimThread t = threads.running();
+            Location location = new StackFinder(threads).whereabouts(t).locationWithCaller();
+            events.add(Kind.TIMEOUT, t.process.host().name(), t,
                     () -> new Payload.Timeout(waited.get().words(), location));
         }
     }
 
     @Override
     public void effective(String fault) {
-        world.count("effective." + fault, 1);
+        log.count("effective." + fault, 1);
     }
 
     @Override
     public LongConsumer counter(String name) {
-        return world.log.counter(name);
+        return log.counter(name);
     }
 
     @Override
     public void count(String counter, long delta) {
-        world.count(counter, delta);
+        log.count(counter, delta);
     }
 
     @Override
     public void emit(Kind kind, Supplier<Payload> payload) {
-        SimThread t = world.running();
-        world.event(kind, t == null ? "" : world.processes.current().host().name(), t, payload);
+        SimThread t = threads.running();
+        events.add(kind, t == null ? "" : processes.current().host().name(), t, payload);
     }
 
     @Override
     public void emit(Kind kind, int host, Supplier<Payload> payload) {
-        world.event(kind, world.nodes().hosts().get(host).name(), world.running(), payload);
+        events.add(kind, nodes.hosts().get(host).name(), threads.running(), payload);
     }
 
     @Override
     public boolean isRecording() {
-        return world.log.isRecording();
+        return events.isRecording();
     }
 
     @Override
     public void packet(int from, int to, long arrival, Supplier<Payload> detail) {
-        if (world.log.isRecording()) {
-            String peer = to < 0 ? "" : world.nodes().hosts().get(to).name();
-            world.log.event(world.stepper, world.nodes().hosts().get(from).name(), world.running(), Kind.PACKET,
-                    detail,
+        if (events.isRecording()) {
+            String peer = to < 0 ? "" : nodes.hosts().get(to).name();
+            events.add(Kind.PACKET, nodes.hosts().get(from).name(), threads.running(), detail,
                     new Reach(peer, arrival));
         }
     }

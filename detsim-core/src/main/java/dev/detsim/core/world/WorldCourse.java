@@ -3,35 +3,40 @@ package dev.detsim.core.world;
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.vm.Course;
 import dev.detsim.core.vm.SimThread;
+import dev.detsim.core.world.diagnostics.RunLog;
+import dev.detsim.core.world.injection.HeldThreads;
+import dev.detsim.core.world.lifecycle.Lifecycle;
 
 /** What the loop of the threads asks their world, and tells it. */
 final class WorldCourse implements Course {
-    private final World world;
+    private final Lifecycle lifecycle;
     private final HeldThreads heldThreads;
+    private final RunLog log;
 
-    WorldCourse(World world) {
-        this.world = world;
-        heldThreads = new HeldThreads(world, world.choices.schedule().holdUps());
+    WorldCourse(Lifecycle lifecycle, HeldThreads heldThreads, RunLog log) {
+        this.lifecycle = lifecycle;
+        this.heldThreads = heldThreads;
+        this.log = log;
     }
 
     @Override
     public boolean isEnding() {
-        return world.isEnding();
+        return lifecycle.isEnding();
     }
 
     @Override
     public boolean isCalm() {
-        return world.isCalm();
+        return lifecycle.isIdle();
     }
 
     @Override
     public void afterStep() {
-        world.afterStep();
+        lifecycle.afterStep();
     }
 
     @Override
     public void stalled() {
-        world.stalled();
+        lifecycle.stalled();
     }
 
     @Override
@@ -41,6 +46,6 @@ final class WorldCourse implements Course {
 
     @Override
     public void wokenFromOutside() {
-        world.count(CounterNames.OUTSIDE_WAKEUPS, 1);
+        log.count(CounterNames.OUTSIDE_WAKEUPS, 1);
     }
 }

@@ -1,4 +1,4 @@
-/** One run: its course, processes, invariants and reports. */
+/** The assembly of one run, and its adapters to the hooks, the scheduler and the drivers. */
 @NullMarked
 package dev.detsim.core.world;
 

@@ -1,6 +1,6 @@
 package dev.detsim.junit.suite;
 
-import dev.detsim.core.world.TestLog;
+import dev.detsim.core.world.diagnostics.TestLog;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -5,7 +5,7 @@ import dev.detsim.core.run.EarlyClasses;
 import dev.detsim.core.run.RewriteGaps;
 import dev.detsim.core.run.RewrittenClasses;
 import dev.detsim.core.run.Worlds;
-import dev.detsim.core.world.Causes;
+import dev.detsim.core.world.diagnostics.Causes;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;

@@ -1,6 +1,6 @@
 package dev.detsim.runner.jvm;
 
-import dev.detsim.core.world.WaitsForDebugger;
+import dev.detsim.core.world.diagnostics.WaitsForDebugger;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -63,7 +63,7 @@ class DeterminismRulesTest {
     @Test
     void nothingPrints() {
         noClasses().that(resideInAnyPackage(SIMULATOR).and(not(named("dev.detsim.core.run.Agents")))
-                .and(not(named("dev.detsim.core.world.SharedOutput")))).should()
+                .and(not(named("dev.detsim.core.world.output.SharedOutput")))).should()
                 .accessField(System.class, "out")
                 .orShould().accessField(System.class, "err").check(Product.CLASSES);
     }

@@ -6,7 +6,7 @@ import com.sun.jdi.ReferenceType;
 import com.sun.jdi.request.BreakpointRequest;
 import com.sun.jdi.request.EventRequest;
 import com.sun.jdi.request.StepRequest;
-import dev.detsim.core.world.Watchdog;
+import dev.detsim.core.world.diagnostics.Watchdog;
 import dev.detsim.core.world.World;
 import dev.detsim.tests.jvm.AnotherJvm;
 import java.util.List;

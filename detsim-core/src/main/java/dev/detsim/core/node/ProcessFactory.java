@@ -1,0 +1,79 @@
+package dev.detsim.core.node;
+
+import dev.detsim.core.driver.FileTable;
+import dev.detsim.core.driver.Host;
+import dev.detsim.core.process.FileLimit;
+import dev.detsim.core.process.Numbers;
+import dev.detsim.core.process.ProcessId;
+import dev.detsim.core.process.Region;
+import dev.detsim.core.process.Settings;
+import dev.detsim.core.process.SimProcess;
+import dev.detsim.core.time.Clock;
+import dev.detsim.core.time.NodeClock;
+import dev.detsim.core.time.StartDate;
+import dev.detsim.core.trace.Kind;
+import dev.detsim.core.vm.Threads;
+import dev.detsim.core.world.diagnostics.EventLog;
+import dev.detsim.core.world.lifecycle.Processes;
+import org.jspecify.annotations.Nullable;
+
+/** The factory for the processes of a world. It chooses each process's id and limit of open files from the seed. */
+public final class ProcessFactory {
+    private final long key;
+    private final StartDate date;
+    private final Clock clock;
+    private final Threads threads;
+    private final Processes processes;
+    private final EventLog events;
+    private final DetsimHolderTable bodyStatics;
+
+    /** Creates the factory. All processes share the static fields of {@code testClass}, if it is not null. */
+    public ProcessFactory(long key, StartDate date, Clock clock, Threads threads, Processes processes, EventLog events,
+            @Nullable String testClass) {
+        this.key = key;
+        this.date = date;
+        this.clock = clock;
+        this.threads = threads;
+        this.processes = processes;
+        this.events = events;
+        bodyStatics = DetsimHolderTable.ofBody(testClass);
+    }
+
+    /** Creates a machine whose locale and time zone are chosen from the seed. */
+    Machine newMachine(Host host) {
+        return new Machine(host, new Settings(host.name(), Region.drawn(key)), new NodeClock());
+    }
+
+    /** Creates the process of the test body. It has no limit of open files, because it may run the clients of all nodes. */
+    SimProcess newBody(Machine machine, int incarnation) {
+        SimProcess body = create(machine, incarnation, bodyStatics,
+                ProcessId.ofBody(machine.host().number(), incarnation), new FileTable());
+        body.logging = new DetsimLogging(bodyStatics, null);
+        processes.setBody(body);
+        Region region = machine.settings().region();
+        if (!region.equals(Region.USUAL)) {
+            events.add(Kind.PROCESS, machine.host().name(), () -> "starts with " + region);
+        }
+        return body;
+    }
+
+    /** Creates a process of a node; {@code incarnation} is 1 for the node's first process. */
+    SimProcess newProcess(Machine machine, int incarnation) {
+        String node = machine.host().name();
+        DetsimHolderTable statics = bodyStatics.beside();
+        ProcessId id = ProcessId.drawn(key, machine.host().number(), incarnation,
+                () -> events.add(Kind.PROCESS, node, () -> "sees process ID 1, as in a container"));
+        FileTable files = FileLimit.drawn(key,
+                limit -> events.add(Kind.PROCESS, node, () -> "reaches its limit of " + limit + " open files"));
+        SimProcess process = create(machine, incarnation, statics, id, files);
+        process.logging = new DetsimLogging(statics, processes.body().logging);
+        return process;
+    }
+
+    private SimProcess create(Machine machine, int incarnation, DetsimHolderTable statics, ProcessId id,
+            FileTable files) {
+        Numbers numbers = threads.numbersOf(machine.host().name(), incarnation);
+        return new SimProcess(machine.host(), incarnation, statics, machine.settings(),
+                new SimProcess.Birth(id, numbers, machine.clock(), date, clock.now(), files));
+    }
+}

@@ -1,0 +1,45 @@
+package dev.detsim.core.world;
+
+import dev.detsim.EscapeError;
+import dev.detsim.core.driver.DiskDriver;
+import dev.detsim.core.driver.InstalledDrivers;
+import dev.detsim.core.driver.NetworkDriver;
+import dev.detsim.core.world.diagnostics.Outcome;
+
+/** The guard against calls that the simulation cannot control, including the use of a device whose driver is missing. */
+final class Escapes {
+    private final InstalledDrivers drivers;
+    private final Outcome outcome;
+
+    Escapes(InstalledDrivers drivers, Outcome outcome) {
+        this.drivers = drivers;
+        this.outcome = outcome;
+    }
+
+    /** Fails the run, and returns the error for the caller to throw. */
+    EscapeError refuse(String call) {
+        EscapeError error = new EscapeError(call, WayOut.of(call));
+        outcome.fail(error);
+        return error;
+    }
+
+    NetworkDriver requireNetwork() {
+        NetworkDriver network = drivers.network();
+        if (network == null) {
+            throw refuse("the network (detsim-net is not on the class path)");
+        }
+        return network;
+    }
+
+    boolean hasDisks() {
+        return drivers.disks() != null;
+    }
+
+    DiskDriver requireDisks() {
+        DiskDriver disks = drivers.disks();
+        if (disks == null) {
+            throw refuse("the disk (detsim-fs is not on the class path)");
+        }
+        return disks;
+    }
+}

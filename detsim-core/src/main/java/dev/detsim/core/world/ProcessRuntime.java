@@ -1,0 +1,123 @@
+package dev.detsim.core.world;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.detsim.core.plan.RunPlan;
+import dev.detsim.core.process.SimProcess;
+import dev.detsim.core.trace.Kind;
+import dev.detsim.core.vm.SimThread;
+import dev.detsim.core.vm.Stepper;
+import dev.detsim.core.vm.Threads;
+import dev.detsim.core.world.diagnostics.EventLog;
+import dev.detsim.core.world.lifecycle.Nodes;
+import dev.detsim.core.world.lifecycle.Processes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ForkJoinPool;
+import org.jspecify.annotations.Nullable;
+
+/** The JVM as the calling process sees it: its processors, threads, common pool, management beans and static JDK fields. */
+final class ProcessRuntime extends DetsimRuntime {
+    private static final String PARALLELISM = "java.util.concurrent.ForkJoinPool.common.parallelism";
+    /** The parallelism that {@code CompletableFuture} gives a common pool without threads. */
+    private static final int MIN_ASYNC_PARALLELISM = 2;
+    private static final String LOGGERS = "java/util/logging/";
+    private final int processors;
+    private final Threads threads;
+    private final Stepper stepper;
+    private final Processes processes;
+    private final Nodes nodes;
+    private final EventLog events;
+    private final List<Object> retained = new ArrayList<>();
+    private boolean reportedProcessors;
+
+    ProcessRuntime(int processors, Threads threads, Stepper stepper, Processes processes, Nodes nodes,
+            EventLog events) {
+        this.processors = processors;
+        this.threads = threads;
+        this.stepper = stepper;
+        this.processes = processes;
+        this.nodes = nodes;
+        this.events = events;
+    }
+
+    @Override
+    public int processors() {
+        return processors;
+    }
+
+    /** Also records an unusual number as an event, the first time that the program sees it. */
+    @Override
+    public int availableProcessors() {
+        if (!reportedProcessors && processors != RunPlan.USUAL_PROCESSORS) {
+            reportedProcessors = true;
+            events.add(Kind.PROCESS, processes.current().host().name(),
+                    () -> "sees " + processors + (processors == 1 ? " processor" : " processors"));
+        }
+        return processors;
+    }
+
+    @Override
+    public Thread[] liveThreads() {
+        return Threads.platformThreadsOf(processes.current()).toArray(Thread[]::new);
+    }
+
+    @Override
+    public ForkJoinPool commonPool() {
+        SimProcess process = processes.current();
+        if (process.pool() == null) {
+            int wanted = Integer.getInteger(PARALLELISM, Math.max(1, processors - 1));
+            process.pool(DetsimPoolHooks.newCommonPool(wanted > 0 ? wanted : MIN_ASYNC_PARALLELISM));
+        }
+        return process.pool();
+    }
+
+    @Override
+    public DetsimBeans beans() {
+        return new ProcessBeans(threads, processes.current());
+    }
+
+    /**
+     * A shared class initializer sees the real fields of its own class, and the real loggers, because its class may keep a logger for all
+     * worlds. It gets throwaway copies of all other fields.
+     */
+    @Override
+    public @Nullable DetsimStaticFields ownerOf(String field) {
+        SimThread thread = threads.running();
+        if (thread == null || thread.initializer() == null) {
+            return processes.current().fields();
+        }
+        boolean real = field.startsWith(LOGGERS) || thread.initializes(field.substring(0, field.lastIndexOf('.')));
+        return real ? null : thread.initializer().fieldsIn(processes.current());
+    }
+
+    @Override
+    public void retain(Object referent) {
+        retained.add(referent);
+    }
+
+    @Override
+    public void exit(int status, boolean runsHooks) {
+        SimThread caller = requireNonNull(threads.running());
+        stepper.unwinder.endIfDead(caller);
+        nodes.exit(caller, status, runsHooks);
+    }
+
+    /** Creates the simulated thread for a new virtual thread of the calling process. */
+    SimThread adopt(Thread vehicle, Runnable target) {
+        SimThread thread = threads.adopt(vehicle, target, processes.current(), processors);
+        stepper.created(thread);
+        return thread;
+    }
+
+    /** Removes a thread that has ended, which may end its process. */
+    void threadEnded(SimThread thread) {
+        stepper.turns.ended(thread.state);
+        threads.unlink(thread);
+        nodes.threadEnded(thread);
+    }
+
+    SimProcess process() {
+        return processes.current();
+    }
+}

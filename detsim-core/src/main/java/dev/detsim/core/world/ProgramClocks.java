@@ -1,0 +1,72 @@
+package dev.detsim.core.world;
+
+import dev.detsim.core.process.Uptime;
+import dev.detsim.core.time.StartDate;
+import dev.detsim.core.vm.SimThread;
+import dev.detsim.core.vm.Stepper;
+import dev.detsim.core.vm.Threads;
+import org.jspecify.annotations.Nullable;
+
+/** The JDK's clocks as simulated programs read them. All times are in nanoseconds. */
+final class ProgramClocks {
+    /** The value of {@code System.nanoTime} in shared class initializers, whose classes outlive the world. */
+    private static final long INITIALIZER_NANOS = 1_000_000_000L;
+    private final StartDate date;
+    private final Threads threads;
+    private final Stepper stepper;
+    private final SchedulingPoints points;
+    /** The initial value of {@code System.nanoTime}. It is equal on all nodes, so that a test can compare their readings. */
+    private final long uptime;
+
+    ProgramClocks(long key, StartDate date, Threads threads, Stepper stepper, SchedulingPoints points) {
+        this.date = date;
+        this.threads = threads;
+        this.stepper = stepper;
+        this.points = points;
+        uptime = Uptime.drawn(key);
+    }
+
+    /** Reads {@code System.nanoTime}. */
+    long nanoTime() {
+        SimThread reader = threads.running();
+        long now = read(reader);
+        return isInitializing(reader) ? INITIALIZER_NANOS : uptime + now;
+    }
+
+    /** Reads the time since 1970. */
+    long wallClock() {
+        SimThread reader = threads.running();
+        long now = read(reader);
+        if (isInitializing(reader)) {
+            return DetsimWorld.EPOCH_MILLIS * 1_000_000;
+        }
+        date.ask();
+        return wallClockAt(reader, now);
+    }
+
+    /** Returns the wall clock of the caller's node for a driver. Unlike a read by the program, this takes no time. */
+    long peekWallClock() {
+        return wallClockAt(threads.running(), stepper.clock.now());
+    }
+
+    /** Notes that the program sees this time since 1970, such as that of a file. */
+    void show(long time) {
+        date.show(time);
+    }
+
+    private long wallClockAt(@Nullable SimThread reader, long now) {
+        return date.at(reader == null ? now : reader.process.clock().at(now));
+    }
+
+    /** Returns the virtual time. A thread that does nothing but read the clock is treated as spinning. */
+    private long read(@Nullable SimThread reader) {
+        if (!stepper.readClock(reader)) {
+            points.spin();
+        }
+        return stepper.clock.now();
+    }
+
+    private static boolean isInitializing(@Nullable SimThread thread) {
+        return thread != null && thread.initializer() != null;
+    }
+}

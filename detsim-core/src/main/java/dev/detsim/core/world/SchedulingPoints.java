@@ -1,0 +1,89 @@
+package dev.detsim.core.world;
+
+import dev.detsim.core.trace.Point;
+import dev.detsim.core.vm.SimThread;
+import dev.detsim.core.vm.Stepper;
+import dev.detsim.core.vm.Threads;
+import org.jspecify.annotations.Nullable;
+
+/** The scheduling points of the calling thread, where it may be preempted, and where it ends if its process was killed. */
+final class SchedulingPoints {
+    /** Spin limit for a killed thread. JDK locks spin less, so they are never interrupted. */
+    private static final int MAX_DEAD_SPINS = 1 << 14;
+    private final Threads threads;
+    private final Stepper stepper;
+
+    SchedulingPoints(Threads threads, Stepper stepper) {
+        this.threads = threads;
+        this.stepper = stepper;
+    }
+
+    /** Passes a point before an effect that other threads can see. Throws if the thread is killed. */
+    void beforeEffect(Point at) {
+        SimThread thread = threads.running();
+        if (thread != null) {
+            stepper.unwinder.endIfDead(thread);
+            if (at == Point.NETWORK) {
+                mayWait();
+            }
+            stepper.point(thread, at);
+            stepper.unwinder.endIfDead(thread);
+            if (at == Point.NETWORK || at == Point.DISK) {
+                DetsimRaces.device();
+            }
+        }
+    }
+
+    /** Passes a point after an operation that must not throw, such as the release of a lock. */
+    void afterRelease(Point at) {
+        SimThread thread = threads.running();
+        if (thread != null && !thread.dead) {
+            stepper.point(thread, at);
+        } else {
+            countDeadSpin(thread);
+        }
+    }
+
+    /** Passes one iteration of a spin loop. */
+    void spin() {
+        SimThread thread = threads.running();
+        if (thread != null && !thread.dead) {
+            stepper.spin(thread);
+        } else {
+            countDeadSpin(thread);
+        }
+    }
+
+    /** Passes a call that may poll for the work of other threads. Repeated calls count as a spin loop. */
+    void mayWait() {
+        SimThread thread = threads.running();
+        if (thread != null && stepper.turns.loops().isTurnByCall(thread.state)) {
+            spin();
+        }
+    }
+
+    /** Implements {@code Thread.yield}. */
+    void yieldNow(SimThread thread) {
+        if (!thread.dead) {
+            thread.state.yieldsCarrier();
+            stepper.yieldNow(thread);
+        }
+        stepper.unwinder.endIfDead(thread);
+    }
+
+    /** Parks the thread that native frames pin to this carrier; 0 nanoseconds means no timeout. */
+    void parkPinned(DetsimCarrier carrier, long nanos) {
+        SimThread thread = (SimThread) carrier.current;
+        if (!thread.dead) {
+            stepper.baton.park(carrier, nanos);
+        }
+        stepper.unwinder.endIfDead(thread);
+    }
+
+    /** Ends a killed thread that keeps passing points that normally do not throw. */
+    private void countDeadSpin(@Nullable SimThread thread) {
+        if (thread != null && ++thread.deadSpins > MAX_DEAD_SPINS) {
+            throw stepper.unwinder.deathOf(thread);
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package dev.detsim.core.world.diagnostics;
+
+import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.race.RaceRules;
+import dev.detsim.core.race.Races;
+import dev.detsim.core.random.Draws;
+import dev.detsim.core.trace.RecordingPlan;
+import dev.detsim.core.trace.Watch;
+
+/** The switches for the diagnostics that observe memory accesses. Call them before the world starts. */
+public final class MemoryDiagnostics {
+    private MemoryDiagnostics() {
+    }
+
+    /** Collects the world's data races if the options ask for it. This only works in a JVM whose classes report their accesses. */
+    public static void detectRaces(RunOptions options, DetsimWorld world, Races races) {
+        RaceRules.Mode mode = options.races().mode();
+        if (mode != RaceRules.Mode.OFF) {
+            Draws draws = new Draws(options.plan().key(), "stale reads");
+            DetsimRaces.begin(world, race -> races.add(FoundRace.of(options.seed(), race)),
+                    mode == RaceRules.Mode.STALE ? draws::next : null);
+        }
+    }
+
+    /** Instruments the fields and classes that the options watch, and records their accesses. */
+    public static void watchFields(RunOptions options, DetsimWorld world, EventLog events) {
+        Watch watch = options.recording().map(RecordingPlan::watch).orElse(Watch.NONE);
+        if (!watch.all().isEmpty() || watch.traced().isPresent()) {
+            DetsimWrites.watch.accept(watch.all());
+            watch.traced().ifPresent(DetsimAccessTrace.instrument);
+            DetsimWrites.begin(world, events.watch(watch));
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package dev.detsim.core.world.diagnostics;
+
+import dev.detsim.core.time.Clock;
+import dev.detsim.core.trace.Moment;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The outcome of a run: its first failure, if any, and its state when the test body ended. */
+public final class Outcome {
+    private final Clock clock;
+    private final RunLog log;
+    private final Waiting waiting;
+    private @Nullable Throwable failure;
+    private List<String> blockedThreads = List.of();
+    private @Nullable TestFailure testFailure;
+    private @Nullable End end;
+
+    /**
+     * The state of a run when its body ended.
+     *
+     * @param steps    the number of steps
+     * @param nanos    the virtual time
+     * @param hash     the trace hash
+     * @param counters the counters of the summary
+     */
+    public record End(long steps, long nanos, long hash, Map<String, Long> counters) {
+    }
+
+    private record TestFailure(Throwable thrown, Moment moment) {
+    }
+
+    /** Creates the outcome of a run that has neither failed nor ended. */
+    public Outcome(Clock clock, RunLog log, Waiting waiting) {
+        this.clock = clock;
+        this.log = log;
+        this.waiting = waiting;
+    }
+
+    /** Fails the run, unless it has already failed or ended. */
+    public void fail(Throwable thrown) {
+        if (failure == null && end == null) {
+            failure = thrown;
+            blockedThreads = momentOf(thrown).map(Moment::waiting).orElseGet(() -> waiting.at(thrown));
+        }
+    }
+
+    /** Returns the first failure of the run, or null. */
+    public @Nullable Throwable failure() {
+        return failure;
+    }
+
+    /** Returns a description of the threads that were blocked when the run failed. */
+    public List<String> blockedThreads() {
+        return blockedThreads;
+    }
+
+    /** Saves the state of the run when the current test fails, before its teardown changes that state. */
+    public void testFailing(Throwable thrown) {
+        if (testFailure == null && failure == null) {
+            testFailure = new TestFailure(thrown, capture(thrown));
+        }
+    }
+
+    /** Returns the state that {@link #testFailing} saved for this exception of the current test. */
+    public Optional<Moment> momentOf(@Nullable Throwable thrown) {
+        return Optional.ofNullable(testFailure).filter(saved -> saved.thrown == thrown).map(TestFailure::moment);
+    }
+
+    /** Forgets the state that {@link #testFailing} saved. */
+    void testEnded() {
+        testFailure = null;
+    }
+
+    /** Returns the current state of the run, for the report of this exception. */
+    Moment capture(Throwable thrown) {
+        return log.moment(waiting.at(thrown));
+    }
+
+    /** Fixes the final state. Later failures are ignored. */
+    public void end() {
+        end = state();
+    }
+
+    /** Returns whether the final state is fixed. Threads may still be unwinding. */
+    public boolean hasEnded() {
+        return end != null;
+    }
+
+    /** Returns the final state, or the current state if the run has not ended. */
+    public End state() {
+        return end != null ? end : new End(clock.steps(), clock.now(), log.trace().hash(), log.counters());
+    }
+}

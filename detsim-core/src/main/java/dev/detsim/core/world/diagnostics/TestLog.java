@@ -1,0 +1,69 @@
+package dev.detsim.core.world.diagnostics;
+
+import dev.detsim.RunResult.Verdict;
+import dev.detsim.core.trace.Moment;
+import dev.detsim.core.vm.Threads;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The verdicts of a body that runs several tests in sequence. To fail the whole run, the body throws or calls {@link #endRun}. */
+public final class TestLog {
+    private final Threads threads;
+    private final Outcome outcome;
+    private final Map<String, Verdict> verdicts = new LinkedHashMap<>();
+    private @Nullable Running running;
+
+    private record Running(String test, Record about) {
+    }
+
+    /** Creates an empty log. */
+    public TestLog(Threads threads, Outcome outcome) {
+        this.threads = threads;
+        this.outcome = outcome;
+    }
+
+    /** Notes the start of a test. If the run ends before the test does, the test gets the run's failure. */
+    public void begin(String test, Record about) {
+        if (isOpen()) {
+            running = new Running(test, about);
+        }
+    }
+
+    /** Notes the end of a test, with its failure or null. */
+    public void end(String test, @Nullable Throwable failure, Record about) {
+        if (isOpen()) {
+            Optional<Moment> moment = failure == null ? Optional.empty()
+                    : outcome.momentOf(failure).or(() -> Optional.of(outcome.capture(failure)));
+            verdicts.put(test, new Verdict(Optional.ofNullable(failure), about, moment));
+            running = null;
+            outcome.testEnded();
+        }
+    }
+
+    /** Returns false once the run has failed: threads that are being killed report no valid verdicts. */
+    private boolean isOpen() {
+        return outcome.failure() == null;
+    }
+
+    /** Fails and ends the run, because the remaining tests do not matter. */
+    public void endRun(Throwable why) {
+        outcome.fail(why);
+    }
+
+    /** Returns whether the run has had only one thread so far. */
+    public boolean isAlone() {
+        return threads.made() <= 1;
+    }
+
+    /** Returns all verdicts in the order in which the tests ended, given the run's failure or null. */
+    public Map<String, Verdict> verdicts(@Nullable Throwable failure) {
+        Map<String, Verdict> all = new LinkedHashMap<>(verdicts);
+        if (running != null) {
+            all.put(running.test, new Verdict(Optional.ofNullable(failure), running.about, outcome.momentOf(failure)));
+        }
+        return Collections.unmodifiableMap(all);
+    }
+}

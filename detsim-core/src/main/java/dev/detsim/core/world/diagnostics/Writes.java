@@ -1,0 +1,146 @@
+package dev.detsim.core.world.diagnostics;
+
+import dev.detsim.core.time.Clock;
+import dev.detsim.core.trace.FieldWrite;
+import dev.detsim.core.trace.Kind;
+import dev.detsim.core.trace.Payload;
+import dev.detsim.core.trace.Recorder;
+import dev.detsim.core.trace.Watch;
+import dev.detsim.core.value.AccessLog;
+import dev.detsim.core.value.FieldHandles;
+import dev.detsim.core.value.HeldObjects;
+import dev.detsim.core.value.HeldObjects.Held;
+import dev.detsim.core.value.LastWrites;
+import dev.detsim.core.value.RawAccess;
+import dev.detsim.core.value.ValueText;
+import dev.detsim.core.value.Write;
+import dev.detsim.core.vm.SimThread;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Records writes to the fields that are watched. */
+final class Writes implements DetsimWrites.Witness {
+    /** A collection that changes more often than this costs more than its last value is worth, unless somebody has asked for it. */
+    private static final int MOST_CHANGES = 10_000;
+    /** A step with more accesses is a computation, which recording would slow down a hundredfold. */
+    private static final int MOST_ACCESSES_IN_STEP = 20_000;
+    private final Clock clock;
+    private final EventLog events;
+    private final Set<String> told;
+    private final Set<String> watched;
+    private final FieldHandles handles = new FieldHandles();
+    private final ValueText texts = new ValueText();
+    private final LastWrites kept;
+    private final HeldObjects held = new HeldObjects();
+    private final boolean isTraced;
+    private final AccessLog accesses = new AccessLog();
+    private long step;
+    private int accessesInStep;
+
+    Writes(Clock clock, EventLog events, Watch watch) {
+        this.clock = clock;
+        this.events = events;
+        told = Set.copyOf(watch.told());
+        watched = Set.copyOf(watch.all());
+        kept = new LastWrites(watch.kept(), texts);
+        isTraced = watch.traced().isPresent();
+    }
+
+    @Override
+    public void wrote(DetsimContinuation thread, @Nullable Object object, String field, @Nullable Object value,
+            String place) {
+        if (isSeen(thread) && value != null && ValueText.isHeld(value)) {
+            var now = real(() -> texts.frozen(value));
+            held.add(object, field, value, now);
+            note((SimThread) thread, object, field, now, place);
+        } else if (isSeen(thread)) {
+            note((SimThread) thread, object, field, value, place);
+        }
+    }
+
+    @Override
+    public void called(DetsimContinuation thread, Object target, String place) {
+        Held one = held.find(target);
+        if (one != null && isSeen(thread)) {
+            var now = real(() -> texts.frozen(target));
+            if (one.changesTo(now)) {
+                note((SimThread) thread, one.object, one.field, now, place);
+            }
+            if (one.changes() > MOST_CHANGES && !told.contains(one.field)) {
+                held.remove(one);
+                kept.forget(one.field);
+            }
+        }
+    }
+
+    @Override
+    public void updated(DetsimContinuation thread, Object handle, Object target, String place) {
+        if (isSeen(thread)) {
+            real(() -> handles.written(handle, target)).filter(one -> watched.contains(one.field()))
+                    .ifPresent(one -> wrote(thread, target, one.field(), one.value(), place));
+        }
+    }
+
+    @Override
+    public void accessed(DetsimContinuation thread, @Nullable Object result, @Nullable Object target,
+            @Nullable Object[] arguments, int site) {
+        accessesInStep = step == clock.steps() ? Math.min(accessesInStep, MOST_ACCESSES_IN_STEP) + 1 : 1;
+        step = clock.steps();
+        if (isTraced && accessesInStep <= MOST_ACCESSES_IN_STEP && isSeen(thread)) {
+            SimThread t = (SimThread) thread;
+            DetsimMode.enterReal();
+            try {
+                accesses.add(t.number, events.count(), at(t), DetsimAccessTrace.site(site),
+                        new RawAccess.Operands(result, target, Arrays.asList(arguments)));
+            } finally {
+                DetsimMode.exitReal();
+            }
+        }
+    }
+
+    /** Keeps the accesses around a delay or preemption of this thread, which begins now. To be called in real mode. */
+    void delayed(SimThread t) {
+        accesses.delayed(t.number);
+    }
+
+    /** Returns the accesses that were kept for a report. */
+    List<Recorder.Numbered> accesses() {
+        return real(() -> accesses.events(texts, handles));
+    }
+
+    private Write.At at(SimThread t) {
+        return new Write.At(t.process.host().name(), t.name(), clock.steps(), clock.now());
+    }
+
+    /** What a class initialiser of the JVM writes belongs to no run. */
+    private boolean isSeen(DetsimContinuation thread) {
+        return ((SimThread) thread).initializer() == null && events.isRecording();
+    }
+
+    private void note(SimThread t, @Nullable Object object, String field, @Nullable Object value, String place) {
+        Write.At at = at(t);
+        Write write = new Write(object, field, value, place, at);
+        kept.add(write);
+        if (told.contains(field)) {
+            String words = real(() -> write.told(texts).toString());
+            events.add(Kind.WRITE, at.node(), t, () -> new Payload.Text(words));
+        }
+    }
+
+    /** The last ones. */
+    List<FieldWrite> last() {
+        return real(kept::all);
+    }
+
+    private static <T> T real(Supplier<T> question) {
+        DetsimMode.enterReal();
+        try {
+            return question.get();
+        } finally {
+            DetsimMode.exitReal();
+        }
+    }
+}

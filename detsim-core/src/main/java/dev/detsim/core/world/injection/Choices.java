@@ -1,0 +1,118 @@
+package dev.detsim.core.world.injection;
+
+import dev.detsim.core.plan.FaultEvent;
+import dev.detsim.core.plan.HoldUp;
+import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.plan.RunPlan;
+import dev.detsim.core.plan.ThreadPlan;
+import dev.detsim.core.schedule.BuggifySites;
+import dev.detsim.core.schedule.Processors;
+import dev.detsim.core.schedule.Schedule;
+import dev.detsim.core.schedule.SwitchRecorder;
+import dev.detsim.core.schedule.ThreadState;
+import dev.detsim.core.schedule.TurnRecorder;
+import dev.detsim.core.trace.CounterNames;
+import dev.detsim.core.trace.Disturbance;
+import dev.detsim.core.trace.Kind;
+import dev.detsim.core.trace.RecordingPlan;
+import dev.detsim.core.vm.SimThread;
+import dev.detsim.core.world.diagnostics.RunLog;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The schedule of a run, and a record of all choices if its options ask for the plan; else nothing is kept. */
+public final class Choices {
+    private final RunPlan plan;
+    private final RunLog log;
+    private final Schedule schedule;
+    private final @Nullable TurnRecorder turns;
+    private final @Nullable SwitchRecorder switches;
+    private final List<FaultEvent> faults = new ArrayList<>();
+    private final List<HoldUp> holdUps = new ArrayList<>();
+    private final Set<String> operations = new LinkedHashSet<>();
+    private final BuggifySites buggifySites;
+    /** How many processors each machine has. */
+    public final int processors;
+
+    public Choices(RunOptions options, RunLog log) {
+        this.log = log;
+        plan = options.plan();
+        processors = Processors.of(plan);
+        buggifySites = new BuggifySites(plan.key());
+        Schedule first = Schedule.of(plan);
+        switches = options.recording().filter(RecordingPlan::switches).isPresent() ? new SwitchRecorder(first) : null;
+        Schedule chosen = switches == null ? first : first.by(switches, switches);
+        turns = options.planFile().isPresent() ? new TurnRecorder(chosen) : null;
+        schedule = turns == null ? chosen : chosen.by(turns, turns);
+    }
+
+    /** Tells the hooks which kinds of scheduling points this run has. */
+    public void enablePoints(DetsimWorld hooks) {
+        hooks.hasPlainPoints = schedule.switches().plain();
+        hooks.hasCallPoints = !plan.settings().isFormat1();
+    }
+
+    public Schedule schedule() {
+        return schedule;
+    }
+
+    /** How long a timer lasts that a thread sets: those of class initialisers are exact, as only one world runs them. */
+    public long stretched(@Nullable SimThread t, long delay) {
+        return t == null || t.initializer() != null ? delay : schedule.speeds().stretched(t.state, delay);
+    }
+
+    /** Whether a place in the code does what is rare. */
+    public boolean buggify(String place) {
+        boolean fires = buggifySites.fires(place);
+        log.fold(Kind.DRAW, fires ? 1 : 0);
+        log.count(CounterNames.BUGGIFY + place, fires ? 1 : 0);
+        return fires;
+    }
+
+    /** Whether an operation of the workload runs. */
+    public boolean does(String operation) {
+        boolean runs = plan.operations().map(names -> names.contains(operation)).orElse(true);
+        if (turns != null && runs) {
+            operations.add(operation);
+        }
+        return runs;
+    }
+
+    /** A fault of the nemesis is due. */
+    public void struck(FaultEvent fault) {
+        if (turns != null) {
+            faults.add(fault);
+        }
+    }
+
+    /** How the schedule has differed from a calm one, if the options ask for that. */
+    public List<Disturbance> switches() {
+        return switches == null ? List.of() : List.copyOf(switches.holdUps());
+    }
+
+    /** A thread is held up. */
+    void heldUp(ThreadState thread, HoldUp holdUp) {
+        if (switches != null) {
+            switches.heldUp(thread, holdUp);
+        }
+        if (turns != null) {
+            holdUps.add(holdUp);
+        }
+    }
+
+    /** The plan with each choice that was made. */
+    public RunPlan asRun() {
+        if (turns == null) {
+            return plan;
+        }
+        RunPlan asRun = plan.onProcessors(processors).struck(List.copyOf(faults)).scheduled(new ThreadPlan(
+                Optional.of(schedule.switches()), schedule.speeds().all(), plan.threads().often(),
+                Optional.of(List.copyOf(holdUps)),
+                Optional.of(turns.turns())));
+        return operations.isEmpty() && plan.operations().isEmpty() ? asRun : asRun.doing(List.copyOf(operations));
+    }
+}

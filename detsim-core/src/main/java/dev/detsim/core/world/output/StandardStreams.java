@@ -1,0 +1,64 @@
+package dev.detsim.core.world.output;
+
+import dev.detsim.core.process.SimProcess;
+import dev.detsim.core.world.diagnostics.RunLog;
+import dev.detsim.core.world.lifecycle.Processes;
+import java.io.PrintStream;
+import org.jspecify.annotations.Nullable;
+
+/** The standard output and error of each simulated process, which the process may redirect. */
+public final class StandardStreams extends DetsimStandardStreams {
+    private final Processes processes;
+    private final Output output;
+    private final RunLog log;
+
+    /** Creates the streams of a world. Unless they are redirected, they write to {@code output}. */
+    public StandardStreams(Processes processes, Output output, RunLog log) {
+        this.processes = processes;
+        this.output = output;
+        this.log = log;
+    }
+
+    @Override
+    public PrintStream out(PrintStream real) {
+        SimProcess process = processes.current();
+        if (process.out() == null) {
+            setOut(output.out(real));
+        }
+        return process.out().get();
+    }
+
+    @Override
+    public PrintStream err(PrintStream real) {
+        SimProcess process = processes.current();
+        if (process.err() == null) {
+            setErr(output.err(real));
+        }
+        return process.err().get();
+    }
+
+    @Override
+    public void setOut(@Nullable PrintStream stream) {
+        processes.current().out(() -> stream);
+    }
+
+    @Override
+    public void setErr(@Nullable PrintStream stream) {
+        processes.current().err(() -> stream);
+    }
+
+    @Override
+    public boolean isStandard(PrintStream stream) {
+        return output.owns(stream);
+    }
+
+    @Override
+    public void logged(Object line, @Nullable Throwable thrown) {
+        log.logged(line, thrown);
+    }
+
+    /** Shows or keeps bytes that a shared logger prints for a thread of this world. Call in real mode. */
+    void show(PrintStream real, boolean isError, byte[] bytes, int from, int length) {
+        output.show(real, isError, bytes, from, length);
+    }
+}

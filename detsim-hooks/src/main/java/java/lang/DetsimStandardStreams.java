@@ -1,0 +1,28 @@
+package java.lang;
+
+import dev.detsim.hooks.Nullable;
+import java.io.PrintStream;
+
+/** The standard output and error of the calling process. Methods are called on the world's carrier. */
+public abstract class DetsimStandardStreams {
+    protected DetsimStandardStreams() {
+    }
+
+    /** Returns standard output; {@code real} is that of the JVM. */
+    public abstract PrintStream out(PrintStream real);
+
+    /** Returns standard error; {@code real} is that of the JVM. */
+    public abstract PrintStream err(PrintStream real);
+
+    /** Redirects standard output. Like {@code System.setOut}, this accepts null. */
+    public abstract void setOut(@Nullable PrintStream stream);
+
+    /** Redirects standard error. */
+    public abstract void setErr(@Nullable PrintStream stream);
+
+    /** Returns whether a stream is the initial standard output or error of a process. */
+    public abstract boolean isStandard(PrintStream stream);
+
+    /** Records a log entry of the calling thread, with its exception or null. The logger itself prints the entry. */
+    public abstract void logged(Object line, @Nullable Throwable thrown);
+}
