@@ -1,10 +1,8 @@
 package dev.detsim.junit.engine;
 
-import dev.detsim.runner.option.KnobSource;
 import dev.detsim.runner.option.Knobs;
-import java.util.LinkedHashSet;
+import dev.detsim.runner.trial.Surroundings;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.junit.platform.engine.ConfigurationParameters;
 import org.junit.platform.engine.DiscoveryIssue;
 import org.junit.platform.engine.EngineDiscoveryRequest;
@@ -31,7 +29,7 @@ public final class DetsimEngine implements TestEngine {
 
     /** The engine as the platform finds it. */
     public DetsimEngine() {
-        this(Surroundings::real);
+        this(ReplayMain::surroundings);
     }
 
     DetsimEngine(Supplier<Surroundings> surroundings) {
@@ -66,7 +64,7 @@ public final class DetsimEngine implements TestEngine {
     }
 
     private static void report(Knobs knobs, Surroundings around, DiscoveryIssueReporter issues) {
-        Stream.concat(knobs.mistakes().stream(), knobs.contradictions(around::isSetOutside).stream())
+        knobs.errors(around::isSetOutside)
                 .forEach(text -> issues.reportIssue(DiscoveryIssue.create(DiscoveryIssue.Severity.ERROR, text)));
         warn(knobs, issues);
     }
@@ -76,10 +74,7 @@ public final class DetsimEngine implements TestEngine {
                 .forEach(text -> issues.reportIssue(DiscoveryIssue.create(DiscoveryIssue.Severity.WARNING, text)));
     }
 
-    static Knobs knobs(ConfigurationParameters parameters, Surroundings around) {
-        var names = new LinkedHashSet<>(parameters.keySet());
-        names.addAll(around.system().stringPropertyNames());
-        return Knobs.read(
-                new KnobSource(parameters::get, names, around.system().stringPropertyNames(), around.environment()));
+    private static Knobs knobs(ConfigurationParameters parameters, Surroundings around) {
+        return around.options(parameters::get, parameters.keySet());
     }
 }

@@ -1,7 +1,11 @@
 package dev.detsim.junit.engine;
 
 import dev.detsim.runner.option.Knobs;
+import dev.detsim.runner.session.SubjectRunner;
+import dev.detsim.runner.trial.Surroundings;
+import dev.detsim.runner.verdict.TestOutcome;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.EngineExecutionListener;
 import org.junit.platform.engine.ExecutionRequest;
 import org.junit.platform.engine.TestDescriptor;
@@ -13,18 +17,33 @@ final class Execution {
 
     private final ExecutionRequest request;
     private final EngineExecutionListener listener;
-    private final SubjectRunner runner;
+    private final Surroundings around;
+    private final Knobs options;
+    /** Created for the first simulation, because the options of a run without simulations need not be valid. */
+    private @Nullable SubjectRunner runner;
 
-    Execution(ExecutionRequest request, Surroundings around, Knobs knobs) {
+    Execution(ExecutionRequest request, Surroundings around, Knobs options) {
         this.request = request;
         this.listener = request.getEngineExecutionListener();
-        this.runner = new SubjectRunner(around, knobs, request.getCancellationToken()::isCancellationRequested);
+        this.around = around;
+        this.options = options;
     }
 
     void run() {
-        try (runner) {
+        try {
             execute(request.getRootTestDescriptor());
+        } finally {
+            if (runner != null) {
+                runner.close();
+            }
         }
+    }
+
+    private SubjectRunner runner() {
+        if (runner == null) {
+            runner = new SubjectRunner(around, around.settings(options));
+        }
+        return runner;
     }
 
     private void execute(TestDescriptor descriptor) {
@@ -56,10 +75,16 @@ final class Execution {
                 var error = new IllegalArgumentException(
                         mistakes.stream().map(Mistake::message).collect(Collectors.joining("\n")));
                 error.setStackTrace(new StackTraceElement[0]);
-                runner.reject(simulation.test(), error);
+                runner().reject(simulation.test(), error);
                 return TestExecutionResult.failed(error);
             }
-            return runner.run(simulation.test(), Defaults.of(simulation.simulation())).whole();
+            var verdicts = runner().run(simulation.test(), AnnotationDefaults.of(simulation.simulation()),
+                    _ -> request.getCancellationToken().isCancellationRequested());
+            return switch (verdicts.whole()) {
+                case TestOutcome.Passed() -> TestExecutionResult.successful();
+                case TestOutcome.Aborted(Throwable reason) -> TestExecutionResult.aborted(reason);
+                case TestOutcome.Failed(Throwable error) -> TestExecutionResult.failed(error);
+            };
         } catch (ReflectiveOperationException | RuntimeException | Error thrown) {
             return TestExecutionResult.failed(thrown);
         }

@@ -11,11 +11,16 @@ import org.junit.platform.commons.support.ReflectionSupport;
  * @param before before it, those of superclasses first
  * @param after  after it, whatever happened, those of superclasses last
  */
-record Lifecycle(List<Method> before, List<Method> after) {
+public record Lifecycle(List<Method> before, List<Method> after) {
     static Lifecycle of(Class<?> type) {
         return new Lifecycle(
                 find(type, Jupiter.BEFORE_EACH, HierarchyTraversalMode.TOP_DOWN),
                 find(type, Jupiter.AFTER_EACH, HierarchyTraversalMode.BOTTOM_UP));
+    }
+
+    /** Returns the names of the methods that run before each test of a class. */
+    public static List<String> namesBefore(Class<?> type) {
+        return of(type).before().stream().map(Method::getName).toList();
     }
 
     private static List<Method> find(Class<?> type, String annotation, HierarchyTraversalMode order) {

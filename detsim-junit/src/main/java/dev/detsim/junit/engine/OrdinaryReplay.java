@@ -64,7 +64,8 @@ final class OrdinaryReplay {
         @Override
         public void executionFinished(TestIdentifier test, TestExecutionResult result) {
             hasRun |= test.isTest();
-            hasFailed |= !ReplayMain.passes(result);
+            hasFailed |= result.getStatus() == TestExecutionResult.Status.FAILED;
+            result.getThrowable().ifPresent(thrown -> thrown.printStackTrace(System.err));
         }
     }
 }

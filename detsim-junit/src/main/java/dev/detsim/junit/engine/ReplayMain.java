@@ -2,13 +2,11 @@ package dev.detsim.junit.engine;
 
 import dev.detsim.junit.Simulation;
 import dev.detsim.runner.jvm.ReplayOrder;
+import dev.detsim.runner.session.SubjectRunner;
+import dev.detsim.runner.trial.Surroundings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import org.junit.platform.engine.ConfigurationParameters;
-import org.junit.platform.engine.TestExecutionResult;
-import org.junit.platform.engine.TestExecutionResult.Status;
 
 /**
  * The main class of the JVM that a replay script starts: runs the test that it names, and tells by its exit status whether that passed.
@@ -20,23 +18,20 @@ public final class ReplayMain {
             """
                     detsim: the @Simulation test [%s] was not found: expected a compiled test with the name that it had \
                     when it failed. Compile the tests, or rerun the sweep if you renamed the test.""";
-    private static volatile boolean here;
-
     private ReplayMain() {
     }
 
     /** Takes what {@link ReplayOrder} writes. */
     public static void main(String[] args) throws ReflectiveOperationException {
-        here = true;
         var order = ReplayOrder.parse(args);
         order.prepare();
         var passed = order.isOrdinary() ? OrdinaryReplay.passes(order.tests()) : passes(order.tests());
         Runtime.getRuntime().exit(passed ? 0 : 1);
     }
 
-    /** Whether this is the main class of this JVM. */
-    static boolean isHere() {
-        return here;
+    /** Returns the real environment, whose replay scripts start this class. */
+    public static Surroundings surroundings() {
+        return Surroundings.real(ReplayMain.class);
     }
 
     private static boolean passes(Map<String, List<String>> tests) throws ReflectiveOperationException {
@@ -46,17 +41,14 @@ public final class ReplayMain {
             System.err.println(NOTHING.formatted(tests));
             return false;
         }
-        try (var runner = SubjectRunner.of(new Properties())) {
+        var around = surroundings();
+        try (var runner = new SubjectRunner(around, around.settings(around.options()))) {
             var test = found.get();
-            var result = runner.run(test, Defaults.of(test.test().getAnnotation(Simulation.class))).whole();
-            return passes(result);
+            var outcome = runner
+                    .run(test, AnnotationDefaults.of(test.test().getAnnotation(Simulation.class)), _ -> false).whole();
+            outcome.thrown().ifPresent(thrown -> thrown.printStackTrace(System.err));
+            return !outcome.isFailed();
         }
-    }
-
-    /** Prints what failed, as build tools do. */
-    static boolean passes(TestExecutionResult result) {
-        result.getThrowable().ifPresent(thrown -> thrown.printStackTrace(System.err));
-        return result.getStatus() != Status.FAILED;
     }
 
     private static Optional<SimulationMethod> simulation(String type, String name) {
@@ -68,24 +60,6 @@ public final class ReplayMain {
                     .map(method -> new SimulationMethod(loaded, method));
         } catch (ClassNotFoundException gone) {
             return Optional.empty();
-        }
-    }
-
-    /** The parameters of the platform, of which a replay has none but system properties. */
-    private record Properties() implements ConfigurationParameters {
-        @Override
-        public Optional<String> get(String key) {
-            return Optional.ofNullable(System.getProperty(key));
-        }
-
-        @Override
-        public Optional<Boolean> getBoolean(String key) {
-            return get(key).map(Boolean::parseBoolean);
-        }
-
-        @Override
-        public Set<String> keySet() {
-            return Set.of();
         }
     }
 }

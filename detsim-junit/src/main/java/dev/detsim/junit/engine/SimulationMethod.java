@@ -8,6 +8,7 @@ import dev.detsim.runner.sweep.Subject;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,9 +33,17 @@ record SimulationMethod(Class<?> type, Method test) implements Subject {
 
     @Override
     public Map<String, List<String>> replayed() {
-        var isOverloaded =
-                Simulations.of(type).stream().filter(one -> one.getName().equals(test.getName())).count() > 1;
-        return isOverloaded ? Map.of(type.getName(), List.of(SimulationDescriptor.id(test))) : selected();
+        return isOverloaded() ? Map.of(type.getName(), List.of(SimulationDescriptor.id(test))) : selected();
+    }
+
+    @Override
+    public boolean isOverloaded() {
+        return Collections.frequency(Simulations.names(type), test.getName()) > 1;
+    }
+
+    @Override
+    public Optional<List<String>> setUpMethods() {
+        return Optional.of(Lifecycle.namesBefore(type));
     }
 
     @Override

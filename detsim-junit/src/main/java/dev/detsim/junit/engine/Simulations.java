@@ -15,7 +15,7 @@ import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Finds the methods of a class that are annotated with {@link Simulation}. */
-final class Simulations {
+public final class Simulations {
     private Simulations() {
     }
 
@@ -41,6 +41,11 @@ final class Simulations {
     static List<Method> of(Class<?> type) {
         return ReflectionSupport.findMethods(type, method -> isSimulation(method) && !isMisplaced(method),
                 HierarchyTraversalMode.TOP_DOWN);
+    }
+
+    /** Returns the names of the methods that could be run. */
+    public static List<String> names(Class<?> type) {
+        return of(type).stream().map(Method::getName).toList();
     }
 
     /** Those that can never be run, of the class and all that it inherits from. */

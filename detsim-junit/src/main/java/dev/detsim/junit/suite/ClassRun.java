@@ -1,8 +1,8 @@
 package dev.detsim.junit.suite;
 
-import dev.detsim.junit.engine.Verdicts;
-import dev.detsim.junit.engine.Verdicts.Verdict;
-import dev.detsim.runner.option.Knob;
+import dev.detsim.runner.verdict.TestOutcome;
+import dev.detsim.runner.verdict.Verdicts;
+import dev.detsim.runner.verdict.Verdicts.Verdict;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +13,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.TestDescriptor;
-import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.support.descriptor.ClassSource;
 
@@ -48,7 +47,7 @@ final class ClassRun {
 
     /** What shares a world. A class of which all is selected goes by its own name. */
     private List<SuiteClass> worlds(Class<?> type, List<String> selected) {
-        if (suites.isOn(Knob.PER_METHOD)) {
+        if (suites.options().perMethod()) {
             return selected.stream()
                     .collect(Collectors.groupingBy(test -> TestMethod.of(type, test), LinkedHashMap::new,
                             Collectors.toList()))
@@ -72,7 +71,7 @@ final class ClassRun {
     }
 
     private SuiteClass suite(Class<?> type, List<String> tests) {
-        return new SuiteClass(framework, type, tests, suites.settings(), suites.isOn(Knob.STRICT),
+        return new SuiteClass(framework, type, tests, suites.settings(), suites.options().strict(),
                 Optional.empty());
     }
 
@@ -111,10 +110,8 @@ final class ClassRun {
 
     /** What failed the sweep as a whole, where that was none of the tests. */
     Optional<Throwable> failure() {
-        return Optional.ofNullable(verdicts).filter(_ -> tests().values().stream()
-                .noneMatch(verdict -> verdict.result().getStatus() == TestExecutionResult.Status.FAILED))
-                .map(Verdicts::whole).filter(whole -> whole.getStatus() == TestExecutionResult.Status.FAILED)
-                .flatMap(TestExecutionResult::getThrowable);
+        return Optional.ofNullable(verdicts).filter(all -> !all.hasFailedTest()).map(Verdicts::whole)
+                .filter(TestOutcome::isFailed).flatMap(TestOutcome::thrown);
     }
 
     /** Whether a test in this container has ended. */

@@ -1,14 +1,14 @@
 package dev.detsim.junit.suite;
 
-import dev.detsim.Delays;
 import dev.detsim.Simulator;
-import dev.detsim.junit.engine.Defaults;
-import dev.detsim.junit.engine.SubjectRunner;
-import dev.detsim.junit.engine.Verdicts;
-import dev.detsim.junit.engine.Verdicts.Verdict;
+import dev.detsim.core.race.RaceRules;
 import dev.detsim.runner.report.HuntTable;
+import dev.detsim.runner.session.SubjectRunner;
 import dev.detsim.runner.sweep.RealClocks;
 import dev.detsim.runner.sweep.Tally;
+import dev.detsim.runner.trial.Defaults;
+import dev.detsim.runner.verdict.Verdicts;
+import dev.detsim.runner.verdict.Verdicts.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,12 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Properties;
-import org.junit.platform.engine.TestExecutionResult.Status;
 
 /** Spends real time on the classes of a suite, each under as many seeds as there is time for, and lists what failed now and then. */
 final class Hunt {
     private static final Defaults ENDLESS =
-            new Defaults(Integer.MAX_VALUE, List.of(), "1h", Delays.RANDOM, Integer.MAX_VALUE);
+            Defaults.ofPlainTest(Integer.MAX_VALUE, Integer.MAX_VALUE, RaceRules.OFF);
     /** For a class that comes after others have taken more than their share. */
     private static final long SHORTEST = Duration.ofSeconds(1).toNanos();
     /** After so many seeds it is clear whether a class has a second thread. */
@@ -63,7 +62,7 @@ final class Hunt {
                 seen -> seen.seeds() > 0 && clocks.nanos() >= end || seen.seeds() >= SEEDS_TO_SEE && isAlone(seen));
         worlds.merge(suite.type().getSimpleName(), new HuntTable.Worlds(verdicts.seeds(), isAlone(verdicts)),
                 HuntTable.Worlds::and);
-        if (verdicts.tests().values().stream().anyMatch(Hunt::hasFailed)) {
+        if (verdicts.hasFailedTest()) {
             var plain = PlainRun.failures(suite, share);
             verdicts.tests().forEach((id, verdict) -> note(suite, verdicts.seeds(), verdict, plain.says(id)));
         }
@@ -84,12 +83,8 @@ final class Hunt {
         return ((About) about).alone();
     }
 
-    private static boolean hasFailed(Verdict verdict) {
-        return verdict.result().getStatus() == Status.FAILED;
-    }
-
     private void note(SuiteClass suite, long seeds, Verdict verdict, String plain) {
-        if (hasFailed(verdict)) {
+        if (verdict.outcome().isFailed()) {
             var name = suite.type().getSimpleName() + "." + ((About) verdict.about()).names().legacy();
             var kind = FailureCategory.of(verdict.run().failure().orElseThrow()).toString();
             rows.add(new HuntTable.Row(name, verdict.run().seed(), kind, verdict.failed(), seeds, plain));

@@ -1,6 +1,8 @@
 package dev.detsim.junit.suite;
 
 import dev.detsim.SimBody;
+import dev.detsim.junit.engine.Lifecycle;
+import dev.detsim.junit.engine.Simulations;
 import dev.detsim.runner.sweep.Subject;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -70,6 +72,16 @@ record SuiteClass(Framework framework, Class<?> type, List<String> tests, Map<St
     @Override
     public SuiteClass endingWith(String test) {
         return new SuiteClass(framework, type, tests, parameters, strict, Optional.of(test));
+    }
+
+    @Override
+    public List<String> simulationMethods() {
+        return Simulations.names(type);
+    }
+
+    @Override
+    public Optional<List<String>> setUpMethods() {
+        return Optional.of(Lifecycle.namesBefore(type));
     }
 
     @Override

@@ -1,13 +1,15 @@
 package dev.detsim.junit.suite;
 
-import dev.detsim.Delays;
+import dev.detsim.core.race.RaceRules;
 import dev.detsim.core.run.OwnLoggers;
-import dev.detsim.junit.engine.Defaults;
-import dev.detsim.junit.engine.SubjectRunner;
-import dev.detsim.junit.engine.Verdicts;
+import dev.detsim.junit.engine.ReplayMain;
 import dev.detsim.junit.entry.SuiteEntry;
-import dev.detsim.runner.option.Knob;
-import dev.detsim.runner.option.Knobs;
+import dev.detsim.runner.option.Mode;
+import dev.detsim.runner.option.Settings;
+import dev.detsim.runner.session.SubjectRunner;
+import dev.detsim.runner.trial.Defaults;
+import dev.detsim.runner.verdict.Verdicts;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +18,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.platform.engine.ConfigurationParameters;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestTag;
 import org.junit.platform.engine.UniqueId;
@@ -31,14 +34,14 @@ import org.junit.platform.launcher.TestPlan;
  * class runs.
  */
 public final class Suites implements SuiteEntry.Found {
-    private static final Defaults DEFAULTS = new Defaults(10, List.of(), "1h", Delays.RANDOM, 1, "notice", "");
+    private static final Defaults DEFAULTS = Defaults.ofPlainTest(10, 1, RaceRules.NOTICE);
     private static final String OTHERS = "detsim: the tests of %s ran without simulation (%d in total): %s";
     private static final String NOT_JUPITER =
             "to simulate them, annotate them with org.junit.jupiter.api.Test";
     private static final String SUITE =
             "a @Suite class starts its own test engines; to simulate its tests, run their classes directly";
     private final LauncherDiscoveryRequest request;
-    private final Knobs knobs;
+    private final Settings settings;
     private final Selection selection;
     private final Map<TestDescriptor, ClassRun> classes = new LinkedHashMap<>();
     private @Nullable Means means;
@@ -55,17 +58,20 @@ public final class Suites implements SuiteEntry.Found {
     /** For what the platform was asked for: runs the classes that {@code detsim.all} names; in a hunt, all if it names none. */
     public Suites(LauncherDiscoveryRequest request) {
         this.request = request;
-        this.knobs = SubjectRunner.knobs(request.getConfigurationParameters());
-        this.selection = selection(knobs);
+        this.settings = settings(request.getConfigurationParameters());
+        var plainTests = settings.plainTests();
+        this.selection = plainTests.selection().map(Selection::of)
+                .orElse(plainTests.areSimulated() ? Selection.ALL : Selection.NOTHING);
         if (selection != Selection.NOTHING) {
             OwnLoggers.begin();
         }
     }
 
     /** Where a knob has a value that cannot be used, the engine fails, and no ordinary test runs in a world. */
-    private static Selection selection(Knobs knobs) {
-        return !knobs.mistakes().isEmpty() ? Selection.NOTHING : knobs.text(Knob.ALL).map(Selection::of)
-                .orElse(knobs.duration(Knob.HUNT).isPresent() ? Selection.ALL : Selection.NOTHING);
+    private static Settings settings(ConfigurationParameters parameters) {
+        var around = ReplayMain.surroundings();
+        var options = around.options(parameters::get, parameters.keySet());
+        return options.errors(around::isSetOutside).isEmpty() ? Settings.of(options) : Settings.DEFAULT;
     }
 
     @Override
@@ -91,7 +97,7 @@ public final class Suites implements SuiteEntry.Found {
      * wait for each other.
      */
     Verdicts run(SuiteClass suite, long subjects) {
-        return run(suite, subjects, runner -> runner.run(suite, DEFAULTS));
+        return run(suite, subjects, runner -> runner.run(suite, DEFAULTS, _ -> false));
     }
 
     /** The same for those tests of a class that no world has come to. */
@@ -110,14 +116,15 @@ public final class Suites implements SuiteEntry.Found {
 
     private Means means() {
         if (means == null) {
-            var runner = SubjectRunner.of(request.getConfigurationParameters());
-            means = new Means(runner, knobs.duration(Knob.HUNT).map(budget -> new Hunt(budget, runner)));
+            var runner = new SubjectRunner(ReplayMain.surroundings(), settings);
+            means = new Means(runner, settings.mode() instanceof Mode.FlakySearch(Duration budget)
+                    ? Optional.of(new Hunt(budget, runner)) : Optional.empty());
         }
         return means;
     }
 
-    boolean isOn(Knob flag) {
-        return knobs.isOn(flag);
+    Settings.PlainTests options() {
+        return settings.plainTests();
     }
 
     /** How many classes have yet to run. Those that filters have removed have no parent any more. */
@@ -134,10 +141,10 @@ public final class Suites implements SuiteEntry.Found {
 
     /** The configuration parameters. */
     Map<String, String> settings() {
-        var settings = new HashMap<String, String>();
+        var values = new HashMap<String, String>();
         var parameters = request.getConfigurationParameters();
-        parameters.keySet().forEach(key -> parameters.get(key).ifPresent(value -> settings.put(key, value)));
-        return settings;
+        parameters.keySet().forEach(key -> parameters.get(key).ifPresent(value -> values.put(key, value)));
+        return values;
     }
 
     @Override
@@ -161,7 +168,7 @@ public final class Suites implements SuiteEntry.Found {
         var names = Stream.concat(MissingNames.of(selection, Thread.currentThread().getContextClassLoader()),
                 MissingNames.slips(selection, tags)).toList();
         return names.isEmpty() && classes.isEmpty() && !here.isEmpty()
-                ? knobs.text(Knob.ALL).stream().flatMap(MissingNames::idle) : names.stream();
+                ? options().selection().stream().flatMap(MissingNames::idle) : names.stream();
     }
 
     /** A sentence on each other engine that has found tests. */

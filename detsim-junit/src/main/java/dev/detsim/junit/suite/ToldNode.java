@@ -1,6 +1,6 @@
 package dev.detsim.junit.suite;
 
-import dev.detsim.junit.engine.Verdicts.Verdict;
+import dev.detsim.runner.verdict.Verdicts.Verdict;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import org.junit.jupiter.engine.execution.JupiterEngineExecutionContext;
@@ -65,7 +65,7 @@ record ToldNode(SuiteNode node, ClassRun run) implements Node<JupiterEngineExecu
     }
 
     private void end() throws Exception {
-        var failure = verdict().flatMap(verdict -> verdict.result().getThrowable())
+        var failure = verdict().flatMap(verdict -> verdict.outcome().thrown())
                 .or(() -> node.isTop() ? run.failure() : Optional.empty());
         if (failure.isPresent()) {
             throw ToldNode.<RuntimeException>unchecked(failure.get());

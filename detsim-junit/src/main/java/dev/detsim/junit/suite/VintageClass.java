@@ -1,8 +1,8 @@
 package dev.detsim.junit.suite;
 
-import dev.detsim.junit.engine.Verdicts.Verdict;
+import dev.detsim.runner.verdict.TestOutcome;
+import dev.detsim.runner.verdict.Verdicts.Verdict;
 import java.util.List;
-import org.junit.platform.engine.TestExecutionResult.Status;
 import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.runner.Description;
@@ -77,8 +77,8 @@ final class VintageClass extends RunnerTestDescriptor {
     }
 
     private static void fail(Description test, Verdict verdict, RunNotifier notifier) {
-        verdict.result().getThrowable().map(thrown -> new Failure(test, thrown)).ifPresent(failure -> {
-            if (verdict.result().getStatus() == Status.ABORTED) {
+        verdict.outcome().thrown().map(thrown -> new Failure(test, thrown)).ifPresent(failure -> {
+            if (verdict.outcome() instanceof TestOutcome.Aborted) {
                 notifier.fireTestAssumptionFailed(failure);
             } else {
                 notifier.fireTestFailure(failure);

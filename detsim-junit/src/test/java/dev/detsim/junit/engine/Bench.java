@@ -2,6 +2,7 @@ package dev.detsim.junit.engine;
 
 import dev.detsim.runner.jvm.Replays;
 import dev.detsim.runner.sweep.SeedRunner;
+import dev.detsim.runner.trial.Surroundings;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -103,12 +103,12 @@ class DeprecatedNamesTest {
     @ParameterizedTest
     @CsvSource({"RANDOM, DRAWN, RANDOM", "NONE, DRAWN, NONE", "RANDOM, NONE, NONE", "ALWAYS, ALWAYS, ALWAYS"})
     void eitherAttributeSetsTheDelays(Delays delays, dev.detsim.HoldUps holdUps, Delays expected) {
-        assertThat(Defaults.of(annotation(delays, holdUps)).delays()).isEqualTo(expected);
+        assertThat(AnnotationDefaults.of(annotation(delays, holdUps)).delays()).isEqualTo(expected);
     }
 
     @Test
     void attributesWithTwoValuesAreAnError() {
-        assertThatThrownBy(() -> Defaults.of(annotation(Delays.NONE, dev.detsim.HoldUps.ALWAYS)))
+        assertThatThrownBy(() -> AnnotationDefaults.of(annotation(Delays.NONE, dev.detsim.HoldUps.ALWAYS)))
                 .hasMessageStartingWith("@Simulation has delays [NONE] and holdUps [ALWAYS]: expected one value");
     }
 

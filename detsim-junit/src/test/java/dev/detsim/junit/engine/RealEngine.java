@@ -2,6 +2,7 @@ package dev.detsim.junit.engine;
 
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
+import dev.detsim.runner.trial.Surroundings;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +26,7 @@ final class RealEngine {
     }
 
     private Surroundings surroundings() {
-        var real = Surroundings.real();
+        var real = ReplayMain.surroundings();
         var console =
                 new Surroundings.Console(real.console().out(), new PrintStream(err, true, StandardCharsets.UTF_8));
         return new Surroundings(real.runner(), real.jvms(), real.clocks(), console, Map.of(), real.system(),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
 import dev.detsim.RunResult;
+import dev.detsim.runner.json.JsonReader;
 import dev.detsim.tests.junit.Samples;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,6 +68,18 @@ class UnitsTest {
                 .contains(
                         "detsim: [shard=1 status=done] Samples$Outcomes.passes: ran 5 of seeds 5 to 9, 0 failed; the results are in "
                                 + file));
+    }
+
+    /** The Spark driver reads this file. */
+    @Test
+    void eachJobRecordsItsEventsAsJsonLines() throws IOException {
+        new Job("1").run("failsFromSevenOn");
+        var events = Files.readAllLines(parent.resolve("results/shard-1.jsonl")).stream()
+                .map(line -> (Map<?, ?>) JsonReader.read(line)).toList();
+        assertThat(events).extracting(event -> event.get("shard") + " " + event.get("status") + " " + event.get("seed"))
+                .containsExactly("1 seed-failed 7", "1 done null");
+        assertThat(events)
+                .allMatch(event -> (Samples.Outcomes.class.getName() + ".failsFromSevenOn").equals(event.get("test")));
     }
 
     /** Only the lines about time differ. */

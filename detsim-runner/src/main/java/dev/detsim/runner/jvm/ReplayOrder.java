@@ -25,6 +25,13 @@ public record ReplayOrder(boolean isOrdinary, Map<String, List<String>> tests, A
     private static final String ORDINARY = "test";
     private static final String CLASS_PATH = "java.class.path";
 
+    private static volatile boolean isReplayJvm;
+
+    /** Returns whether a replay script has started this JVM. */
+    public static boolean isReplayJvm() {
+        return isReplayJvm;
+    }
+
     static ReplayOrder of(ThisJvm here, Subject test) {
         return new ReplayOrder(test.isOrdinary(), test.replayed(), AssertionStatus.of(here.test()),
                 AssertionStatus.of(ClassLoader.getPlatformClassLoader()),
@@ -67,6 +74,7 @@ public record ReplayOrder(boolean isOrdinary, Map<String, List<String>> tests, A
 
     /** Makes this JVM like the one that wrote it, as far as options could not. */
     public void prepare() {
+        isReplayJvm = true;
         System.setProperty(CLASS_PATH, classPath);
         assertions.tell(ClassLoader.getSystemClassLoader());
         platform.tell(ClassLoader.getPlatformClassLoader());

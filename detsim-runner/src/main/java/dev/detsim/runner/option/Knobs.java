@@ -36,6 +36,11 @@ public record Knobs(List<Setting> settings, List<String> unknown, List<String> c
                 conflicts.stream()).toList();
     }
 
+    /** Returns one message for each invalid value and each contradiction. The options can be parsed if there is none. */
+    public List<String> errors(Predicate<String> isSetOutside) {
+        return Stream.concat(mistakes().stream(), contradictions(isSetOutside).stream()).toList();
+    }
+
     /** What must be set again so that a single seed runs as it did. */
     public List<Setting> replayed() {
         return settings.stream().filter(setting -> setting.knob().replayed()).toList();

@@ -27,6 +27,8 @@ public record Analysis(Shrinking shrinking, Map<String, DetailedRun> runs) {
         TOO_LONG,
         /** The run hangs, or ends its JVM. */
         UNSAFE,
+        /** Shrinking threw an exception. */
+        FAILED,
         /** No fresh JVM reproduced the run. */
         NOT_REPLAYED
     }

@@ -3,8 +3,8 @@ package dev.detsim.runner.report;
 import dev.detsim.RunResult;
 import dev.detsim.runner.compare.Divergence;
 import dev.detsim.runner.option.Knob;
-import dev.detsim.runner.option.Knobs;
 import dev.detsim.runner.option.Setting;
+import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.sweep.Subject;
 import java.util.List;
 import java.util.Optional;
@@ -22,13 +22,13 @@ public final class CheckReport {
 
     private final LaunchTool tool;
     private final Fingerprint fingerprint;
-    private final Knobs knobs;
+    private final Settings options;
 
     /** Reports for runs under these conditions. */
-    public CheckReport(LaunchTool tool, Fingerprint fingerprint, Knobs knobs) {
+    public CheckReport(LaunchTool tool, Fingerprint fingerprint, Settings options) {
         this.tool = tool;
         this.fingerprint = fingerprint;
-        this.knobs = knobs;
+        this.options = options;
     }
 
     /**
@@ -62,12 +62,12 @@ public final class CheckReport {
         text.add(Parting.of(mismatch.divergence(), mismatch.first(), mismatch.other()));
         text.add(again(mismatch));
         text.add("Environment fingerprint: " + fingerprint);
-        text.add("Options: " + knobs.spoken());
+        text.add("Options: " + options.given().spoken());
         return text.toString();
     }
 
     private String again(Mismatch mismatch) {
-        return "Repeat the check: " + ReproduceCommand.of(tool, mismatch.test(), mismatch.first().seed(), knobs,
+        return "Repeat the check: " + ReproduceCommand.of(tool, mismatch.test(), mismatch.first().seed(), options,
                 List.of(new Setting(Knob.CHECK, "all", Knob.CHECK.key())));
     }
 }

@@ -2,8 +2,9 @@ package dev.detsim.runner.report;
 
 import dev.detsim.runner.jvm.Replays;
 import dev.detsim.runner.option.Knob;
-import dev.detsim.runner.option.Knobs;
+import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Setting;
+import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.report.Failure.Again;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,14 +20,14 @@ import org.opentest4j.AssertionFailedError;
 public final class FailureReport {
     private final LaunchTool tool;
     private final Fingerprint fingerprint;
-    private final Knobs knobs;
+    private final Settings options;
     private final Replays replays;
 
     /** Reports for runs under these conditions. */
-    public FailureReport(LaunchTool tool, Fingerprint fingerprint, Knobs knobs, Replays replays) {
+    public FailureReport(LaunchTool tool, Fingerprint fingerprint, Settings options, Replays replays) {
         this.tool = tool;
         this.fingerprint = fingerprint;
-        this.knobs = knobs;
+        this.options = options;
         this.replays = replays;
     }
 
@@ -39,7 +40,7 @@ public final class FailureReport {
     public AssertionFailedError error(Failure failure, String test) {
         var cause = failure.first().failure().orElse(null);
         failure.shown().failure().ifPresent(Frames::prune);
-        var text = new ReportText(failure, command(failure), knobs);
+        var text = new ReportText(failure, command(failure), options);
         var footer = footer(failure);
         var console = FailureFiles.of(replays, failure.test(), failure.first().seed(), test)
                 .flatMap(files -> save(failure, text, footer, files)).orElseGet(() -> text.full(footer));
@@ -68,7 +69,7 @@ public final class FailureReport {
 
     /** Returns the text of the full report, without the names of its files. */
     public String text(Failure failure) {
-        return new ReportText(failure, command(failure), knobs).full(footer(failure));
+        return new ReportText(failure, command(failure), options).full(footer(failure));
     }
 
     private List<String> footer(Failure failure) {
@@ -83,7 +84,7 @@ public final class FailureReport {
             if (!failure.first().recording().printed().isEmpty() && Files.exists(files.output())) {
                 lines.add("Node output: " + files.output());
             }
-            ViewerPage.write(failure, files.page(), knobs).ifPresent(page -> lines.add("Trace viewer: " + page));
+            ViewerPage.write(failure, files.page(), options).ifPresent(page -> lines.add("Trace viewer: " + page));
             Files.writeString(files.report(), Plain.text(text.full(lines)) + "\n");
             lines.add("Full report: " + files.report());
             return Optional.of(text.console(lines));
@@ -93,7 +94,7 @@ public final class FailureReport {
     }
 
     private String command(Failure failure) {
-        return ReproduceCommand.of(tool, failure.test(), failure.first().seed(), knobs, more(failure));
+        return ReproduceCommand.of(tool, failure.test(), failure.first().seed(), options, more(failure));
     }
 
     private Optional<String> script(Failure failure) {
@@ -103,8 +104,8 @@ public final class FailureReport {
 
     /** The report of a replay names the same command. */
     private List<String> replayed(long seed, Failure failure) {
-        var command = knobs.text(Knob.COMMAND).map(text -> new Setting(Knob.COMMAND, text, Knob.COMMAND.key()));
-        return Stream.concat(command.stream(), ReproduceCommand.settings(seed, knobs, more(failure)).stream())
+        var command = options.output().command().map(text -> new Setting(Knob.COMMAND, text, Knob.COMMAND.key()));
+        return Stream.concat(command.stream(), ReproduceCommand.settings(seed, options, more(failure)).stream())
                 .map(Setting::toString).toList();
     }
 
@@ -114,10 +115,10 @@ public final class FailureReport {
         if (failure.isLost()) {
             more.add(new Setting(Knob.FORKS, "1", Knob.FORKS.key()));
         }
-        if (failure.test().isOrdinary() && knobs.text(Knob.ALL).isEmpty()) {
+        if (failure.test().isOrdinary() && options.plainTests().selection().isEmpty()) {
             more.add(new Setting(Knob.ALL, "true", Knob.ALL.key()));
         }
-        failure.date().filter(_ -> knobs.text(Knob.PLAN).isEmpty())
+        failure.date().filter(_ -> !(options.mode() instanceof Mode.PlanReplay))
                 .ifPresent(date -> more.add(new Setting(Knob.DATE, date.toString(), Knob.DATE.key())));
         return more;
     }

@@ -26,7 +26,7 @@ final class Frames {
     /** What is not the user's in a trace without those: the JDK, and what tests assert with. */
     private static final Pattern LIBRARIES =
             Pattern.compile("(java|jdk|kotlin\\.test|com\\.google\\.common\\.truth"
-                    + "|org\\.(junit|assertj|awaitility|hamcrest|mockito|opentest4j))\\..*");
+                    + "|org\\.(junit|testng|spockframework|codehaus\\.groovy|assertj|awaitility|hamcrest|mockito|opentest4j)|groovy)\\..*");
     private static final int SHOWN = 5;
     private static final int MOST_CAUSES = 3;
 

@@ -33,6 +33,7 @@ final class MinimalTrigger {
             case OUT_OF_TIME -> "not computed, because the CPU time for shrinking ran out; raise detsim.explain";
             case TOO_LONG -> "not computed, because the run has too many steps to shrink";
             case UNSAFE -> "not computed, because the run hangs or ends its JVM";
+            case FAILED -> "not computed, because shrinking failed; see the warning before this report";
             case NOT_REPLAYED -> "not computed, because " + failure.again().remark()
                     .filter(_ -> failure.isDeterministic()).orElse("no fresh JVM reproduced the run");
         };

@@ -3,7 +3,7 @@ package dev.detsim.runner.report;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.LastValues;
 import dev.detsim.core.trace.TraceEvent;
-import dev.detsim.runner.option.Knobs;
+import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.sweep.LostSeed;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,9 +23,9 @@ final class ReportText {
     private final Failure failure;
     private final FailureMessage message;
     private final String command;
-    private final Knobs options;
+    private final Settings options;
 
-    ReportText(Failure failure, String command, Knobs options) {
+    ReportText(Failure failure, String command, Settings options) {
         this.failure = failure;
         this.message = new FailureMessage(failure.shown());
         this.command = command;
@@ -74,7 +74,7 @@ final class ReportText {
         text.addAll(others());
         text.add(ReplayStatus.line(failure));
         text.addAll(footer);
-        text.add("Options: " + options.spoken());
+        text.add("Options: " + options.given().spoken());
         failure.shown().failure().ifPresent(thrown -> text.add("Exception:\n" + Frames.stackTrace(thrown)));
         if (!failure.events().isEmpty()) {
             text.add("Recorded events%s (all faults and process changes, and some of the other events):\n%s"
@@ -94,7 +94,7 @@ final class ReportText {
     private List<String> cause(int items, int frames) {
         return Stream.of(Optional.of("reproduce: " + command), ReplayStatus.divergence(failure, frames),
                 MissingServers.of(failure), OldTools.of(failure.shown().failure()),
-                Optional.of(MinimalTrigger.of(failure, items)), WriteNotice.missing(failure.told(), options))
+                Optional.of(MinimalTrigger.of(failure, items)), WriteNotice.missing(failure.told(), options.output()))
                 .flatMap(Optional::stream).toList();
     }
 

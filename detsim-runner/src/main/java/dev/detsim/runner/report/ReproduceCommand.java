@@ -1,8 +1,8 @@
 package dev.detsim.runner.report;
 
 import dev.detsim.runner.option.Knob;
-import dev.detsim.runner.option.Knobs;
 import dev.detsim.runner.option.Setting;
+import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.sweep.Subject;
 import java.util.List;
 import java.util.Map;
@@ -26,9 +26,9 @@ public final class ReproduceCommand {
     }
 
     /** The command, with every knob that was set and decides about a single run, and {@code more}. */
-    public static String of(LaunchTool tool, Subject test, long seed, Knobs knobs, List<Setting> more) {
-        var settings = settings(seed, knobs, more);
-        var command = knobs.text(Knob.COMMAND).orElse(tool.program() + " " + tool.task());
+    public static String of(LaunchTool tool, Subject test, long seed, Settings options, List<Setting> more) {
+        var settings = settings(seed, options, more);
+        var command = options.output().command().orElse(tool.program() + " " + tool.task());
         var called = PROGRAM.matcher(command).replaceFirst(tool.program());
         return switch (tool.kind()) {
             case MAVEN -> maven(called, test, settings);
@@ -41,9 +41,10 @@ public final class ReproduceCommand {
         };
     }
 
-    static List<Setting> settings(long seed, Knobs knobs, List<Setting> more) {
+    static List<Setting> settings(long seed, Settings options, List<Setting> more) {
         var one = new Setting(Knob.SEED, Long.toString(seed), Knob.SEED.key());
-        return Stream.of(Stream.of(one), more.stream(), knobs.replayed().stream()).flatMap(all -> all).toList();
+        return Stream.of(Stream.of(one), more.stream(), options.given().replayed().stream()).flatMap(all -> all)
+                .toList();
     }
 
     private static String maven(String command, Subject test, List<Setting> settings) {

@@ -4,8 +4,7 @@ import dev.detsim.core.trace.Ending;
 import dev.detsim.core.trace.Folds;
 import dev.detsim.core.trace.Recording;
 import dev.detsim.core.trace.TraceEvent;
-import dev.detsim.runner.option.Knob;
-import dev.detsim.runner.option.Knobs;
+import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.viewer.TraceViewer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,7 +21,7 @@ final class ViewerPage {
      * Returns what the report says about the page; empty if the run recorded no events. If no detailed run has written a page, the recorded
      * events are written to {@code fallback}.
      */
-    static Optional<String> write(Failure failure, Path fallback, Knobs options) throws IOException {
+    static Optional<String> write(Failure failure, Path fallback, Settings options) throws IOException {
         var complete = failure.again().analysis().run().flatMap(Analysis.DetailedRun::page);
         var events = failure.events();
         if (complete.isEmpty() && events.isEmpty()) {
@@ -36,7 +35,8 @@ final class ViewerPage {
         if (failure.reduction().isPresent()) {
             List<TraceEvent> trigger = events.stream().filter(TraceEvent::isDisturbance).toList();
             TraceViewer.markTrigger(complete.orElse(fallback), trigger);
-            var requested = options.text(Knob.EVENTS).filter(file -> file.toLowerCase(Locale.ROOT).endsWith(".html"));
+            var requested = options.files().events().map(Path::toString)
+                    .filter(file -> file.toLowerCase(Locale.ROOT).endsWith(".html"));
             if (requested.isPresent()) {
                 TraceViewer.markTrigger(Path.of(requested.get()), trigger);
             }

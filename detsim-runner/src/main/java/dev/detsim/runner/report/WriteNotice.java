@@ -5,8 +5,7 @@ import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Recorder;
 import dev.detsim.core.trace.Recording;
 import dev.detsim.core.trace.TraceEvent;
-import dev.detsim.runner.option.Knob;
-import dev.detsim.runner.option.Knobs;
+import dev.detsim.runner.option.Settings;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,8 +29,8 @@ public final class WriteNotice {
     }
 
     /** Says so if fields are watched, and a run has written to none. */
-    static Optional<String> missing(Recording run, Knobs knobs) {
-        return knobs.text(Knob.WATCH).filter(_ -> writes(run).isEmpty()).map(_ -> NONE);
+    static Optional<String> missing(Recording run, Settings.Output options) {
+        return options.watch().filter(_ -> writes(run).isEmpty()).map(_ -> NONE);
     }
 
     private static List<TraceEvent> writes(Recording run) {

@@ -1,5 +1,6 @@
 package dev.detsim.runner.shard;
 
+import dev.detsim.runner.json.JsonWriter;
 import dev.detsim.runner.sweep.FileNames;
 import dev.detsim.runner.sweep.Subject;
 import java.io.IOException;
@@ -7,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -59,6 +61,21 @@ public final class Results {
             throw new UncheckedIOException(
                     "detsim.results [%s]: expected a writable directory; check the path and its permissions"
                             .formatted(all),
+                    e);
+        }
+    }
+
+    /** Appends an event to the file of its shard. */
+    public void add(ShardEvent event) {
+        var file = all.resolve("shard-" + event.shard() + ".jsonl");
+        try {
+            // JsonWriter escapes the line breaks in strings, so the remaining ones are only layout.
+            Files.writeString(file, JsonWriter.write(event).replaceAll("\n *", "") + "\n", StandardOpenOption.CREATE,
+                    StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            throw new UncheckedIOException(
+                    "detsim.results: cannot write to [%s]; check its permissions and the free disk space"
+                            .formatted(file),
                     e);
         }
     }

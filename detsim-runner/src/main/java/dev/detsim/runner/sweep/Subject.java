@@ -59,6 +59,26 @@ public interface Subject {
         return Optional.of(qualified());
     }
 
+    /** Returns whether another subject has the same {@link #qualified} name, but other parameters. */
+    default boolean isOverloaded() {
+        return false;
+    }
+
+    /** Returns the methods of its class that are subjects of their own, if this subject is a plain test class. */
+    default List<String> simulationMethods() {
+        return List.of();
+    }
+
+    /** Returns the methods that a generated JUnit test must call before the test; empty if no such test can be generated. */
+    default Optional<List<String>> setUpMethods() {
+        return Optional.empty();
+    }
+
+    /** Returns the reason why another JVM cannot create its body; empty if one can. */
+    default Optional<String> whyNotForkable() {
+        return Optional.empty();
+    }
+
     /** The name of the class without its package, with the classes around it. */
     private String simple() {
         var name = type().getName();

@@ -13,8 +13,7 @@ import dev.detsim.core.trace.Recording;
 import dev.detsim.core.trace.TraceEvent;
 import dev.detsim.runner.Named;
 import dev.detsim.runner.jvm.Replays;
-import dev.detsim.runner.option.KnobSource;
-import dev.detsim.runner.option.Knobs;
+import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.report.Failure.Again;
 import dev.detsim.runner.sweep.Subject;
 import java.io.ByteArrayOutputStream;
@@ -29,7 +28,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -144,7 +142,7 @@ class ConsoleReportTest {
         var recording = new Recording(events, events.size(), Folds.NONE).waiting(BLOCKED).printed(OUTPUT);
         var run = new RunResult(SEED, Optional.of(new AssertionError(String.join("\n", MESSAGE))), events.size(),
                 events.size() * MILLISECOND, 1, recording, new TreeMap<>(), List.of(), Map.of());
-        var options = Knobs.read(new KnobSource(_ -> Optional.empty(), Set.of(), Map.of()));
+        var options = Settings.DEFAULT;
         return new FailureReport(LaunchTool.MAVEN, FINGERPRINT, options, replays)
                 .error(new Failure(TEST, run, Again.inFreshJvm(run, Optional.empty()), List.of()), Again.WHOLE);
     }

@@ -19,6 +19,7 @@ import dev.detsim.runner.compare.Divergence;
 import dev.detsim.runner.jvm.Replays;
 import dev.detsim.runner.option.KnobSource;
 import dev.detsim.runner.option.Knobs;
+import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.report.Failure.Again;
 import dev.detsim.tests.runner.Samples;
 import java.nio.file.Path;
@@ -170,11 +171,11 @@ class FailureReportTest {
         assertThat(classes(cause)).containsExactly("com.acme.Server");
     }
 
-    private static String report(LaunchTool tool, Knobs knobs, Failure failure) {
+    private static String report(LaunchTool tool, Settings knobs, Failure failure) {
         return report(tool, knobs, failure, Replays.NONE);
     }
 
-    private static String report(LaunchTool tool, Knobs knobs, Failure failure, Replays replays) {
+    private static String report(LaunchTool tool, Settings knobs, Failure failure, Replays replays) {
         return new FailureReport(tool, FINGERPRINT, knobs, replays).text(failure);
     }
 
@@ -226,8 +227,9 @@ class FailureReportTest {
         return thrown;
     }
 
-    private static Knobs knobs(Map<String, String> values) {
-        return Knobs.read(new KnobSource(name -> Optional.ofNullable(values.get(name)), Set.of(), Map.of()));
+    private static Settings knobs(Map<String, String> values) {
+        return Settings
+                .of(Knobs.read(new KnobSource(name -> Optional.ofNullable(values.get(name)), Set.of(), Map.of())));
     }
 
     private static StackTraceElement[] frames(String... classes) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.detsim.SimBody;
 import dev.detsim.runner.option.KnobSource;
 import dev.detsim.runner.option.Knobs;
+import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.sweep.Subject;
 import java.io.IOException;
 import java.util.List;
@@ -97,7 +98,7 @@ class ReproduceCommandTest {
     }
 
     private static String command(LaunchTool tool, Map<String, String> knobs, Map<String, List<String>> tests) {
-        return ReproduceCommand.of(tool, new Selected(tests), 7, Knobs.read(
-                new KnobSource(name -> Optional.ofNullable(knobs.get(name)), Set.of(), Map.of())), List.of());
+        return ReproduceCommand.of(tool, new Selected(tests), 7, Settings.of(Knobs.read(
+                new KnobSource(name -> Optional.ofNullable(knobs.get(name)), Set.of(), Map.of()))), List.of());
     }
 }

@@ -18,9 +18,9 @@ import java.util.stream.Stream;
  * are there.
  */
 final class Results {
-    /** When the worlds of all units begin: detsim-junit reads it there. */
+    /** When the worlds of all units begin: detsim-runner reads it there. */
     static final String DATE = "date.txt";
-    /** As detsim-junit names the results of a unit: its index, and how many seeds have failed. */
+    /** As detsim-runner names the results of a unit: its index, and how many seeds have failed. */
     private static final Pattern FAILED = Pattern.compile("unit-(\\d+)-0*[1-9]\\d*-failed.*\\.txt");
     private final Path directory;
 

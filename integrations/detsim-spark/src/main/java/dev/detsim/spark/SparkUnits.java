@@ -14,7 +14,7 @@ import scala.runtime.BoxedUnit;
  * Runs the shards of a sweep on Apache Spark. Each shard is a task that starts one command:
  *
  * <pre>
- * spark-submit --class dev.detsim.spark.SparkUnits detsim-spark.jar 400 sweep-17 java … execute --select-class=RaftSimulationTest
+ * spark-submit --class dev.detsim.spark.SparkUnits detsim-spark.jar 400 sweep-17 java -cp … com.example.RaftSweep
  * </pre>
  *
  * The driver stores the results in its directory {@code sweep-17}. Shards that already have results are skipped, so you can resume after

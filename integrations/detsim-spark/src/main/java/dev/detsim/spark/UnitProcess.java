@@ -2,14 +2,14 @@ package dev.detsim.spark;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The process of one unit, which tells the driver of each seed that fails. */
@@ -29,36 +29,52 @@ final class UnitProcess {
                     """;
     /** How much of its output an error has. */
     private static final int LAST = 2000;
-    /** Seconds between two questions to the driver. */
-    private static final int PAUSE = 5;
+    private static final Duration POLL = Duration.ofMillis(100);
+    /** Number of polls between two questions to the driver. */
+    private static final int POLLS_PER_QUESTION = 50;
+
     private final int unit;
+    private final ShardEvents events;
     /** Gets lines, and an empty one when it is time to ask again. */
     private final Consumer<String> driver;
+    private final List<String> doneLines = new ArrayList<>();
 
-    UnitProcess(int unit, Consumer<String> driver) {
+    UnitProcess(int unit, ShardEvents events, Consumer<String> driver) {
         this.unit = unit;
+        this.events = events;
         this.driver = driver;
     }
 
-    /** Runs the command to its end. Returns what it says of itself once its results are there. */
+    /** Runs the command to its end. Returns the lines for the driver to print once it has stored the results. */
     String run(List<String> command, Map<String, String> environment) throws IOException {
         driver.accept("");
-        ProcessBuilder builder = guarded(command);
-        builder.environment().putAll(environment);
-        Process process = builder.start();
+        Path log = Files.createTempFile("detsim-shard", ".log");
         try {
-            String output = output(process);
-            if (process.waitFor() != 0) {
-                throw new IllegalStateException(
-                        """
-                                shard %d: %s exited with status %d: expected 0, even if seeds fail. Check the command. Its \
-                                last output was:%n%s"""
-                                .formatted(
-                                        unit, command, process.exitValue(),
-                                        output.substring(Math.max(0, output.length() - LAST))));
+            ProcessBuilder builder = guarded(command).redirectOutput(log.toFile());
+            builder.environment().putAll(environment);
+            int status = follow(builder.start());
+            if (status != 0) {
+                throw new IllegalStateException("""
+                        shard %d: %s exited with status %d: expected 0, even if seeds fail. Check the command. Its \
+                        last output was:%n%s""".formatted(unit, command, status, tail(log)));
             }
-            return output.lines().filter(line -> ShardStatus.of(line) == ShardStatus.DONE)
-                    .collect(Collectors.joining("\n"));
+            return String.join("\n", doneLines);
+        } finally {
+            Files.delete(log);
+        }
+    }
+
+    /** Forwards the events of the process until it ends, and returns its exit status. */
+    private int follow(Process process) throws IOException {
+        try {
+            for (long polls = 1; !process.waitFor(POLL.toMillis(), TimeUnit.MILLISECONDS); polls++) {
+                forwardEvents();
+                if (polls % POLLS_PER_QUESTION == 0) {
+                    driver.accept("");
+                }
+            }
+            forwardEvents();
+            return process.exitValue();
         } catch (InterruptedException cancelled) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("shard " + unit + " was canceled", cancelled);
@@ -67,32 +83,26 @@ final class UnitProcess {
         }
     }
 
-    /** A command that ends when its input does. */
-    static ProcessBuilder guarded(List<String> command) {
-        return new ProcessBuilder(Stream.concat(Stream.of("sh", "-c", GUARD, "sh"), command.stream()).toList())
-                .redirectErrorStream(true);
-    }
-
-    /** All that it says until it ends. */
-    private String output(Process process) throws InterruptedException {
-        var reader = CompletableFuture.supplyAsync(() -> read(process),
-                task -> new Thread(task, "output of unit " + unit).start());
-        while (true) {
-            try {
-                return reader.get(PAUSE, TimeUnit.SECONDS);
-            } catch (TimeoutException running) {
-                driver.accept("");
-            } catch (ExecutionException e) {
-                throw new IllegalStateException("the output of shard " + unit + " cannot be read", e.getCause());
+    private void forwardEvents() throws IOException {
+        for (var event : events.next()) {
+            if (event.isDone()) {
+                doneLines.add(event.text());
+            } else {
+                driver.accept(event.text());
             }
         }
     }
 
-    private String read(Process process) {
-        return process.inputReader(StandardCharsets.UTF_8).lines().peek(line -> {
-            if (ShardStatus.of(line) == ShardStatus.EVENT) {
-                driver.accept(line);
-            }
-        }).collect(Collectors.joining("\n"));
+    private static String tail(Path log) throws IOException {
+        try (var in = Files.newInputStream(log)) {
+            in.skipNBytes(Math.max(0, Files.size(log) - LAST));
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    /** A command that ends when its input does. */
+    static ProcessBuilder guarded(List<String> command) {
+        return new ProcessBuilder(Stream.concat(Stream.of("sh", "-c", GUARD, "sh"), command.stream()).toList())
+                .redirectErrorStream(true);
     }
 }

@@ -31,7 +31,8 @@ record UnitTask(int count, String date, List<String> command) implements Seriali
             Path results = Files.createTempDirectory("detsim-unit");
             try {
                 Files.writeString(results.resolve(Results.DATE), date);
-                UnitProcess process = new UnitProcess(unit, line -> learn(results, driver.tell(unit, line)));
+                UnitProcess process = new UnitProcess(unit, new ShardEvents(results, unit),
+                        line -> learn(results, driver.tell(unit, line)));
                 String output = process.run(command, environment(unit, results));
                 return new UnitResult(unit, files(results), output);
             } finally {

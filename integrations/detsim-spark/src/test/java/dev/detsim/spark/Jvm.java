@@ -41,8 +41,7 @@ final class Jvm implements AutoCloseable {
     /** The command that runs a simulation, as users start it. */
     static List<String> simulation(Class<?> test, String... options) {
         return Stream.of(Stream.of(JAVA, "-XX:TieredStopAtLevel=1", AGENT, "-Ddetsim.failures=240"), Stream.of(options),
-                Stream.of("-cp", CLASSES, "org.junit.platform.console.ConsoleLauncher", "execute",
-                        "--disable-banner", "--details=none", "--select-class=" + test.getName()))
+                Stream.of("-cp", CLASSES, test.getName()))
                 .flatMap(words -> words).toList();
     }
 

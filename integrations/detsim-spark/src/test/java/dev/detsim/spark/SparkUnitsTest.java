@@ -66,7 +66,7 @@ class SparkUnitsTest {
     }
 
     private static boolean isDone(String line) {
-        return ShardStatus.of(line) == ShardStatus.DONE;
+        return line.matches("detsim: \\[shard=\\d+ status=done] .*");
     }
 
     /** Spark's workers look for its jars there. */
@@ -103,7 +103,8 @@ class SparkUnitsTest {
     /** Without what is about time. */
     private List<String> report(String hashes, String... options) throws Exception {
         var all = new ArrayList<>(List.of(options));
-        all.addAll(List.of("-Ddetsim.explain=0", "-Ddetsim.counters=true", "-Ddetsim.hashes=" + folder.resolve(hashes)));
+        all.addAll(
+                List.of("-Ddetsim.explain=0", "-Ddetsim.counters=true", "-Ddetsim.hashes=" + folder.resolve(hashes)));
         try (var jvm = Jvm.of(Jvm.simulation(Coins.class, all.toArray(String[]::new)))) {
             var text = jvm.text();
             assertThat(text).contains("ran 240 of 240 seeds");

@@ -3,7 +3,11 @@ package dev.detsim.spark;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.detsim.runner.shard.Results;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,14 +24,18 @@ class UnitTaskTest {
 
     @Test
     void theCommandLearnsWhichUnitItIsAndItsFilesComeBack() {
-        var result = task("""
-                cat "$DETSIM_RESULTS/date.txt" > "$DETSIM_RESULTS/began"
-                echo "detsim: [shard=$DETSIM_SHARD status=done] of $DETSIM_SHARDS, $DETSIM_UNIT of $DETSIM_UNITS"
-                echo something else
-                """).run(3, (_, _) -> new String[0]);
+        var result =
+                task("""
+                        cat "$DETSIM_RESULTS/date.txt" > "$DETSIM_RESULTS/began"
+                        printf '{"status": "done", "text": "%s"}\\n' "$DETSIM_SHARD of $DETSIM_SHARDS, $DETSIM_UNIT of $DETSIM_UNITS" \
+                            > "$DETSIM_RESULTS/shard-3.jsonl"
+                        echo "detsim: [shard=3 status=done] the console is not read"
+                        """)
+                        .run(3, (_, _) -> new String[0]);
         assertThat(result).isEqualTo(new UnitResult(3,
-                Map.of("began", "2026-12-24T00:00:00Z", "date.txt", "2026-12-24T00:00:00Z"),
-                "detsim: [shard=3 status=done] of 4, 3 of 4"));
+                Map.of("began", "2026-12-24T00:00:00Z", "date.txt", "2026-12-24T00:00:00Z", "shard-3.jsonl",
+                        "{\"status\": \"done\", \"text\": \"3 of 4, 3 of 4\"}\n"),
+                "3 of 4, 3 of 4"));
     }
 
     @Test
@@ -43,14 +51,25 @@ class UnitTaskTest {
     void theDriverHearsOfAFailureAtOnceAndTheCommandOfThoseBeforeIt() {
         var said = new ArrayList<String>();
         var result = task("""
-                echo "detsim: [shard=3 status=seed-failed] ; the results are in doubt"
+                echo '{"status": "seed-failed", "text": "seed 7 failed: not done"}' > "$DETSIM_RESULTS/shard-3.jsonl"
                 until [ -e "$DETSIM_RESULTS/Test.fails/unit-1-2-failed-a.txt" ]; do :; done
                 """).run(3, (unit, line) -> {
             said.add(unit + line);
             return line.isEmpty() ? new String[0] : new String[] {"Test.fails/unit-1-2-failed-a.txt"};
         });
-        assertThat(said).startsWith("3", "3detsim: [shard=3 status=seed-failed] ; the results are in doubt");
-        assertThat(result.files()).containsOnlyKeys("date.txt");
+        assertThat(said).startsWith("3").contains("3seed 7 failed: not done");
+        assertThat(result.files()).containsOnlyKeys("date.txt", "shard-3.jsonl");
+    }
+
+    @Test
+    void anEventThatIsHalfWrittenIsReadOnceItIsComplete(@TempDir Path folder) throws IOException {
+        var events = new ShardEvents(folder, 1);
+        assertThat(events.next()).isEmpty();
+        var file = Files.writeString(folder.resolve("shard-1.jsonl"), "{\"text\": \"5 µs\"}\n{\"status\": \"do");
+        assertThat(events.next()).containsExactly(new ShardEvents.Event(false, "5 µs"));
+        Files.writeString(file, "ne\", \"text\": \"ran\"}\n", StandardOpenOption.APPEND);
+        assertThat(events.next()).containsExactly(new ShardEvents.Event(true, "ran"));
+        assertThat(events.next()).isEmpty();
     }
 
     @Test

@@ -64,6 +64,12 @@ class ArrowsTest {
         nothingBut("dev.detsim.fs..", "dev.detsim", "dev.detsim.core..", "dev.detsim.fs..");
     }
 
+    @Test
+    void theRunnerKnowsTheCoreAndFindsNetworkAndDisksAtRunTime() {
+        nothingBut("dev.detsim.runner..", "dev.detsim", "dev.detsim.api", "dev.detsim.agent", "dev.detsim.core..",
+                "dev.detsim.runner..");
+    }
+
     /** Its entry asks that of the agent whether the JVM is too old. */
     @Test
     void theEngineKnowsTheCoreAndFindsNetworkAndDisksAtRunTime() {

@@ -1,0 +1,32 @@
+package dev.detsim.runner.failure;
+
+import dev.detsim.RunResult;
+import dev.detsim.runner.sweep.SweepResult;
+import dev.detsim.runner.sweep.Tally;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Stage 1: a failing seed that gets a report.
+ *
+ * @param run   the seed's run in the sweep
+ * @param tests the tests of the subject that this seed was the first to fail; empty if the subject is a single test
+ */
+record FoundFailure(RunResult run, Set<String> tests) {
+    /** Returns the first failing seed of a sweep, followed by each other seed that was the first to fail a test. */
+    static List<FoundFailure> in(SweepResult sweep) {
+        var failedTests = new LinkedHashMap<>(sweep.tally().tests());
+        failedTests.values().removeIf(run -> !Tally.hasFailed(run));
+        var seeds = new LinkedHashMap<Long, RunResult>();
+        Stream.concat(sweep.failures().stream().limit(1), failedTests.values().stream())
+                .forEach(run -> seeds.putIfAbsent(run.seed(), run));
+        return seeds.values().stream().map(run -> new FoundFailure(run, failedTests.entrySet().stream()
+                .filter(test -> test.getValue().seed() == run.seed()).map(Map.Entry::getKey)
+                .collect(Collectors.toCollection(LinkedHashSet::new)))).toList();
+    }
+}

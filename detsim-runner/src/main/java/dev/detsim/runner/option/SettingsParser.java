@@ -1,0 +1,80 @@
+package dev.detsim.runner.option;
+
+import dev.detsim.Delays;
+import dev.detsim.core.plan.StopAt;
+import dev.detsim.core.race.RaceRules;
+import dev.detsim.runner.option.Settings.NodeOutput;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Turns valid options into {@link Settings}. */
+record SettingsParser(Knobs given) {
+    private static final Duration WATCHDOG = Duration.ofSeconds(10);
+    private static final Duration EXPLAIN = Duration.ofSeconds(60);
+    private static final Duration PROGRESS = Duration.ofSeconds(10);
+
+    Settings parse() {
+        return new Settings(mode(), overrides(), execution(), output(), files(), plainTests(), given);
+    }
+
+    /**
+     * The narrowest mode wins, so that a reproduce command works in a build that sets other options for all runs. {@link Contradictions}
+     * rejects the combinations that cannot be meant in that way.
+     */
+    private Mode mode() {
+        return path(Knob.PLAN).<Mode>map(Mode.PlanReplay::new)
+                .or(() -> given.text(Knob.SEED).map(Long::valueOf).map(Mode.SingleSeed::new))
+                .or(() -> given.duration(Knob.HUNT).map(Mode.FlakySearch::new))
+                .or(() -> path(Knob.PROVE).map(Mode.FixVerification::new))
+                .or(() -> path(Knob.RESULTS).map(this::sharded))
+                .orElseGet(Mode.Sweep::new);
+    }
+
+    private Mode sharded(Path directory) {
+        var sharding = new Mode.Sharding(given.count(Knob.SHARDS).orElseThrow(), directory);
+        return given.text(Knob.SHARD).filter("merge"::equals).isPresent() ? new Mode.Merge(sharding)
+                : new Mode.Shard(sharding, given.count(Knob.SHARD));
+    }
+
+    private Settings.Overrides overrides() {
+        return new Settings.Overrides(given.count(Knob.SEEDS),
+                given.randomBase() ? OptionalLong.empty() : given.number(Knob.BASE), given.count(Knob.FAILURES),
+                given.duration(Knob.TIME_LIMIT), given.text(Knob.DATE).flatMap(StartTime::parse),
+                given.count(Knob.PROCESSORS), constant(Knob.DELAYS).map(Delays::valueOf),
+                given.text(Knob.RACES).flatMap(RaceRules::parse));
+    }
+
+    private Settings.Execution execution() {
+        return new Settings.Execution(given.count(Knob.PARALLEL), given.count(Knob.FORKS),
+                given.duration(Knob.WATCHDOG).orElse(WATCHDOG), given.duration(Knob.EXPLAIN).orElse(EXPLAIN),
+                given.share(Knob.CHECK).orElse(0), given.text(Knob.STOP_AT).flatMap(StopAt::parse));
+    }
+
+    private Settings.Output output() {
+        return new Settings.Output(constant(Knob.OUTPUT).map(NodeOutput::valueOf).orElse(NodeOutput.OF_FAILURES),
+                given.duration(Knob.PROGRESS).orElse(PROGRESS), given.isOn(Knob.COUNTERS), given.text(Knob.WATCH),
+                given.text(Knob.COMMAND), given.text(Knob.FINGERPRINT));
+    }
+
+    private Settings.OutputFiles files() {
+        return new Settings.OutputFiles(path(Knob.EVENTS), path(Knob.PLAN_TO), path(Knob.DISKS_TO), path(Knob.STEPS_TO),
+                path(Knob.OUTPUT_TO), path(Knob.HASHES), path(Knob.REPORT), path(Knob.CORPUS));
+    }
+
+    private Settings.PlainTests plainTests() {
+        return new Settings.PlainTests(given.isForOrdinaryTests(), given.text(Knob.ALL), given.isOn(Knob.STRICT),
+                given.isOn(Knob.PER_METHOD));
+    }
+
+    private Optional<Path> path(Knob option) {
+        return given.text(option).map(Path::of);
+    }
+
+    /** Returns the name of the enum constant for an option's value. */
+    private Optional<String> constant(Knob option) {
+        return given.text(option).map(option.form()::canonical).map(word -> word.toUpperCase(Locale.ROOT));
+    }
+}

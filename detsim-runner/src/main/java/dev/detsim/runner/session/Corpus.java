@@ -1,0 +1,200 @@
+package dev.detsim.runner.session;
+
+import dev.detsim.core.plan.EditedText;
+import dev.detsim.core.plan.PlanText;
+import dev.detsim.runner.report.SeedReport;
+import dev.detsim.runner.report.TestReport;
+import dev.detsim.runner.sweep.FileNames;
+import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.trial.Trial;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.LocalDate;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * The plans that a team keeps beside its tests, each in a text file: of failures that must not come back, and of other runs worth keeping.
+ * A plan that passes says so in a line of its own, with the date on which it began to.
+ */
+final class Corpus {
+    private static final String ENDING = ".txt";
+    private static final Pattern TEST = Pattern.compile("(?m)^\\h*test\\h+(.+)$");
+    private static final Pattern OVERLOAD = Pattern.compile("(?m)^# overload (.+)$");
+    private static final Pattern PASSES = Pattern.compile("(?m)^# pass(?:es|ing) since (\\d{4}-\\d\\d-\\d\\d)\\R?");
+
+    private final Path directory;
+    /** A plan may run for several tests. Once it has not passed for one of them, no other test marks it as passing. */
+    private final Set<Path> notPassing = new HashSet<>();
+
+    Corpus(Path directory) {
+        this.directory = directory;
+    }
+
+    /** Throws if a file has the name of the directory. */
+    void checkDirectory() {
+        if (Files.exists(directory) && !Files.isDirectory(directory)) {
+            throw new IllegalArgumentException(
+                    "detsim.corpus [%s]: expected a directory for plans, but this is a file; name a directory"
+                            .formatted(directory));
+        }
+    }
+
+    /** The files with plans of a test, by their names. A plan that names no test is one of each. */
+    List<Path> plans(Subject test) {
+        return files().stream().filter(file -> isOf(file, test)).toList();
+    }
+
+    /**
+     * Returns the plans that cannot run now, because they were written for the whole class while single methods run, or the reverse. The
+     * tests that share a world shape its run.
+     */
+    List<Path> ofOtherSelections(Subject test) {
+        var type = test.type().getName();
+        var simulations = test.simulationMethods().stream().map(method -> type + "." + method).toList();
+        Predicate<String> isOther = test.method().isPresent() ? type::equals
+                : named -> named.startsWith(type + ".") && !simulations.contains(named);
+        return !test.isOrdinary() ? List.of() : files().stream().filter(
+                file -> TEST.matcher(read(file)).results().map(line -> line.group(1).strip()).anyMatch(isOther))
+                .toList();
+    }
+
+    private List<Path> files() {
+        if (!Files.exists(directory)) {
+            return List.of();
+        }
+        try (var files = Files.list(directory)) {
+            return files.filter(file -> file.toString().endsWith(ENDING)).sorted().toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(
+                    "detsim.corpus [%s]: cannot read this directory; check its permissions".formatted(directory),
+                    e);
+        }
+    }
+
+    private static boolean isOf(Path plan, Subject test) {
+        var text = read(plan);
+        // The line "test" of a plan has no parameter types, so a comment tells overloads apart.
+        if (test.isOverloaded()
+                && OVERLOAD.matcher(text).results().anyMatch(line -> !line.group(1).strip().equals(test.id()))) {
+            return false;
+        }
+        var named = TEST.matcher(text).results().findFirst();
+        return named.isEmpty() || PlanText.test(named.get().group(1).strip()).equals(PlanText.test(test.qualified()));
+    }
+
+    private static String read(Path plan) {
+        try {
+            return EditedText.read(plan);
+        } catch (IOException e) {
+            throw new UncheckedIOException(
+                    "detsim.corpus: cannot read the plan [%s]; check its permissions".formatted(plan), e);
+        }
+    }
+
+    /** Notes that a plan passes today, or does not. The date since when it does; empty if it does not. */
+    Optional<LocalDate> note(Path plan, boolean passed, LocalDate today) {
+        if (!passed) {
+            notPassing.add(plan);
+        }
+        var passes = !notPassing.contains(plan);
+        var text = read(plan);
+        var since = PASSES.matcher(text).results().findFirst().map(line -> LocalDate.parse(line.group(1)));
+        if (passes && since.isEmpty()) {
+            replace(plan, "# passing since " + today + "\n" + text);
+        } else if (!passes && since.isPresent()) {
+            replace(plan, PASSES.matcher(text).replaceFirst(""));
+        }
+        return passes ? since.or(() -> Optional.of(today)) : Optional.empty();
+    }
+
+    /** A directory that cannot be written, as in some builds, keeps its dates. */
+    private static void replace(Path plan, String text) {
+        if (Files.isWritable(plan) && Files.isWritable(plan.toAbsolutePath().getParent())) {
+            write(plan, text);
+        }
+    }
+
+    /** Another JVM may read it at the same time. */
+    private static void write(Path plan, String text) {
+        var whole = plan.toAbsolutePath();
+        try {
+            Files.createDirectories(whole.getParent());
+            var part = whole.resolveSibling(UUID.randomUUID() + ".part");
+            Files.writeString(part, text);
+            Files.move(part, whole, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw new UncheckedIOException(
+                    "detsim.corpus: cannot write the plan [%s]; check the permissions of its directory".formatted(plan),
+                    e);
+        }
+    }
+
+    /**
+     * Adds the plan of a test's first failure, shrunk if that has been done. Never overwrites another plan.
+     *
+     * @return the new file; empty if no seed has failed the test, or if the corpus already has this plan
+     */
+    Optional<Path> add(TestReport test, Trial trial) {
+        return test.failures().stream().findFirst().filter(failure -> failure.step() > 0).flatMap(failure -> {
+            var text = "# %s\n%s%s".formatted(failure.headline().lines().findFirst().orElse(""),
+                    trial.subject().isOverloaded() ? "# overload " + trial.subject().id() + "\n" : "",
+                    plan(failure, trial));
+            var own = plans(trial.subject());
+            var stem = FileNames.of(trial.subject(), test.test()) + "-" + failure.seed();
+            if (own.stream().filter(file -> file.getFileName().toString().startsWith(stem))
+                    .anyMatch(file -> isSamePlan(read(file), text))) {
+                return Optional.empty();
+            }
+            var file = unusedFile(stem);
+            write(file, text);
+            return Optional.of(file);
+        });
+    }
+
+    /** Removes a plan that {@link #add} has written. */
+    void remove(Path plan) {
+        try {
+            Files.deleteIfExists(plan);
+        } catch (IOException e) {
+            throw new UncheckedIOException(
+                    "detsim.corpus: cannot delete the plan [%s]; check the permissions of its directory"
+                            .formatted(plan),
+                    e);
+        }
+    }
+
+    /** Compares the parsed plans, so that comments and deprecated keywords make no difference. */
+    private static boolean isSamePlan(String kept, String added) {
+        try {
+            return PlanText.parse(kept).equals(PlanText.parse(added));
+        } catch (IllegalArgumentException malformed) {
+            // The run of the corpus reports a malformed plan. A single seed skips that run.
+            return false;
+        }
+    }
+
+    /** Ignores case, because a corpus is also checked out on file systems that do. */
+    private Path unusedFile(String stem) {
+        var taken = files().stream().map(file -> file.getFileName().toString()).toList();
+        return IntStream.iterate(1, n -> n + 1).mapToObj(n -> stem + (n == 1 ? "" : "." + n) + ENDING)
+                .filter(file -> taken.stream().noneMatch(file::equalsIgnoreCase)).map(directory::resolve).findFirst()
+                .orElseThrow();
+    }
+
+    private static String plan(SeedReport failure, Trial trial) {
+        return failure.takes().map(SeedReport.Needs::plan)
+                .orElseGet(() -> PlanText.of(trial.plan().options(failure.seed()).plan(),
+                        HexFormat.fromHexDigitsToLong(failure.hash())));
+    }
+}

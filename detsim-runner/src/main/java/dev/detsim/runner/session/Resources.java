@@ -1,0 +1,14 @@
+package dev.detsim.runner.session;
+
+import dev.detsim.runner.jvm.SeedProcesses;
+import dev.detsim.runner.trial.Budget;
+
+/**
+ * What all tests of a test run share.
+ *
+ * @param jvms    the forked JVMs that run seeds
+ * @param budget  the CPU time for replaying and shrinking
+ * @param results the JSON report and the other result files
+ */
+record Resources(SeedProcesses jvms, Budget budget, ResultFiles results) {
+}

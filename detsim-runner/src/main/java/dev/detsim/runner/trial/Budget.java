@@ -1,0 +1,81 @@
+package dev.detsim.runner.trial;
+
+import dev.detsim.RunResult;
+import dev.detsim.core.plan.RunOptions;
+import dev.detsim.runner.jvm.Conditions;
+import dev.detsim.runner.jvm.ProcessDied;
+import dev.detsim.runner.jvm.SeedProcess;
+import dev.detsim.runner.jvm.SeedProcesses;
+import dev.detsim.runner.sweep.Subject;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+
+/** Starts the JVMs that run failing seeds again, as long as all of them together have not used up the processor time for that. */
+public final class Budget implements SeedProcesses {
+    private static final Duration USUAL = Duration.ofSeconds(60);
+    private static final String SPENT =
+            "the CPU time budget for replaying failed seeds is used up (raise it with -Ddetsim.explain=%ds)";
+    private static final String OFF = "detsim.explain is 0, which turns off replays in a fresh JVM";
+
+    private final SeedProcesses jvms;
+    private final long whole;
+    private final AtomicLong spent = new AtomicLong();
+
+    public Budget(SeedProcesses jvms, Duration whole) {
+        this.jvms = jvms;
+        this.whole = whole.toNanos();
+    }
+
+    public boolean isSpent() {
+        return spent.get() >= whole;
+    }
+
+    @Override
+    public SeedProcess start(Class<?> test, Conditions conditions) {
+        return count(() -> jvms.start(test, conditions));
+    }
+
+    /** Starts a JVM whose CPU time counts against the budget, or throws an {@link IllegalStateException} if none is left. */
+    public SeedProcess count(Supplier<SeedProcess> jvm) {
+        if (isSpent()) {
+            throw new IllegalStateException(
+                    whole == 0 ? OFF : SPENT.formatted(Math.max(USUAL.toSeconds(), 2 * whole / 1_000_000_000)));
+        }
+        return new Counted(jvm.get());
+    }
+
+    private final class Counted implements SeedProcess {
+        private final SeedProcess jvm;
+        private long counted;
+
+        Counted(SeedProcess jvm) {
+            this.jvm = jvm;
+        }
+
+        @Override
+        public RunResult run(Subject subject, RunOptions options) throws ProcessDied {
+            try {
+                return jvm.run(subject, options);
+            } finally {
+                charge();
+            }
+        }
+
+        private synchronized void charge() {
+            var now = Math.max(counted, jvm.cpuNanos());
+            spent.addAndGet(now - counted);
+            counted = now;
+        }
+
+        @Override
+        public long cpuNanos() {
+            return jvm.cpuNanos();
+        }
+
+        @Override
+        public void close() {
+            jvm.close();
+        }
+    }
+}

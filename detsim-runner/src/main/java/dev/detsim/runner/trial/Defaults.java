@@ -1,0 +1,24 @@
+package dev.detsim.runner.trial;
+
+import dev.detsim.Delays;
+import dev.detsim.core.race.RaceRules;
+import dev.detsim.runner.option.StartTime;
+import dev.detsim.runner.sweep.Seeds;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The settings that a test chooses for itself. Options override them.
+ *
+ * @param seeds    a range, which options can move and resize, or a list, which only {@code detsim.seed} replaces
+ * @param failures the number of failing seeds that ends the sweep
+ * @param date     the start date of every seed; empty to vary it
+ */
+public record Defaults(Seeds seeds, Duration timeLimit, Delays delays, int failures, RaceRules races,
+        Optional<StartTime> date) {
+    /** Returns the defaults for a plain test, which has no way to choose its own. */
+    public static Defaults ofPlainTest(int seeds, int failures, RaceRules races) {
+        return new Defaults(Seeds.range(0, seeds), Duration.ofHours(1), Delays.RANDOM, failures, races,
+                Optional.empty());
+    }
+}

@@ -1,0 +1,110 @@
+package dev.detsim.runner.trial;
+
+import dev.detsim.core.run.Worlds;
+import dev.detsim.runner.jvm.ChildProcesses;
+import dev.detsim.runner.jvm.ReplayOrder;
+import dev.detsim.runner.jvm.ReplayScripts;
+import dev.detsim.runner.jvm.Replays;
+import dev.detsim.runner.jvm.SeedProcesses;
+import dev.detsim.runner.option.KnobSource;
+import dev.detsim.runner.option.Knobs;
+import dev.detsim.runner.option.Settings;
+import dev.detsim.runner.report.LaunchTool;
+import dev.detsim.runner.sweep.RealClocks;
+import dev.detsim.runner.sweep.SeedRunner;
+import java.io.PrintStream;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
+
+/**
+ * The environment of the engine, everything that it takes from outside itself.
+ *
+ * @param runner      runs worlds
+ * @param jvms        starts other JVMs that run worlds
+ * @param clocks      measures the real machine
+ * @param console     where it prints
+ * @param environment the environment
+ * @param system      the system properties
+ * @param entropy     draws a random base: the one number that no seed decides, and so is printed
+ * @param replays     leaves what runs a seed again without the build tool
+ */
+public record Surroundings(SeedRunner runner, SeedProcesses jvms, RealClocks clocks, Console console,
+        Map<String, String> environment,
+        Properties system, LongSupplier entropy, Replays replays) {
+    private static final long BASES = 1L << 40;
+    /** What Surefire is asked for if it is one method of one class. */
+    private static final Pattern ONE = Pattern.compile("[^,!*#]+#[^,!*#+]+");
+    private static final AtomicLong RUNS = new AtomicLong();
+    private static final SeedRunner REAL = (options, body) -> {
+        RUNS.incrementAndGet();
+        return Worlds.run(options, body);
+    };
+
+    /**
+     * Where the engine prints.
+     *
+     * @param out the outcome of single seeds
+     * @param err progress and summaries
+     */
+    public record Console(PrintStream out, PrintStream err) {
+    }
+
+    /** Whether a name was set for this JVM, as a system property or in the environment, and not in a file. */
+    public boolean isSetOutside(String name) {
+        return system.containsKey(name) || environment.containsKey(name);
+    }
+
+    /** Whether this JVM was started for one test and has run one world, so that it knows as little of others as a new one would. */
+    public boolean isFresh() {
+        return runner == REAL && RUNS.get() == 1 && !Worlds.isDebugged()
+                && (ReplayOrder.isReplayJvm() || ONE.matcher(system.getProperty("test", "")).matches());
+    }
+
+    /** What started this JVM. */
+    public LaunchTool tool() {
+        return LaunchTool.of(system, environment);
+    }
+
+    /** The same, where something else starts JVMs. */
+    public Surroundings with(SeedProcesses others) {
+        return new Surroundings(runner, others, clocks, console, environment, system, entropy, replays);
+    }
+
+    /** Returns the options among the system properties, the environment, and a test framework's parameters. */
+    public Knobs options(Function<String, Optional<String>> parameters, Set<String> parameterNames) {
+        var names = new LinkedHashSet<>(parameterNames);
+        names.addAll(system.stringPropertyNames());
+        return Knobs.read(new KnobSource(parameters, names, system.stringPropertyNames(), environment));
+    }
+
+    /** Returns the options among the system properties and the environment. */
+    public Knobs options() {
+        return options(name -> Optional.ofNullable(system.getProperty(name)), Set.of());
+    }
+
+    /** Parses options, or throws an {@link IllegalArgumentException} that lists their errors. */
+    public Settings settings(Knobs options) {
+        var errors = options.errors(this::isSetOutside);
+        if (!errors.isEmpty()) {
+            throw new IllegalArgumentException(String.join("\n", errors));
+        }
+        return Settings.of(options);
+    }
+
+    /** Those of this JVM; replay scripts start {@code replayMain}. */
+    public static Surroundings real(Class<?> replayMain) {
+        var system = System.getProperties();
+        var jvms = new ChildProcesses(system, new ChildProcesses.Printed(System.out::println, System.err::println));
+        return new Surroundings(REAL, jvms, RealClocks.real(), new Console(System.out, System.err), System.getenv(),
+                system, () -> new SplittableRandom().nextLong(BASES),
+                new ReplayScripts(replayMain, system, System.getenv()));
+    }
+}

@@ -1,0 +1,103 @@
+package dev.detsim.runner.trial;
+
+import dev.detsim.RunResult;
+import dev.detsim.SimBody;
+import dev.detsim.core.plan.PlanSettings;
+import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.race.RaceRules;
+import dev.detsim.core.run.JvmOptions;
+import dev.detsim.runner.jvm.AssertionStatus;
+import dev.detsim.runner.jvm.Conditions;
+import dev.detsim.runner.jvm.Forks;
+import dev.detsim.runner.jvm.SeedProcesses;
+import dev.detsim.runner.option.Mode;
+import dev.detsim.runner.option.Settings;
+import dev.detsim.runner.report.FailureReport;
+import dev.detsim.runner.report.Fingerprint;
+import dev.detsim.runner.report.Fingerprints;
+import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.sweep.SweepPlan;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * A test with its seeds, its options and the environment that runs it.
+ *
+ * @param body  the body of the subject, shared by all seeds in this JVM
+ * @param races the effect of a data race
+ */
+public record Trial(Subject subject, SimBody body, SweepPlan plan, RaceRules races, Settings settings,
+        Surroundings around) {
+    /** Returns whether it runs one seed or plan. */
+    public boolean isSingleSeed() {
+        return plan.seeds().count() == 1;
+    }
+
+    /** Returns whether it is part of a flaky-test search, which prints its own table and does not shrink. */
+    public boolean isFlakySearch() {
+        return subject.isOrdinary() && settings.mode() instanceof Mode.FlakySearch;
+    }
+
+    /** Prints a line where progress and summaries go. */
+    public void print(String line) {
+        around.console().err().println(line);
+    }
+
+    /** Returns what its runs depend on apart from their seeds. */
+    public Fingerprint fingerprint() {
+        return Fingerprints.of(subject.type(), around.system());
+    }
+
+    /** Returns the writer of its failure reports. */
+    public FailureReport reportWriter() {
+        return new FailureReport(around.tool(), fingerprint(), settings, around.replays());
+    }
+
+    /** Runs its body in this JVM. */
+    public RunResult runHere(RunOptions options) {
+        return around.runner().run(options, body);
+    }
+
+    /** Returns whether its plan has options that this JVM lacks, so that every run needs another JVM. */
+    public boolean needsOtherJvm() {
+        return !fresh().equals(Conditions.SAME);
+    }
+
+    /** Returns the conditions of a fresh JVM in which its runs are the same. */
+    public Conditions fresh() {
+        return withPlanOptions(Conditions.SAME);
+    }
+
+    /** Returns these conditions with the options of the plan that this JVM lacks. */
+    public Conditions withPlanOptions(Conditions conditions) {
+        var planned = plan.each().plan().settings();
+        var assertions = AssertionStatus.of(subject.type().getClassLoader()).toString();
+        var properties = new TreeMap<>(JvmOptions.missingProperties(planned, System.getProperties()));
+        if (plan.each().races().mode() == RaceRules.Mode.STALE) {
+            properties.put(Conditions.SEES_RACES_PROPERTY, "true");
+        }
+        return conditions.with(new Conditions.Overrides(properties,
+                planned.get(PlanSettings.Option.ASSERTIONS).filter(status -> !status.equals(assertions))));
+    }
+
+    /** Returns the JVMs that run its seeds; empty if this JVM does. */
+    public Optional<Forks> forks(SeedProcesses jvms) {
+        var wanted = settings.execution().forks();
+        if (wanted.isEmpty() && !needsOtherJvm()) {
+            return Optional.empty();
+        }
+        var needed = Math.min(wanted.orElse(1), plan.seeds().count());
+        return Optional.of(new Forks(jvms, subject, Collections.nCopies(needed, withPlanOptions(Conditions.FORK))));
+    }
+
+    /** Returns a copy that starts its JVMs through {@code jvms}. */
+    public Trial with(SeedProcesses jvms) {
+        return new Trial(subject, body, plan, races, settings, around.with(jvms));
+    }
+
+    /** Returns a copy with other seeds. */
+    public Trial with(SweepPlan others) {
+        return new Trial(subject, body, others, races, settings, around);
+    }
+}
