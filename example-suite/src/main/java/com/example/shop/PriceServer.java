@@ -6,6 +6,7 @@ import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -39,8 +40,8 @@ public final class PriceServer implements AutoCloseable {
 
     private void serve(Socket client) {
         try (client;
-                var in = new BufferedReader(new InputStreamReader(client.getInputStream()));
-                var out = new PrintWriter(client.getOutputStream(), true)) {
+                var in = new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8));
+                var out = new PrintWriter(client.getOutputStream(), true, StandardCharsets.UTF_8)) {
             for (var line = in.readLine(); line != null; line = in.readLine()) {
                 out.println(prices.getOrDefault(line, -1));
             }

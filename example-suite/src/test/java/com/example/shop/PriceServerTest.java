@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,8 +31,8 @@ class PriceServerTest {
 
     private int ask(String article) throws IOException {
         try (var socket = new Socket("localhost", server.port());
-                var in = new BufferedReader(new InputStreamReader(socket.getInputStream()))) {
-            new PrintWriter(socket.getOutputStream(), true).println(article);
+                var in = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))) {
+            new PrintWriter(socket.getOutputStream(), true, StandardCharsets.UTF_8).println(article);
             return Integer.parseInt(in.readLine());
         }
     }

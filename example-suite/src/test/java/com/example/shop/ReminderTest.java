@@ -11,6 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+@SuppressWarnings("FutureReturnValueIgnored")
 class ReminderTest {
     private final Reminder reminder = new Reminder();
     private final AtomicInteger calls = new AtomicInteger();
