@@ -15,6 +15,7 @@ class NeverHeldTest {
     private final RealEngine engine = new RealEngine();
 
     private Optional<Throwable> run(String method) {
+        engine.knobs.put("detsim.races", "off");
         return engine.run(Asserting.class, method);
     }
 

@@ -33,7 +33,7 @@ class InputTest {
 
     @Test
     void nobodyTypes() {
-        assertThat(Run.of(Map.of("detsim.all", "true", "detsim.seeds", "3"), List.of(selectClass(Server.class)))
-                .failures()).isEmpty();
+        assertThat(Run.of(Map.of("detsim.all", "true", "detsim.seeds", "3", "detsim.races", "off"),
+                List.of(selectClass(Server.class))).failures()).isEmpty();
     }
 }

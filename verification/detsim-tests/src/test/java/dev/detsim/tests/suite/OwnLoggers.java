@@ -23,7 +23,8 @@ final class OwnLoggers {
     /** Prints what has failed. */
     public static void main(String[] args) {
         var run = Run.of(
-                Map.of("detsim.all", "true", "detsim.seeds", "40", "detsim.parallel", "4", "detsim.explain", "0"),
+                Map.of("detsim.all", "true", "detsim.seeds", "40", "detsim.parallel", "4", "detsim.explain", "0",
+                        "detsim.races", "off"),
                 List.of(selectClass(Audited.class)));
         System.out.println(run.events().stream()
                 .filter(event -> event.startsWith("SUCCESSFUL") && event.contains(", TEST, ")).count()

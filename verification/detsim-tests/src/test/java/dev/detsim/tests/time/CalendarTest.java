@@ -11,9 +11,14 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -21,6 +26,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class CalendarTest {
     private static final int SEEDS = 1_000;
     private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
+    /** The dates that the seeds of a sweep see, by the real time at which it starts. */
+    private static final Map<String, List<LocalDate>> DATES = new TreeMap<>();
 
     /** What a program expects of today, as many write it, and so that it always holds. */
     record Expectation(String name, Predicate<LocalDate> wrong, Predicate<LocalDate> right) {
@@ -45,21 +52,32 @@ class CalendarTest {
         return Duration.between(day.atStartOfDay(BERLIN), day.plusDays(1).atStartOfDay(BERLIN)).toHours();
     }
 
-    @ParameterizedTest
-    @MethodSource("expectations")
-    void isFoundWrongWhereItIs(Expectation expectation) {
-        for (var now : Stream.of("2026-12-24T09:30:15Z", "2027-06-01T23:00:00Z").map(ZonedDateTime::parse).toList()) {
-            assertThat(broken(expectation.wrong(), now)).as("%s", now).isBetween(1L, SEEDS / 16L);
-            assertThat(broken(expectation.right(), now)).as("%s", now).isZero();
+    @BeforeAll
+    static void runSweeps() {
+        for (String now : List.of("2026-12-24T09:30:15Z", "2027-06-01T23:00:00Z")) {
+            var sweep = new SweepPlan(Seeds.range(0, SEEDS), RunOptions.of(0),
+                    StartDates.around(ZonedDateTime.parse(now)), 1, 1);
+            DATES.put(now, LongStream.range(0, SEEDS).mapToObj(sweep::options).map(CalendarTest::today).toList());
         }
     }
 
-    /** How many seeds break it in a sweep that starts now. */
-    private static long broken(Predicate<LocalDate> expected, ZonedDateTime now) {
-        var sweep = new SweepPlan(Seeds.range(0, SEEDS), RunOptions.of(0), StartDates.around(now), 1, 1);
-        return LongStream.range(0, SEEDS).mapToObj(sweep::options).filter(options -> !Worlds.run(options, _ -> {
+    @ParameterizedTest
+    @MethodSource("expectations")
+    void isFoundWrongWhereItIs(Expectation expectation) {
+        assertThat(DATES).hasSize(2).allSatisfy((now, dates) -> {
+            assertThat(dates.stream().filter(expectation.wrong().negate()).count()).as("%s", now)
+                    .isBetween(1L, SEEDS / 16L);
+            assertThat(dates).as("%s", now).allMatch(expectation.right());
+        });
+    }
+
+    /** Returns the date that a program sees in this run. */
+    private static LocalDate today(RunOptions options) {
+        var epochDay = new AtomicLong();
+        assertThat(Worlds.run(options, _ -> {
             Thread.sleep(15);
-            assertThat(expected.test(LocalDate.now(BERLIN))).isTrue();
-        }).passed()).count();
+            epochDay.set(LocalDate.now(BERLIN).toEpochDay());
+        }).failure()).isEmpty();
+        return LocalDate.ofEpochDay(epochDay.get());
     }
 }

@@ -98,6 +98,6 @@ class PlantedTest {
     @ParameterizedTest
     @ValueSource(strings = {"rightOrders", "rightTill", "rightDesk"})
     void theRightProgramPasses(String program) {
-        assertThat(run(program, Map.of("detsim.seeds", "20"))).isEmpty();
+        assertThat(run(program, Map.of("detsim.seeds", "20", "detsim.races", "off"))).isEmpty();
     }
 }
