@@ -129,6 +129,10 @@
               <arg>${lint}</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
+              <!-- Class data sharing saves each compilation about a second. detsim-hooks creates the archive, which may be missing. -->
+              <arg>-J-XX:SharedArchiveFile=${maven.multiModuleProjectDirectory}/detsim-hooks/target/javac.jsa</arg>
+              <arg>-J-Xlog:disable</arg>
+              <arg>-J-XX:+UseSerialGC</arg>
               <!-- What Error Prone uses of the compiler, which is a process of its own. -->
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>

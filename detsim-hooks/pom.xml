@@ -44,6 +44,8 @@
                 <arg>-XDstringConcat=inline</arg>
                 <arg>--patch-module</arg>
                 <arg>java.base=${project.basedir}/src/main/java</arg>
+                <!-- This first compilation creates the class data archive that the root pom names. -->
+                <arg>-J-XX:+AutoCreateSharedArchive</arg>
               </compilerArgs>
             </configuration>
           </execution>
