@@ -34,8 +34,9 @@ class WorldRulesTest {
 
     @Test
     void onlyTheListedClassesDependOnWorld() {
-        ArchRule rule = noClasses().that(describe("are not listed", type -> !USERS.contains(type.getName().split("\\$")[0])))
-                .should().dependOnClassesThat(equivalentTo(World.class));
+        ArchRule rule =
+                noClasses().that(describe("are not listed", type -> !USERS.contains(type.getName().split("\\$")[0])))
+                        .should().dependOnClassesThat(equivalentTo(World.class));
         rule.check(Product.CLASSES);
         assertRejectsFixture(rule);
     }
@@ -52,7 +53,8 @@ class WorldRulesTest {
     }
 
     private static ArchRule noAccessFrom(String className) {
-        return noClasses().that().haveFullyQualifiedName(className).should().accessClassesThat(equivalentTo(World.class));
+        return noClasses().that().haveFullyQualifiedName(className).should()
+                .accessClassesThat(equivalentTo(World.class));
     }
 
     private static void assertRejectsFixture(ArchRule rule) {
