@@ -3,7 +3,6 @@ package dev.detsim.spark;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.detsim.runner.shard.Results;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
