@@ -23,7 +23,8 @@ class BuildCoverageTest {
 
     @Test
     void continuousIntegrationRunsBothCommands() {
-        assertThat(Repository.text(".ci/run").lines()).containsSubsequence("mvn -B verify", "mvn -B -Pothers");
+        assertThat(Repository.text(".ci/run").lines()).containsSubsequence("mvn -B verify",
+                "mvn -B -Pothers -DskipTests package");
     }
 
     @Test
