@@ -1,6 +1,7 @@
 package dev.detsim.runner;
 
 import dev.detsim.SimBody;
+import dev.detsim.agent.ClassFileReader;
 import dev.detsim.runner.jvm.Codec;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.trial.Defaults;
@@ -21,7 +22,7 @@ record SweepSubject(Caller caller, Optional<String> label, SeedSweep.Body code, 
     }
 
     private static Optional<String> whyNotForkable(Class<?> type, SeedSweep.Body code) {
-        var file = type.getResource("/" + type.getName().replace('.', '/') + ".class");
+        var file = ClassFileReader.locate(type.getClassLoader(), type.getName());
         if (file == null || !Set.of("file", "jar").contains(file.getProtocol())) {
             return Optional.of("the class [" + type.getName() + "] has no class file that another JVM could load");
         }
