@@ -24,6 +24,11 @@ public final class DetsimPoolHooks {
         return w == null ? real : w.runtime.commonPool();
     }
 
+    /** Replaces a cached reference to the common pool. If a world has initialized the class, the cached pool is that world's. */
+    public static Object commonCopy(Object cached) {
+        return ForkJoinPool.commonPool();
+    }
+
     /** As many as {@code ForkJoinPool} makes; the number decides in which order threads look for work. */
     private static int queuesOf(int parallelism) {
         return Math.max(LEAST_QUEUES, 1 << 33 - Integer.numberOfLeadingZeros(parallelism - 1));

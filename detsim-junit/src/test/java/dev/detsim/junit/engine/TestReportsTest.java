@@ -36,7 +36,8 @@ class TestReportsTest {
 
     /** Of what is not the same everywhere, a sign is left. */
     private static String steady(String report) {
-        return report.replaceAll("(?<=\"module\": \")[^\"]*(?=detsim-junit)", "")
+        return report.replaceFirst("(\"detsim\": )\"[^\"]+\"", "$1\"#\"")
+                .replaceAll("(?<=\"module\": \")[^\"]*(?=detsim-junit)", "")
                 .replaceAll("(\"began\": )\"[^\"]+\"", "$1\"#\"").replaceAll("(\"seconds\": )[0-9.]+", "$1#")
                 .replaceAll("(\"(detsim.report|fingerprint|report)\": )\"[^\"\\\\]*+(\\\\.[^\"\\\\]*+)*+\"", "$1\"#\"")
                 .replaceAll("(\"at\": \\[)\\s*(\"[^\"]+\")[^]]*", "$1$2");
