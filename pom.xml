@@ -36,6 +36,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-24T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
+    <javac.archive>${maven.multiModuleProjectDirectory}/detsim-hooks/target/javac.jsa</javac.archive>
     <!-- Where LICENSE is. Modules in integrations/ are one level deeper. -->
     <license.directory>${project.basedir}/..</license.directory>
     <!-- The supported JDK versions, read by the agent and the plugins. The build uses the first. See docs/contributing/porting.md. -->
@@ -130,7 +131,7 @@
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <!-- Class data sharing saves each compilation about a second. detsim-hooks creates the archive, which may be missing. -->
-              <arg>-J-XX:SharedArchiveFile=${maven.multiModuleProjectDirectory}/detsim-hooks/target/javac.jsa</arg>
+              <arg>-J-XX:SharedArchiveFile=${javac.archive}</arg>
               <arg>-J-Xlog:disable</arg>
               <arg>-J-XX:+UseSerialGC</arg>
               <!-- What Error Prone uses of the compiler, which is a process of its own. -->
@@ -326,6 +327,8 @@
       <id>part</id>
       <activation><file><missing>${maven.multiModuleProjectDirectory}/detsim-hooks/pom.xml</missing></file></activation>
       <properties>
+        <!-- The compiler does not start if it is to create its archive in a directory that does not exist. -->
+        <javac.archive>${project.build.directory}/javac.jsa</javac.archive>
         <spotless.skip>true</spotless.skip>
         <maven.test.skip>true</maven.test.skip>
       </properties>
