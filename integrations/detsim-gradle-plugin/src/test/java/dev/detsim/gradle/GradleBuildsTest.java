@@ -60,10 +60,10 @@ class GradleBuildsTest {
         assertThat(shop.run(command)).contains(first(HASH, found));
 
         // All tests in worlds, those for Java 17 and older JUnits, too.
-        assertThat(shop.run("./gradlew detsimTest --continue"))
+        assertThat(shop.run("DETSIM_SEEDS=100 DETSIM_OUTPUT=plain ./gradlew detsimTest --continue"))
                 .contains("./gradlew :core:detsimTest --rerun --tests com.example.shop.StockTest",
                         "StockTest on 25 with JUnit 6")
-                .contains("OldTest: ran 10 of 10 seeds", "BasketTest: ran 10 of 10 seeds")
+                .contains("OldTest: ran 100 of 100 seeds", "BasketTest: ran 100 of 100 seeds")
                 .doesNotContain("succeedsNever");
 
         assertThat(shop.run("./gradlew test")).contains("BUILD SUCCESSFUL", "Task :orders:test FROM-CACHE");

@@ -22,6 +22,9 @@ final class Results {
     static final String DATE = "date.txt";
     /** As detsim-runner names the results of a unit: its index, and how many seeds have failed. */
     private static final Pattern FAILED = Pattern.compile("unit-(\\d+)-0*[1-9]\\d*-failed.*\\.txt");
+    /** Keeps a walk of the directory from meeting a file that is being renamed. The driver and its plugin each have an instance. */
+    private static final Object LOCK = new Object();
+
     private final Path directory;
 
     Results(Path directory) {
@@ -59,11 +62,13 @@ final class Results {
         if (!Files.isDirectory(directory)) {
             return new String[0];
         }
-        try (Stream<Path> all = Files.walk(directory)) {
-            return all.filter(file -> isFailedBefore(unit, FAILED.matcher(file.getFileName().toString())))
-                    .map(file -> directory.relativize(file).toString()).toArray(String[]::new);
-        } catch (IOException e) {
-            throw unwritable(e);
+        synchronized (LOCK) {
+            try (Stream<Path> all = Files.walk(directory)) {
+                return all.filter(file -> isFailedBefore(unit, FAILED.matcher(file.getFileName().toString())))
+                        .map(file -> directory.relativize(file).toString()).toArray(String[]::new);
+            } catch (IOException e) {
+                throw unwritable(e);
+            }
         }
     }
 
@@ -86,8 +91,10 @@ final class Results {
     private static void write(Path file, String text) throws IOException {
         Files.createDirectories(file.getParent());
         Path part = file.resolveSibling(file.getFileName() + ".part");
-        Files.writeString(part, text);
-        Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+        synchronized (LOCK) {
+            Files.writeString(part, text);
+            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+        }
     }
 
     private UncheckedIOException unwritable(IOException e) {

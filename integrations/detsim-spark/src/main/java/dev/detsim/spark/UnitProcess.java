@@ -32,6 +32,8 @@ final class UnitProcess {
     private static final Duration POLL = Duration.ofMillis(100);
     /** Number of polls between two questions to the driver. */
     private static final int POLLS_PER_QUESTION = 50;
+    /** The second question comes early, because Spark starts a task before the driver has stored the result of the previous one. */
+    private static final int SECOND_QUESTION = 5;
 
     private final int unit;
     private final ShardEvents events;
@@ -69,7 +71,7 @@ final class UnitProcess {
         try {
             for (long polls = 1; !process.waitFor(POLL.toMillis(), TimeUnit.MILLISECONDS); polls++) {
                 forwardEvents();
-                if (polls % POLLS_PER_QUESTION == 0) {
+                if (polls % POLLS_PER_QUESTION == SECOND_QUESTION) {
                     driver.accept("");
                 }
             }

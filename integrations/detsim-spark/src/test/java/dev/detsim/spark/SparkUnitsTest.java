@@ -55,8 +55,9 @@ class SparkUnitsTest {
                     .line(line -> line.matches("detsim: \\[shard=\\d+ status=seed-failed] .*: seed \\d+ failed: .*"));
             var unit = failed.replaceAll("detsim: \\[shard=(\\d+) .*", "$1");
             driver.line(line -> line.startsWith("detsim: [shard=" + unit + " ") && isDone(line));
-            var rest = driver.text().lines().filter(line -> line.contains("stopped after 0 of")).count();
-            assertThat(rest).isPositive().isEqualTo(UNITS - 1 - Integer.parseInt(unit));
+            var output = driver.text();
+            var rest = output.lines().filter(line -> line.contains("stopped after 0 of")).count();
+            assertThat(rest).as(output).isPositive().isEqualTo(UNITS - 1 - Integer.parseInt(unit));
             try (var report = Jvm.of(Jvm.simulation(Coins.class, "-Ddetsim.failures=1", "-Ddetsim.shard=merge",
                     "-Ddetsim.shards=" + UNITS, "-Ddetsim.results=" + folder.resolve("results"),
                     "-Ddetsim.explain=0"))) {

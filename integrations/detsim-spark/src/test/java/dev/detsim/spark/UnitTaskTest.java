@@ -10,6 +10,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,6 +80,17 @@ class UnitTaskTest {
                 new UnitResult(unit, Map.of("Test.fails/unit-%d-%d-failed-a.txt".formatted(unit, failed), "all"), "")));
         assertThat(results.failedBefore(3)).containsExactly("Test.fails/unit-2-10-failed-a.txt");
         assertThat(results.failedBefore(2)).isEmpty();
+    }
+
+    @Test
+    void theDriverAnswersWhileItStoresResults(@TempDir Path folder) {
+        var storing = CompletableFuture.runAsync(() -> IntStream.range(0, 300).forEach(unit -> new Results(folder)
+                .keep(new UnitResult(unit, Map.of("unit-%d-1-failed-a.txt".formatted(unit), "all"), ""))));
+        while (!storing.isDone()) {
+            assertThat(new Results(folder).failedBefore(300)).noneMatch(name -> name.endsWith(".part"));
+        }
+        storing.join();
+        assertThat(new Results(folder).failedBefore(300)).hasSize(300);
     }
 
     /** An executor that is killed ends nothing by itself. */
