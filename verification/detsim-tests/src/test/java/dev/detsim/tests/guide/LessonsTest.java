@@ -41,7 +41,8 @@ class LessonsTest {
     @ParameterizedTest
     @FieldSource("LESSONS")
     void thePageShowsTheReport(String lesson) {
-        assertThat(report(run(lesson, Map.of()))).startsWith(outputs(lesson).getFirst());
+        // Otherwise the reproduce command would name the profile that runs this test.
+        assertThat(report(run(lesson, Map.of("detsim.command", "mvn test")))).startsWith(outputs(lesson).getFirst());
     }
 
     @Tag("proof")
