@@ -20,7 +20,8 @@ class StaticsAuditTest {
                 Stream.of("-Ddetsim.share=", "--sun-misc-unsafe").flatMap(AnotherJvm::own).toList();
         Audited audited = Audited.run(options, List.of("after=" + Digests.class.getName()));
         System.out.println(audited.figures());
-        assertThat(audited.findings()).isEmpty();
+        // The agent's share list names this class on purpose: H2 only reads the array.
+        assertThat(audited.findings()).singleElement().asString().startsWith("MUTABLE org.h2.command.Token.TOKENS ");
         assertThat(audited.figure("classes")).isGreaterThan(CLASSES_AT_LEAST);
         assertThat(audited.figure("arrays")).isPositive();
         assertThat(audited.failedHereOnly()).isEmpty();
