@@ -56,6 +56,21 @@
       <properties>
         <maven.javadoc.skip>false</maven.javadoc.skip>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <configuration>
+              <!-- Javadoc treats this as a named module, which reads no JDK module but java.base. -->
+              <additionalOptions>
+                <additionalOption>--add-modules=jdk.management,java.compiler</additionalOption>
+                <additionalOption>--add-reads=dev.detsim.runner=java.management,jdk.management,java.compiler</additionalOption>
+              </additionalOptions>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>
