@@ -36,6 +36,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-24T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
+    <java17.sources>none</java17.sources>
+    <java17.phase>none</java17.phase>
     <javac.archive>${maven.multiModuleProjectDirectory}/detsim-hooks/target/javac.jsa</javac.archive>
     <!-- Where LICENSE is. Modules in integrations/ are one level deeper. -->
     <license.directory>${project.basedir}/..</license.directory>
@@ -153,6 +155,26 @@
             <!-- A JVM that compiles one module is over before C2 would pay. -->
             <compilerArgument>-J-XX:TieredStopAtLevel=1</compilerArgument>
           </configuration>
+          <executions>
+            <execution>
+              <id>default-compile</id>
+              <configuration>
+                <excludes>${java17.sources}</excludes>
+                <implicit>none</implicit>
+              </configuration>
+            </execution>
+            <execution>
+              <!-- The sources that a project on Java 17 compiles against or loads. A module opts in by setting both properties. -->
+              <id>java17</id>
+              <phase>${java17.phase}</phase>
+              <goals><goal>compile</goal></goals>
+              <configuration>
+                <release>17</release>
+                <includes>${java17.sources}</includes>
+                <implicit>none</implicit>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>

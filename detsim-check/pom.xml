@@ -13,6 +13,8 @@
   <description>Histories and a linearizability checker</description>
 
   <properties>
+    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <!-- What users see. -->
     <javadoc.files>dev/detsim/check/*.java</javadoc.files>
   </properties>

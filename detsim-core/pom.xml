@@ -14,6 +14,8 @@
   <properties>
     <!-- What users see. -->
     <javadoc.files>dev/detsim/*.java</javadoc.files>
+    <java17.sources>dev/detsim/*.java</java17.sources>
+    <java17.phase>compile</java17.phase>
   </properties>
   <dependencies>
     <dependency><groupId>dev.detsim</groupId><artifactId>detsim-api</artifactId></dependency>
@@ -39,22 +41,44 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <!-- Compiled against the hooks inside java.base and against JDK internals, which the release flag would hide. -->
-          <release combine.self="override"/>
-          <source>25</source>
-          <target>25</target>
-          <compilerArgs combine.children="append">
-            <arg>--patch-module=java.base=${project.basedir}/../detsim-hooks/target/classes</arg>
-            <!-- Less to link before the first world than call sites that are linked dynamically. -->
-            <arg>-XDstringConcat=inline</arg>
-            <arg>--add-exports=java.base/jdk.internal.misc=ALL-UNNAMED</arg>
-            <arg>--add-exports=java.base/jdk.internal.vm=ALL-UNNAMED</arg>
-            <arg>--add-exports=java.base/jdk.internal.access=ALL-UNNAMED</arg>
-            <arg>--add-exports=java.base/sun.net=ALL-UNNAMED</arg>
-            <arg>--add-exports=java.base/sun.nio.ch=ALL-UNNAMED</arg>
-          </compilerArgs>
-        </configuration>
+        <executions>
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <!-- Compiled against the hooks inside java.base and against JDK internals, which the release flag would hide. -->
+              <release combine.self="override"/>
+              <source>25</source>
+              <target>25</target>
+              <compilerArgs combine.children="append">
+                <arg>--patch-module=java.base=${project.basedir}/../detsim-hooks/target/classes</arg>
+                <!-- Less to link before the first world than call sites that are linked dynamically. -->
+                <arg>-XDstringConcat=inline</arg>
+                <arg>--add-exports=java.base/jdk.internal.misc=ALL-UNNAMED</arg>
+                <arg>--add-exports=java.base/jdk.internal.vm=ALL-UNNAMED</arg>
+                <arg>--add-exports=java.base/jdk.internal.access=ALL-UNNAMED</arg>
+                <arg>--add-exports=java.base/sun.net=ALL-UNNAMED</arg>
+                <arg>--add-exports=java.base/sun.nio.ch=ALL-UNNAMED</arg>
+              </compilerArgs>
+            </configuration>
+          </execution>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <release combine.self="override"/>
+              <source>25</source>
+              <target>25</target>
+              <compilerArgs combine.children="append">
+                <arg>--patch-module=java.base=${project.basedir}/../detsim-hooks/target/classes</arg>
+                <arg>-XDstringConcat=inline</arg>
+                <arg>--add-exports=java.base/jdk.internal.misc=ALL-UNNAMED</arg>
+                <arg>--add-exports=java.base/jdk.internal.vm=ALL-UNNAMED</arg>
+                <arg>--add-exports=java.base/jdk.internal.access=ALL-UNNAMED</arg>
+                <arg>--add-exports=java.base/sun.net=ALL-UNNAMED</arg>
+                <arg>--add-exports=java.base/sun.nio.ch=ALL-UNNAMED</arg>
+              </compilerArgs>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

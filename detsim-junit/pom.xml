@@ -14,13 +14,14 @@
   <properties>
     <!-- What users see. -->
     <javadoc.files>dev/detsim/junit/*.java</javadoc.files>
+    <java17.sources>dev/detsim/junit/*.java,**/engine/*.java,**/entry/*.java,**/extension/*.java</java17.sources>
+    <java17.phase>compile</java17.phase>
   </properties>
   <dependencies>
     <dependency><groupId>dev.detsim</groupId><artifactId>detsim-runner</artifactId></dependency>
-    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-engine</artifactId></dependency>
-    <!-- Named, since Maven else takes it from an older Jupiter, and it must be as new as the engine's part. -->
-    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-commons</artifactId></dependency>
-    <!-- For existing suites: whoever runs one has them. -->
+    <!-- The project brings JUnit and jqwik. Any other scope would let detsim change their versions. -->
+    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-engine</artifactId><scope>provided</scope><optional>true</optional></dependency>
+    <dependency><groupId>net.jqwik</groupId><artifactId>jqwik-api</artifactId><version>${jqwik.version}</version><scope>provided</scope><optional>true</optional></dependency>
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>provided</scope><optional>true</optional></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-engine</artifactId><scope>provided</scope><optional>true</optional></dependency>
     <dependency><groupId>org.junit.vintage</groupId><artifactId>junit-vintage-engine</artifactId><scope>provided</scope><optional>true</optional></dependency>
@@ -43,24 +44,6 @@
             <manifestEntries><Automatic-Module-Name>dev.detsim.junit</Automatic-Module-Name></manifestEntries>
           </archive>
         </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- What an older JVM loads, to be told in a sentence that it is too old. -->
-            <id>entry</id>
-            <phase>process-resources</phase>
-            <goals><goal>compile</goal></goals>
-            <configuration>
-              <release>17</release>
-              <compileSourceRoots>
-                <compileSourceRoot>${project.basedir}/src/entry/java</compileSourceRoot>
-              </compileSourceRoots>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

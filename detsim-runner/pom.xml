@@ -14,6 +14,8 @@
   <properties>
     <!-- The public API. -->
     <javadoc.files>dev/detsim/runner/*.java</javadoc.files>
+    <java17.sources>dev/detsim/runner/launch/*.java</java17.sources>
+    <java17.phase>compile</java17.phase>
   </properties>
   <dependencies>
     <dependency><groupId>dev.detsim</groupId><artifactId>detsim-core</artifactId></dependency>

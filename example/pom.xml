@@ -9,7 +9,7 @@
 
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <maven.compiler.release>25</maven.compiler.release>
+    <maven.compiler.release>17</maven.compiler.release>
     <detsim.version>0.1.0-SNAPSHOT</detsim.version>
   </properties>
 
@@ -28,50 +28,26 @@
       <version>${detsim.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- Plain JUnit tests, assertions and @BeforeEach. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
-      <version>6.1.3</version>
+      <version>5.13.4</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
 
   <build>
+    <!-- Not for detsim: the plugins that Maven 3.8 selects by default are too old for Java 17 and JUnit 5. -->
     <plugins>
-      <!-- Selects an installed JDK 25, even if Maven runs on another JDK. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
-        <executions>
-          <execution>
-            <goals><goal>select-jdk-toolchain</goal></goals>
-            <configuration><version>[25,26)</version></configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
       </plugin>
-      <!-- Defines the property with the path of the agent's jar. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.11.0</version>
-        <executions>
-          <execution><goals><goal>properties</goal></goals></execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
-        <configuration>
-          <argLine>"-javaagent:@{dev.detsim:detsim-agent:jar}"</argLine>
-        </configuration>
       </plugin>
     </plugins>
   </build>

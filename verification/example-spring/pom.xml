@@ -15,8 +15,6 @@
 
   <properties>
     <java.version>17</java.version>
-    <junit-jupiter.version>6.1.3</junit-jupiter.version>
-    <argLine>"-javaagent:@{dev.detsim:detsim-agent:jar}"</argLine>
   </properties>
 
   <dependencies>
@@ -36,39 +34,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
-        <executions>
-          <execution>
-            <goals><goal>select-jdk-toolchain</goal></goals>
-            <configuration><version>[25,26)</version></configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution><goals><goal>properties</goal></goals></execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
-      </plugin>
-    </plugins>
-  </build>
-
-  <profiles>
-    <profile>
-      <!-- Only for detsim's own build, which runs this example with the agent that it has just built. -->
-      <id>proof</id>
-      <properties>
-        <argLine>"-javaagent:${project.basedir}/../../detsim-agent/target/detsim-agent.jar"</argLine>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -2,6 +2,7 @@ package dev.detsim;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.detsim.agent.JdkVersion;
 import dev.detsim.core.plan.EditedText;
 import dev.detsim.core.plan.EveryLoss;
 import dev.detsim.core.plan.PlanText;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * The body runs inside the world, in virtual time, on a node named {@code test}. The same seed is the same run.
+ * Unlike {@code @Simulation}, this class needs the calling JVM itself to be JDK 25 or later.
  */
 public final class Simulator {
     private final RunOptions options;
@@ -45,8 +47,19 @@ public final class Simulator {
         return new Simulator(other, written, isFromFile);
     }
 
+    /** This class is compiled for Java 17, so that an older JVM gets this message instead of a linkage error. */
+    private static void requireJdk() {
+        if (!JdkVersion.supports(Runtime.version().feature())) {
+            throw new IllegalStateException(
+                    ("Simulator needs %s, but this JVM is JDK [%d]: run this code on a supported JDK."
+                            + " In a JUnit test, use @Simulation instead, which starts that JDK by itself")
+                            .formatted(JdkVersion.supported(), Runtime.version().feature()));
+        }
+    }
+
     /** A run of this seed, with a virtual time limit of ten minutes. */
     public static Simulator seed(long seed) {
+        requireJdk();
         return new Simulator(RunOptions.of(seed), OptionalLong.empty(), false);
     }
 
@@ -58,6 +71,7 @@ public final class Simulator {
      * @throws IllegalArgumentException if the file is none of a plan; the message names the line and what was expected
      */
     public static Simulator plan(Path file) throws IOException {
+        requireJdk();
         String text = EditedText.read(file);
         return new Simulator(RunOptions.of(PlanText.parse(text)), PlanText.hash(text), true);
     }

@@ -26,11 +26,19 @@ import java.lang.reflect.InvocationTargetException;
 public final class DetsimAgent {
     private static final String STARTUP = "dev.detsim.agent.start.Startup";
 
+    private static volatile boolean isOnCommandLine;
+
     private DetsimAgent() {
+    }
+
+    /** Returns whether this JVM was started with the agent, so that no class was loaded before it. */
+    public static boolean isOnCommandLine() {
+        return isOnCommandLine;
     }
 
     /** Called by the JVM before {@code main}; a failure ends the JVM with status 1. */
     public static void premain(String options, Instrumentation instrumentation) {
+        isOnCommandLine = true;
         try {
             start("run", options, instrumentation);
         } catch (AgentException e) {

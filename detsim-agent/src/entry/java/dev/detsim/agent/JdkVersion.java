@@ -19,8 +19,8 @@ public final class JdkVersion {
      * @throws AgentException that says what is needed and what this is
      */
     public static void check(int feature) {
-        if (feature < FIRST || feature > LAST) {
-            throw new AgentException("detsim needs " + needed() + ", this is JDK [" + feature + "] in ["
+        if (!supports(feature)) {
+            throw new AgentException("detsim needs " + supported() + ", this is JDK [" + feature + "] in ["
                     + System.getProperty("java.home") + "]. Run the tests with JDK " + FIRST
                     + " (JAVA_HOME, or the toolchain of the build); the code under test may be compiled for an older"
                     + " release.");
@@ -32,7 +32,13 @@ public final class JdkVersion {
         return feature > LAST;
     }
 
-    private static String needed() {
+    /** Returns whether simulations can run on this feature release. */
+    public static boolean supports(int feature) {
+        return feature >= FIRST && feature <= LAST;
+    }
+
+    /** Returns the supported versions for a message, such as {@code JDK 25 to 27}. */
+    public static String supported() {
         return FIRST == LAST ? "JDK " + FIRST : "JDK " + FIRST + " to " + LAST;
     }
 }

@@ -72,7 +72,7 @@ public final class History<I, O> {
      * @throws X what the call threw
      */
     public <X extends Exception> O run(String client, I input, Call<? extends O, X> call) throws X {
-        return run(client, input, call, _ -> false);
+        return run(client, input, call, thrown -> false);
     }
 
     /**

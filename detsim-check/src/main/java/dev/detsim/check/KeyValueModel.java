@@ -22,11 +22,10 @@ public final class KeyValueModel implements DeterministicModel<Register, KeyValu
 
     @Override
     public Answer<Register, Reply> apply(Register state, KeyValueOp input) {
-        return switch (input) {
-            case KeyValueOp.Get _ -> state.read();
-            case KeyValueOp.Put put -> state.write(put.value());
-            case KeyValueOp.Cas cas -> state.cas(cas.expect(), cas.update());
-        };
+        if (input instanceof KeyValueOp.Put put) {
+            return state.write(put.value());
+        }
+        return input instanceof KeyValueOp.Cas cas ? state.cas(cas.expect(), cas.update()) : state.read();
     }
 
     @Override

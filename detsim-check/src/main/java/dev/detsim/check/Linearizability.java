@@ -63,10 +63,12 @@ public final class Linearizability {
      * @throws AssertionError with an explanation if the history is not linearizable, or if that was not decided
      */
     public static <S, I, O> void verify(History<I, O> history, Model<S, I, O> model, long budget) {
-        switch (check(history, model, budget)) {
-            case Verdict.Ok<S, I, O> _ -> {}
-            case Verdict.Violation<S, I, O> violation -> throw new AssertionError(violation.explanation());
-            case Verdict.Unknown<S, I, O> unknown -> throw new AssertionError(unknown.explanation());
+        var verdict = check(history, model, budget);
+        if (verdict instanceof Verdict.Violation<S, I, O> violation) {
+            throw new AssertionError(violation.explanation());
+        }
+        if (verdict instanceof Verdict.Unknown<S, I, O> unknown) {
+            throw new AssertionError(unknown.explanation());
         }
     }
 
@@ -107,10 +109,13 @@ public final class Linearizability {
         var proof = new ArrayList<Linearization<I, O>>();
         Verdict.Unknown<S, I, O> unknown = null;
         for (var partition : partitions(operations, model).entrySet()) {
-            switch (new Search<>(partition.getKey(), partition.getValue(), model, budget).run()) {
-                case Verdict.Ok<S, I, O> ok -> proof.addAll(ok.proof());
-                case Verdict.Violation<S, I, O> violation -> { return violation; }
-                case Verdict.Unknown<S, I, O> gaveUp -> unknown = unknown == null ? gaveUp : unknown;
+            var verdict = new Search<>(partition.getKey(), partition.getValue(), model, budget).run();
+            if (verdict instanceof Verdict.Ok<S, I, O> ok) {
+                proof.addAll(ok.proof());
+            } else if (verdict instanceof Verdict.Unknown<S, I, O> gaveUp) {
+                unknown = unknown == null ? gaveUp : unknown;
+            } else {
+                return verdict;
             }
         }
         return unknown == null ? new Verdict.Ok<>(List.copyOf(proof)) : unknown;
@@ -120,7 +125,7 @@ public final class Linearizability {
             Model<S, I, O> model) {
         var partitions = new LinkedHashMap<String, List<Operation<I, O>>>();
         for (var operation : operations) {
-            partitions.computeIfAbsent(model.partition(operation.input()), _ -> new ArrayList<>()).add(operation);
+            partitions.computeIfAbsent(model.partition(operation.input()), key -> new ArrayList<>()).add(operation);
         }
         return partitions;
     }

@@ -38,43 +38,31 @@ public record Operation<I, O>(String client, I input, Outcome<O> outcome, int in
 
     /** {@return the event of the return, or {@link #NEVER}} */
     int end() {
-        return switch (outcome) {
-            case Outcome.Returned<O> returned -> returned.event();
-            case Outcome.Open<O> _ -> NEVER;
-        };
+        return outcome instanceof Outcome.Returned<O> returned ? returned.event() : NEVER;
     }
 
     /** {@return the state after this operation took effect in {@code state}, if it could have} */
     <S> Optional<S> step(Model<S, I, O> model, S state) {
-        return switch (outcome) {
-            case Outcome.Returned<O> returned -> model.step(state, input, returned.output());
-            case Outcome.Open<O> _ -> model.stepOpen(state, input);
-        };
+        return outcome instanceof Outcome.Returned<O> returned ? model.step(state, input, returned.output())
+                : model.stepOpen(state, input);
     }
 
     /** {@return whether this operation cannot have changed anything} */
     boolean isRead(Model<?, I, O> model) {
-        return switch (outcome) {
-            case Outcome.Returned<O> returned -> model.isRead(input, returned.output());
-            case Outcome.Open<O> _ -> false;
-        };
+        return outcome instanceof Outcome.Returned<O> returned && model.isRead(input, returned.output());
     }
 
     /** {@return input and output, without client and interval: {@code get x -> "1"}} */
     String exchange() {
-        return switch (outcome) {
-            case Outcome.Returned<O> returned -> input + " -> " + returned.output();
-            case Outcome.Open<O> _ -> input + " -> ?";
-        };
+        return outcome instanceof Outcome.Returned<O> returned ? input + " -> " + returned.output() : input + " -> ?";
     }
 
     /** {@return client, input, output and interval: {@code c1: get x -> "1" [4..7, 00:00:07.081 to 00:00:07.083]}} */
     @Override
     public String toString() {
-        return client + ": " + exchange() + " [" + invoked + ".." + switch (outcome) {
-            case Outcome.Returned<O> returned -> returned.event() + ", " + time(since) + " to " + time(returned.at());
-            case Outcome.Open<O> _ -> ", from " + time(since);
-        } + "]";
+        var interval = outcome instanceof Outcome.Returned<O> returned
+                ? returned.event() + ", " + time(since) + " to " + time(returned.at()) : ", from " + time(since);
+        return client + ": " + exchange() + " [" + invoked + ".." + interval + "]";
     }
 
     /** Of the day, in UTC, as logs have it; in a simulated world that is the time since its start. */

@@ -28,11 +28,10 @@ public final class RegisterModel implements DeterministicModel<Register, Registe
 
     @Override
     public Answer<Register, Reply> apply(Register state, RegisterOp input) {
-        return switch (input) {
-            case RegisterOp.Read() -> state.read();
-            case RegisterOp.Write(var value) -> state.write(value);
-            case RegisterOp.Cas(var expect, var update) -> state.cas(expect, update);
-        };
+        if (input instanceof RegisterOp.Write write) {
+            return state.write(write.value());
+        }
+        return input instanceof RegisterOp.Cas cas ? state.cas(cas.expect(), cas.update()) : state.read();
     }
 
     @Override

@@ -7,11 +7,7 @@ public sealed interface Reply {
 
     /** {@return whether an operation answered in this way cannot have changed anything} */
     default boolean isRead() {
-        return switch (this) {
-            case Done _ -> false;
-            case Value _ -> true;
-            case Swapped(var swapped) -> !swapped;
-        };
+        return this instanceof Value || this instanceof Swapped reply && !reply.swapped();
     }
 
     /** The write took effect. */

@@ -3,6 +3,7 @@ package dev.detsim.check;
 import dev.detsim.check.Position.Configuration;
 import dev.detsim.check.Verdict.Linearization;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -175,6 +176,7 @@ final class Search<S, I, O> {
         for (var at = end; at.previous() != null; at = at.previous()) {
             order.add(operations.get(at.operation()));
         }
-        return new Linearization<>(partition, List.copyOf(order.reversed()));
+        Collections.reverse(order);
+        return new Linearization<>(partition, List.copyOf(order));
     }
 }

@@ -3,9 +3,12 @@ package dev.detsim.junit;
 import dev.detsim.Delays;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.junit.jupiter.api.TestTemplate;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.platform.commons.annotation.Testable;
 
 /**
@@ -20,10 +23,12 @@ import org.junit.platform.commons.annotation.Testable;
  * }
  * }</pre>
  *
- * <p>The method takes no parameter or one {@link dev.detsim.Sim}, and returns {@code void}. It must not be private, static or abstract.
- * Each seed gets a new instance of the test class. The constructor and the {@code @BeforeEach} and {@code @AfterEach} methods also run inside
- * the simulation, once for each seed. {@code @DisplayName}, {@code @Tag} and {@code @Disabled} work as in JUnit Jupiter, and so does
- * {@code @TempDir} on instance fields. Any other Jupiter annotation on the method or its class is an error.
+ * <p>The method returns {@code void}, and must not be private, static or abstract. It can take a {@link dev.detsim.Sim}. On a class, the
+ * annotation makes a simulation of each test method, also in {@code @Nested} classes. The annotation that is nearest to a method applies.
+ *
+ * <p>The whole lifecycle of the test runs inside the simulation, once for each seed: the constructor, {@code @BeforeAll},
+ * {@code @BeforeEach}, Jupiter's extensions and their counterparts after the test. With {@code @ParameterizedTest} or
+ * {@code @RepeatedTest}, each invocation gets its own sweep. On a jqwik {@code @Property}, each seed generates one input.
  *
  * <p>Seeds run in parallel. If any fail, detsim replays the lowest failing seed and reports it, with a command that reproduces the failure.
  *
@@ -32,8 +37,11 @@ import org.junit.platform.commons.annotation.Testable;
  * environment overrides the annotation.
  */
 @Documented
+@Inherited
 @Testable
-@Target(ElementType.METHOD)
+@TestTemplate
+@ExtendWith(OnlyInSimulation.class)
+@Target({ElementType.METHOD, ElementType.TYPE})
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Simulation {
     /** The default of {@link #seeds}. */

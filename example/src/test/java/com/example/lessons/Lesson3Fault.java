@@ -27,7 +27,7 @@ class Lesson3Fault {
 
     @Simulation
     void broken(Sim sim) throws Exception {
-        payTen(sim, _ -> true);
+        payTen(sim, payment -> true);
     }
 
     @Simulation

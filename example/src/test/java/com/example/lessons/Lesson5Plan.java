@@ -23,7 +23,7 @@ class Lesson5Plan {
 
     @Simulation
     void broken(Sim sim) throws Exception {
-        add(sim, _ -> true);
+        add(sim, writer -> true);
     }
 
     @Simulation

@@ -33,7 +33,7 @@ class TicketServerTest {
         sim.faults(Faults.swarm(), List.of(server, clients.getFirst())); // chosen from the seed
         Thread.sleep(Duration.ofSeconds(10)); // virtual time
         sim.heal();
-        try (var _ = sim.network().partition(List.of(server), clients)) { // lasts until the block ends
+        try (var partition = sim.network().partition(List.of(server), clients)) { // lasts until the block ends
             Thread.sleep(Duration.ofSeconds(2));
         }
 

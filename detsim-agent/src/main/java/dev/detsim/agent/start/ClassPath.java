@@ -4,11 +4,14 @@ import java.io.File;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.util.jar.JarFile;
+import org.jspecify.annotations.Nullable;
 
 /** The class path of the application. */
 final class ClassPath {
     private static final String ATTACHES = "dev.detsim.core.run.Agents";
     private static volatile ClassLoader loader = ClassLoader.getSystemClassLoader();
+
+    private static volatile @Nullable ClassLoader foreign;
 
     private ClassPath() {
     }
@@ -20,11 +23,23 @@ final class ClassPath {
                 loader = launcher;
             }
         }
+        var system = ClassLoader.getSystemClassLoader();
+        if (loader != system && loader.getParent() == ClassLoader.getPlatformClassLoader()) {
+            foreign = system;
+        }
     }
 
     /** Returns the class loader of detsim's core and of the tests. */
     static ClassLoader loader() {
         return loader;
+    }
+
+    /**
+     * Returns whether a module's classes stay as they are. That is so for the JVM's class path if detsim runs in a loader that does not
+     * delegate to the system class loader, and so has its own copy of each class.
+     */
+    static boolean isForeign(Module module) {
+        return foreign != null && module.getClassLoader() == foreign && module.getLayer() == null;
     }
 
     /** Whether there is such a resource, or a directory if the name ends with a slash. */

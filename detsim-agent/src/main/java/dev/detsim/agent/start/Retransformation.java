@@ -39,7 +39,7 @@ final class Retransformation implements Runnable {
 
     private boolean isConcerned(Class<?> loaded) {
         String name = loaded.getName().replace('.', '/');
-        if (Exclusions.contains(name)) {
+        if (Exclusions.contains(name) || ClassPath.isForeign(loaded.getModule())) {
             return false;
         }
         return CachedModules.contains(loaded.getModule()) ? cache.knows(name) || name.startsWith(IMMUTABLE)

@@ -67,7 +67,7 @@ final class Rewriting implements ClassFileTransformer {
     @Override
     public byte @Nullable [] transform(@Nullable Module module, @Nullable ClassLoader loader, @Nullable String name,
             @Nullable Class<?> redefined, @Nullable ProtectionDomain domain, byte[] classFile) {
-        if (name == null || module == null || Exclusions.contains(name)) {
+        if (name == null || module == null || Exclusions.contains(name) || ClassPath.isForeign(module)) {
             return null;
         }
         try {
@@ -94,7 +94,7 @@ final class Rewriting implements ClassFileTransformer {
 
     /** Hidden classes, which no transformer is shown, are brought here by a hook. */
     byte @Nullable [] hidden(@Nullable ClassLoader loader, String name, byte[] classFile) {
-        if (Exclusions.contains(name)) {
+        if (Exclusions.contains(name) || loader != null && ClassPath.isForeign(loader.getUnnamedModule())) {
             return null;
         }
         try {

@@ -56,7 +56,6 @@ class ShareListTest {
     /** What users may have taken off can be taken off for ever, shared or not. */
     @ParameterizedTest
     @ValueSource(strings = {"org.junit.jupiter.", "org.junit.platform.", "org.opentest4j.", "org.apiguardian.",
-        "net.jqwik.",
         "org.apache.maven.surefire.", "org.openjdk.jmh.", "org.mockito.", "net.bytebuddy.", "org.slf4j.",
         "ch.qos.logback.", "io.netty.util.internal.RefCnt", "io.netty.util.internal.VarHandleFactory",
         "com.fasterxml.jackson.core.JsonToken", "org.h2.command.Token"})

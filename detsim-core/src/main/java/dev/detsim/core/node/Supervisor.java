@@ -154,9 +154,7 @@ final class Supervisor {
         return processes.spawnIn(current(), () -> {
             Thread t = new Thread(current().group(), body, threadName, 0, false);
             t.setDaemon(false);
-            if (loader != null) {
-                t.setContextClassLoader(loader);
-            }
+            t.setContextClassLoader(loader != null ? loader : DetsimStartup.loader);
             return threads.launch(t);
         });
     }

@@ -38,7 +38,9 @@ public record PlanSettings(int format, Map<Option, String> options) {
         /** {@code detsim.strict}. */
         STRICT("true"),
         /** The classes whose {@code assert} statements run. Without this option, the JVM decides. */
-        ASSERTIONS("on or off, perhaps with exceptions, such as on,-com.example...");
+        ASSERTIONS("on or off, perhaps with exceptions, such as on,-com.example..."),
+        /** The shrunk input of a jqwik property, as a {@link Sample}. */
+        SAMPLE(Sample.EXPECTED);
 
         private final String expected;
 
@@ -51,6 +53,7 @@ public record PlanSettings(int format, Map<Option, String> options) {
                 case RACES -> RaceRules.parse(value).filter(rules -> rules.mode() == RaceRules.Mode.STALE).isPresent();
                 case MEMORY, SHARE -> !value.contains(" ");
                 case POINTS, STATICS, STRICT -> value.equals(expected);
+                case SAMPLE -> Sample.parse(value).isPresent();
                 case ASSERTIONS -> value.matches("(on|off)(,[^, ]+)*");
             };
         }

@@ -48,7 +48,7 @@ final class Agents {
             if (!isPresent()) {
                 throw missing("it was attached, but did not start", null);
             }
-            if (Debugger.isPresent()) {
+            if (Debugger.isPresent() && EarlyClasses.exist()) {
                 System.err.println(
                         "detsim: attaching the agent removed the breakpoints in classes that were already loaded. Set"
                                 + " them again, or"
@@ -59,6 +59,12 @@ final class Agents {
 
     /** The agent opens the JDK to the class path, and to the one class loader whose copy of detsim has started it. */
     private static void requireAccess(ClassLoader own) {
+        if (own != Started.loader() && Started.loader().getParent() == ClassLoader.getPlatformClassLoader()
+                && CLASS_PATH.equals(own.getName())) {
+            throw new IllegalStateException("the agent was attached for the separate class loader [" + Started.loader()
+                    + "], and leaves the JVM's own class path as it is: debug this test apart from @Simulation tests, or start"
+                    + " the JVM with -javaagent:<path of detsim-agent.jar>");
+        }
         if (!CLASS_PATH.equals(own.getName()) && own != Started.loader()) {
             throw new IllegalStateException("detsim was loaded by [" + own
                     + "]: expected the system class loader. Put detsim on the JVM's own class path (java -cp), not on"

@@ -17,6 +17,10 @@ public final class EarlyClasses {
         return names;
     }
 
+    static boolean exist() {
+        return !DetsimClasses.early.isEmpty();
+    }
+
     /** To be called when the agent has come late. */
     static void note() {
         names = DetsimClasses.early.stream().map(name -> name.replace('/', '.')).sorted().toList();

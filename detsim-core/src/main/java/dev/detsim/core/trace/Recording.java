@@ -16,11 +16,33 @@ import java.util.Optional;
  * @param strikes if it was recorded, which of the listed faults have struck before an effect, and before which
  * @param switches if that was asked for, how its schedule differs from a calm one: the delays and preemptions, in the order of the run
  * @param writes  the last writes to the fields whose last ones were to be kept, field by field, the latest first
+ * @param input   the generated arguments, if the test is a property
  */
 public record Recording(List<TraceEvent> events, long count, Folds folds, List<Printed> printed, List<String> waiting,
-        boolean dated, List<Strike> strikes, List<Disturbance> switches, List<FieldWrite> writes) {
+        boolean dated, List<Strike> strikes, List<Disturbance> switches, List<FieldWrite> writes,
+        Optional<Input> input) {
     /** Nothing. */
     public static final Recording NONE = new Recording(List.of(), 0, Folds.NONE);
+
+    /**
+     * The generated arguments of a property.
+     *
+     * @param sample the value of the plan option {@code sample} that generates them again; empty if the seed alone does
+     * @param text   their names and values
+     */
+    public record Input(String sample, String text) {
+    }
+
+    /** Creates a recording without an input. Result files of earlier versions are read with this constructor. */
+    public Recording(List<TraceEvent> events, long count, Folds folds, List<Printed> printed, List<String> waiting,
+            boolean dated, List<Strike> strikes, List<Disturbance> switches, List<FieldWrite> writes) {
+        this(events, count, folds, printed, waiting, dated, strikes, switches, writes, Optional.empty());
+    }
+
+    /** Returns a copy with this input. */
+    public Recording withInput(Optional<Input> generated) {
+        return new Recording(events, count, folds, printed, waiting, dated, strikes, switches, writes, generated);
+    }
 
     /** A record of a run that has printed nothing, or shown it at once. */
     public Recording(List<TraceEvent> events, long count, Folds folds) {
@@ -29,44 +51,44 @@ public record Recording(List<TraceEvent> events, long count, Folds folds, List<P
 
     /** The same, with what the nodes have printed. */
     public Recording printed(List<Printed> pieces) {
-        return new Recording(events, count, folds, pieces, waiting, dated, strikes, switches, writes);
+        return new Recording(events, count, folds, pieces, waiting, dated, strikes, switches, writes, input);
     }
 
     /** The same, with who waits. */
     public Recording waiting(List<String> threads) {
-        return new Recording(events, count, folds, printed, threads, dated, strikes, switches, writes);
+        return new Recording(events, count, folds, printed, threads, dated, strikes, switches, writes, input);
     }
 
     /** The same, with faults that have struck. */
     public Recording struck(List<Strike> faults) {
-        return new Recording(events, count, folds, printed, waiting, dated, faults, switches, writes);
+        return new Recording(events, count, folds, printed, waiting, dated, faults, switches, writes, input);
     }
 
     /** The same, with the difference to a calm schedule. */
     public Recording switched(List<Disturbance> holdUps) {
-        return new Recording(events, count, folds, printed, waiting, dated, strikes, holdUps, writes);
+        return new Recording(events, count, folds, printed, waiting, dated, strikes, holdUps, writes, input);
     }
 
     /** The same of a program that has seen the date, or has not. */
     public Recording dated(boolean seen) {
-        return new Recording(events, count, folds, printed, waiting, seen, strikes, switches, writes);
+        return new Recording(events, count, folds, printed, waiting, seen, strikes, switches, writes, input);
     }
 
     /** The same, with the last writes to some fields. */
     public Recording written(List<FieldWrite> last) {
-        return new Recording(events, count, folds, printed, waiting, dated, strikes, switches, last);
+        return new Recording(events, count, folds, printed, waiting, dated, strikes, switches, last, input);
     }
 
     /** Returns a copy whose outline keeps at most {@code most} events. */
     public Recording thinned(int most) {
         var thin = new Folds(folds.count(), folds.marks(), folds.close(), folds.outline().thinned(most));
-        return new Recording(events, count, thin, printed, waiting, dated, strikes, switches, writes);
+        return new Recording(events, count, thin, printed, waiting, dated, strikes, switches, writes, input);
     }
 
     /** The same, up to where a test failed. */
     public Recording until(Moment failed) {
         return new Recording(failed.events(), failed.count(), folds, printed, failed.waiting(), dated, strikes,
-                switches, failed.writes());
+                switches, failed.writes(), input);
     }
 
     /** Writes the events to a file, as a run of this test and seed that is recorded for it does, and how it failed. */

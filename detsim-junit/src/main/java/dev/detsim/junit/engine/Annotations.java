@@ -1,5 +1,6 @@
 package dev.detsim.junit.engine;
 
+import dev.detsim.junit.Simulation;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.util.Arrays;
@@ -8,35 +9,39 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Annotations by name, meta-annotations included: Jupiter need not be on the class path to be honoured. */
-final class Annotations {
+public final class Annotations {
     private Annotations() {
     }
 
-    /** All annotations of the element, and of those annotations, the nearest first. */
-    static Stream<Annotation> on(AnnotatedElement element) {
+    /** All annotations of the element, and of those annotations except {@link Simulation}, the nearest first. */
+    public static Stream<Annotation> on(AnnotatedElement element) {
         var found = new LinkedHashSet<Annotation>();
         collect(element, found);
         return found.stream();
     }
 
-    static Stream<Annotation> named(AnnotatedElement element, String name) {
+    /** Returns the annotations and meta-annotations of this type. */
+    public static Stream<Annotation> named(AnnotatedElement element, String name) {
         return on(element).filter(annotation -> name(annotation).equals(name));
     }
 
-    static boolean isPresent(AnnotatedElement element, String name) {
+    /** Returns whether the element has an annotation or meta-annotation of this type. */
+    public static boolean isPresent(AnnotatedElement element, String name) {
         return named(element, name).findAny().isPresent();
     }
 
-    static String name(Annotation annotation) {
+    /** Returns the name of the annotation's type. */
+    public static String name(Annotation annotation) {
         return annotation.annotationType().getName();
     }
 
     /** The annotation's {@code value}. */
-    static Object value(Annotation annotation) {
+    public static Object value(Annotation annotation) {
         return value(annotation, "value");
     }
 
-    static Object value(Annotation annotation, String name) {
+    /** Returns the value of an attribute. */
+    public static Object value(Annotation annotation, String name) {
         try {
             var value = annotation.annotationType().getMethod(name);
             value.setAccessible(true);
@@ -50,6 +55,7 @@ final class Annotations {
         Arrays.stream(element.getAnnotations())
                 .filter(annotation -> !name(annotation).startsWith("java.lang."))
                 .filter(found::add)
+                .filter(annotation -> !(annotation instanceof Simulation))
                 .forEach(annotation -> collect(annotation.annotationType(), found));
     }
 }

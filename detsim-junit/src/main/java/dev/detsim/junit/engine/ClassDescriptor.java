@@ -1,6 +1,7 @@
 package dev.detsim.junit.engine;
 
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.platform.engine.TestTag;
 import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.support.descriptor.AbstractTestDescriptor;
@@ -10,16 +11,12 @@ import org.junit.platform.engine.support.descriptor.ClassSource;
 final class ClassDescriptor extends AbstractTestDescriptor {
     static final String SEGMENT = "class";
 
-    private final Class<?> type;
+    private final TestClass owner;
 
-    ClassDescriptor(UniqueId parent, Class<?> type) {
-        super(parent.append(SEGMENT, type.getName()), Jupiter.displayName(type).orElse(type.getSimpleName()),
-                ClassSource.from(type));
-        this.type = type;
-    }
-
-    Class<?> type() {
-        return type;
+    ClassDescriptor(UniqueId parent, TestClass owner) {
+        super(parent.append(SEGMENT, owner.type().getName()),
+                Jupiter.displayName(owner.type()).orElse(owner.type().getSimpleName()), ClassSource.from(owner.type()));
+        this.owner = owner;
     }
 
     @Override
@@ -29,11 +26,11 @@ final class ClassDescriptor extends AbstractTestDescriptor {
 
     @Override
     public Set<TestTag> getTags() {
-        return Jupiter.tags(type);
+        return owner.classes().stream().flatMap(Jupiter::tags).collect(Collectors.toUnmodifiableSet());
     }
 
     @Override
     public String getLegacyReportingName() {
-        return type.getName();
+        return owner.type().getName();
     }
 }

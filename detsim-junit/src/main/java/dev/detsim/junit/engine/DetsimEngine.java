@@ -1,39 +1,39 @@
 package dev.detsim.junit.engine;
 
-import dev.detsim.runner.option.Knobs;
-import dev.detsim.runner.trial.Surroundings;
-import java.util.function.Supplier;
+import dev.detsim.runner.launch.TestHost;
+import dev.detsim.runner.launch.TestHosts;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.platform.engine.ConfigurationParameters;
-import org.junit.platform.engine.DiscoveryIssue;
 import org.junit.platform.engine.EngineDiscoveryRequest;
 import org.junit.platform.engine.ExecutionRequest;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestEngine;
 import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.support.descriptor.EngineDescriptor;
-import org.junit.platform.engine.support.discovery.DiscoveryIssueReporter;
-import org.junit.platform.engine.support.discovery.EngineDiscoveryRequestResolver;
 
-/** Runs methods annotated with {@link dev.detsim.junit.Simulation}; the JUnit Platform finds it by {@code EngineEntry}. */
+/** Runs {@link dev.detsim.junit.Simulation} tests. It discovers them in this JVM, and runs them through a {@link TestHost}. */
 public final class DetsimEngine implements TestEngine {
-    private static final EngineDiscoveryRequestResolver<TestDescriptor> RESOLVER =
-            EngineDiscoveryRequestResolver.<TestDescriptor>builder()
-                    .addClassContainerSelectorResolver(Simulations::isIn)
-                    .addSelectorResolver(
-                            context -> new SimulationResolver(context.getEngineDescriptor().getUniqueId(),
-                                    context.getClassNameFilter(), context.getIssueReporter()))
-                    .addTestDescriptorVisitor(_ -> TestDescriptor::prune)
-                    .build();
+    private static final String HOST = "dev.detsim.junit.host.SimulationHost";
 
-    private final Supplier<Surroundings> surroundings;
+    private final Hosts hosts;
 
-    /** The engine as the platform finds it. */
-    public DetsimEngine() {
-        this(ReplayMain::surroundings);
+    /** Opens the host for a test run. */
+    @FunctionalInterface
+    interface Hosts {
+        /** Without a test class, the host only checks the options. */
+        TestHost open(Map<String, String> parameters, Optional<Class<?>> test) throws Throwable;
     }
 
-    DetsimEngine(Supplier<Surroundings> surroundings) {
-        this.surroundings = surroundings;
+    /** Creates the engine as the JUnit Platform finds it. */
+    public DetsimEngine() {
+        this((parameters, test) -> test.isPresent() ? TestHosts.open(HOST, parameters, test.get())
+                : TestHost.create(HOST, parameters));
+    }
+
+    DetsimEngine(Hosts hosts) {
+        this.hosts = hosts;
     }
 
     @Override
@@ -42,39 +42,35 @@ public final class DetsimEngine implements TestEngine {
     }
 
     @Override
+    public Optional<String> getGroupId() {
+        return Optional.of("dev.detsim");
+    }
+
+    @Override
+    public Optional<String> getArtifactId() {
+        return Optional.of("detsim-junit");
+    }
+
+    @Override
     public TestDescriptor discover(EngineDiscoveryRequest request, UniqueId id) {
         var engine = new EngineDescriptor(id, "detsim");
-        var issues = DiscoveryIssueReporter.deduplicating(
-                DiscoveryIssueReporter.forwarding(request.getDiscoveryListener(), id));
-        RESOLVER.resolve(request, engine, issues);
-        var around = surroundings.get();
-        var knobs = knobs(request.getConfigurationParameters(), around);
-        if (!engine.getChildren().isEmpty() || knobs.isForOrdinaryTests()) {
-            report(knobs, around, issues);
+        if (Requirements.hasClass("org.junit.platform.engine.discovery.NestedClassSelector")) {
+            SimulationResolver.discover(request, engine);
         } else {
-            warn(knobs, issues);
+            engine.addChild(new FailingDescriptor(engine, Requirements.missing().orElseThrow()));
         }
         return engine;
     }
 
     @Override
     public void execute(ExecutionRequest request) {
-        var around = surroundings.get();
-        new Execution(request, around, knobs(request.getConfigurationParameters(), around)).run();
+        new Execution(request, hosts).run();
     }
 
-    private static void report(Knobs knobs, Surroundings around, DiscoveryIssueReporter issues) {
-        knobs.errors(around::isSetOutside)
-                .forEach(text -> issues.reportIssue(DiscoveryIssue.create(DiscoveryIssue.Severity.ERROR, text)));
-        warn(knobs, issues);
-    }
-
-    private static void warn(Knobs knobs, DiscoveryIssueReporter issues) {
-        knobs.unknown()
-                .forEach(text -> issues.reportIssue(DiscoveryIssue.create(DiscoveryIssue.Severity.WARNING, text)));
-    }
-
-    private static Knobs knobs(ConfigurationParameters parameters, Surroundings around) {
-        return around.options(parameters::get, parameters.keySet());
+    /** Returns all configuration parameters. */
+    public static Map<String, String> parameters(ConfigurationParameters parameters) {
+        var values = new TreeMap<String, String>();
+        parameters.keySet().forEach(key -> parameters.get(key).ifPresent(value -> values.put(key, value)));
+        return values;
     }
 }

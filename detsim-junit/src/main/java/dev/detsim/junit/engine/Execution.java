@@ -1,92 +1,133 @@
 package dev.detsim.junit.engine;
 
-import dev.detsim.runner.option.Knobs;
-import dev.detsim.runner.session.SubjectRunner;
-import dev.detsim.runner.trial.Surroundings;
-import dev.detsim.runner.verdict.TestOutcome;
-import java.util.stream.Collectors;
+import dev.detsim.agent.AgentException;
+import dev.detsim.runner.launch.TestHost;
+import dev.detsim.runner.launch.TestHosts;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.EngineExecutionListener;
 import org.junit.platform.engine.ExecutionRequest;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestExecutionResult;
+import org.opentest4j.TestAbortedException;
 
-/** Walks the tree of descriptors, one simulation after the other: it is the seeds that run in parallel. */
+/** Runs the simulations of a request one after the other. Only their seeds run in parallel. */
 final class Execution {
-    private static final String CANCELLED = "the run was canceled";
+    private static final boolean CAN_CANCEL = Requirements.hasClass("org.junit.platform.engine.CancellationToken");
 
     private final ExecutionRequest request;
     private final EngineExecutionListener listener;
-    private final Surroundings around;
-    private final Knobs options;
-    /** Created for the first simulation, because the options of a run without simulations need not be valid. */
-    private @Nullable SubjectRunner runner;
+    private final DetsimEngine.Hosts hosts;
+    /** Opened for the first simulation that runs, because it may need a child JVM. */
+    private @Nullable TestHost host;
 
-    Execution(ExecutionRequest request, Surroundings around, Knobs options) {
+    @FunctionalInterface
+    private interface Step {
+        void run() throws Throwable;
+    }
+
+    Execution(ExecutionRequest request, DetsimEngine.Hosts hosts) {
         this.request = request;
         this.listener = request.getEngineExecutionListener();
-        this.around = around;
-        this.options = options;
+        this.hosts = hosts;
     }
 
     void run() {
-        try {
-            execute(request.getRootTestDescriptor());
-        } finally {
-            if (runner != null) {
-                runner.close();
+        var root = request.getRootTestDescriptor();
+        report(root, () -> {
+            try {
+                root.getChildren().forEach(this::execute);
+                if (root.getChildren().isEmpty() && TestHosts.isJdkSupported() && Requirements.missing().isEmpty()) {
+                    host(Optional.empty()); // Reports a misspelled or invalid option, such as detsim.all.
+                }
+            } finally {
+                if (host != null) {
+                    host.close();
+                }
             }
-        }
-    }
-
-    private SubjectRunner runner() {
-        if (runner == null) {
-            runner = new SubjectRunner(around, around.settings(options));
-        }
-        return runner;
+        });
     }
 
     private void execute(TestDescriptor descriptor) {
-        if (request.getCancellationToken().isCancellationRequested()) {
-            listener.executionSkipped(descriptor, CANCELLED);
-        } else if (descriptor instanceof SimulationDescriptor simulation) {
-            simulation.disabled().ifPresentOrElse(
-                    reason -> listener.executionSkipped(simulation, reason), () -> execute(simulation));
+        if (descriptor instanceof SimulationDescriptor simulation) {
+            simulation.disabled().ifPresentOrElse(reason -> listener.executionSkipped(simulation, reason),
+                    () -> report(simulation, () -> run(simulation)));
+        } else if (descriptor instanceof FailingDescriptor) {
+            report(descriptor, () -> {
+                throw new AgentException(descriptor.getDisplayName());
+            });
         } else {
-            container(descriptor);
+            report(descriptor, () -> descriptor.getChildren().forEach(this::execute));
         }
     }
 
-    private void container(TestDescriptor descriptor) {
-        listener.executionStarted(descriptor);
-        descriptor.getChildren().forEach(this::execute);
-        listener.executionFinished(descriptor, TestExecutionResult.successful());
-    }
-
-    private void execute(SimulationDescriptor simulation) {
-        listener.executionStarted(simulation);
-        listener.executionFinished(simulation, result(simulation));
-    }
-
-    private TestExecutionResult result(SimulationDescriptor simulation) {
+    private void run(SimulationDescriptor simulation) throws Throwable {
+        var type = simulation.test().owner().type();
+        var reference = simulation.test().reference();
+        var thread = Thread.currentThread();
+        var usual = thread.getContextClassLoader();
+        thread.setContextClassLoader(type.getClassLoader());
         try {
-            var mistakes = ClassRules.of(simulation.test().type(), simulation.test().test());
-            if (!mistakes.isEmpty()) {
-                var error = new IllegalArgumentException(
-                        mistakes.stream().map(Mistake::message).collect(Collectors.joining("\n")));
-                error.setStackTrace(new StackTraceElement[0]);
-                runner().reject(simulation.test(), error);
-                return TestExecutionResult.failed(error);
+            var tests = host(Optional.of(type));
+            var cases = simulation.isContainer() ? tests.cases(reference) : List.<TestHost.Case>of();
+            if (cases.isEmpty()) {
+                tests.run(TestHost.Case.whole(reference), this::isCanceled);
             }
-            var verdicts = runner().run(simulation.test(), AnnotationDefaults.of(simulation.simulation()),
-                    _ -> request.getCancellationToken().isCancellationRequested());
-            return switch (verdicts.whole()) {
-                case TestOutcome.Passed() -> TestExecutionResult.successful();
-                case TestOutcome.Aborted(Throwable reason) -> TestExecutionResult.aborted(reason);
-                case TestOutcome.Failed(Throwable error) -> TestExecutionResult.failed(error);
-            };
-        } catch (ReflectiveOperationException | RuntimeException | Error thrown) {
-            return TestExecutionResult.failed(thrown);
+            cases.stream().filter(simulation::isSelected).forEach(one -> {
+                var invocation = simulation.add(one);
+                listener.dynamicTestRegistered(invocation);
+                report(invocation, () -> tests.run(one, this::isCanceled));
+            });
+        } finally {
+            thread.setContextClassLoader(usual);
         }
+    }
+
+    private TestHost host(Optional<Class<?>> test) throws Throwable {
+        Requirements.missing().ifPresent(reason -> {
+            throw new AgentException(reason);
+        });
+        if (host == null) {
+            host = hosts.open(DetsimEngine.parameters(request.getConfigurationParameters()), test);
+        }
+        return host;
+    }
+
+    private void report(TestDescriptor descriptor, Step step) {
+        if (isCanceled()) {
+            listener.executionSkipped(descriptor, "the run was canceled");
+            return;
+        }
+        listener.executionStarted(descriptor);
+        listener.executionFinished(descriptor, result(step));
+    }
+
+    private static TestExecutionResult result(Step step) {
+        try {
+            step.run();
+            return TestExecutionResult.successful();
+        } catch (TestAbortedException e) {
+            return TestExecutionResult.aborted(e);
+        } catch (Throwable e) {
+            showInGradle(e);
+            return TestExecutionResult.failed(e);
+        }
+    }
+
+    /** By default, Gradle's console shows neither the message of a failure nor {@code System.err}, but it shows the real stream. */
+    private static void showInGradle(Throwable failure) {
+        if (System.getProperty("org.gradle.test.worker") != null && System.getProperty("detsim.command") == null) {
+            new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8)
+                    .println("detsim: " + failure.getMessage());
+        }
+    }
+
+    private boolean isCanceled() {
+        return CAN_CANCEL && request.getCancellationToken().isCancellationRequested();
     }
 }

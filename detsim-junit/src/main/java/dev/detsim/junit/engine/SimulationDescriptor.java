@@ -1,70 +1,112 @@
 package dev.detsim.junit.engine;
 
-import dev.detsim.junit.Simulation;
-import java.lang.reflect.Method;
-import java.util.Arrays;
+import dev.detsim.runner.launch.TestHost;
+import java.lang.reflect.AnnotatedElement;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestTag;
 import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.support.descriptor.AbstractTestDescriptor;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 
-/** One simulation: a leaf, whatever the number of its seeds. */
+/** One simulation. It is a single test whatever the number of its seeds, or a container if it has several cases. */
 final class SimulationDescriptor extends AbstractTestDescriptor {
     static final String SEGMENT = "method";
+    static final String CASE_SEGMENT = "invocation";
 
-    private final SimulationMethod test;
+    private final SimulatedTest test;
+    private final boolean hasCases;
+    private final Set<Integer> selectedCases = new HashSet<>();
+    private boolean areAllSelected;
 
-    SimulationDescriptor(UniqueId parent, Class<?> type, Method method) {
-        super(parent.append(SEGMENT, id(method)), Jupiter.displayName(method).orElseGet(() -> shortly(method)),
-                MethodSource.from(type, method));
-        this.test = new SimulationMethod(type, method);
+    SimulationDescriptor(UniqueId parent, SimulatedTest test) {
+        super(parent.append(SEGMENT, test.signature()),
+                Jupiter.displayName(test.method()).orElseGet(() -> shortName(test)),
+                MethodSource.from(test.owner().type(), test.method()));
+        this.test = test;
+        this.hasCases = test.hasCases();
     }
 
-    /** The value of the method's segment in unique ids. */
-    static String id(Method method) {
-        return signature(method, Class::getName);
-    }
-
-    SimulationMethod test() {
+    SimulatedTest test() {
         return test;
     }
 
-    Simulation simulation() {
-        return test.test().getAnnotation(Simulation.class);
+    /** Adds the cases with these numbers to those that run; all cases if there is no number. */
+    void select(Set<Integer> numbers) {
+        areAllSelected |= numbers.isEmpty();
+        selectedCases.addAll(numbers);
     }
 
-    /** Why it is not to be run; empty if it is. */
+    boolean isSelected(TestHost.Case one) {
+        return areAllSelected || selectedCases.contains(one.number());
+    }
+
+    /** Adds the test for one case. */
+    TestDescriptor add(TestHost.Case one) {
+        var child = new Invocation(this, one);
+        addChild(child);
+        return child;
+    }
+
+    /** Returns the reason why it is disabled; empty if it is not. */
     Optional<String> disabled() {
-        return Jupiter.disabled(test.test()).or(() -> Jupiter.disabled(test.type()));
+        return Stream.<AnnotatedElement>concat(Stream.of(test.method()), test.owner().classes().stream())
+                .flatMap(element -> Jupiter.disabled(element).stream()).findFirst();
     }
 
     @Override
     public Type getType() {
-        return Type.TEST;
+        return hasCases ? Type.CONTAINER : Type.TEST;
+    }
+
+    @Override
+    public boolean mayRegisterTests() {
+        return hasCases;
     }
 
     @Override
     public Set<TestTag> getTags() {
-        return Stream.concat(Jupiter.tags(test.type()).stream(), Jupiter.tags(test.test()).stream())
+        return Stream.concat(test.owner().classes().stream().flatMap(Jupiter::tags), Jupiter.tags(test.method()))
                 .collect(Collectors.toUnmodifiableSet());
     }
 
     @Override
     public String getLegacyReportingName() {
-        return shortly(test.test());
+        return shortName(test);
     }
 
-    private static String shortly(Method method) {
-        return signature(method, Class::getSimpleName);
+    private static String shortName(SimulatedTest test) {
+        return SimulatedTest.signature(test.method(), Class::getSimpleName);
     }
 
-    private static String signature(Method method, Function<Class<?>, String> name) {
-        return Arrays.stream(method.getParameterTypes()).map(name)
-                .collect(Collectors.joining(", ", method.getName() + "(", ")"));
+    private static final class Invocation extends AbstractTestDescriptor {
+        private final SimulationDescriptor method;
+        private final int number;
+
+        Invocation(SimulationDescriptor method, TestHost.Case one) {
+            super(method.getUniqueId().append(CASE_SEGMENT, "#" + one.number()), one.name(),
+                    method.getSource().orElseThrow());
+            this.method = method;
+            this.number = one.number();
+        }
+
+        @Override
+        public Type getType() {
+            return Type.TEST;
+        }
+
+        @Override
+        public Set<TestTag> getTags() {
+            return method.getTags();
+        }
+
+        @Override
+        public String getLegacyReportingName() {
+            return method.getLegacyReportingName() + "[" + number + "]";
+        }
     }
 }

@@ -1,15 +1,17 @@
 package dev.detsim.junit.engine;
 
-import java.lang.reflect.Method;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.platform.commons.support.ReflectionSupport;
-import org.junit.platform.engine.DiscoveryIssue;
 import org.junit.platform.engine.DiscoverySelector;
+import org.junit.platform.engine.EngineDiscoveryRequest;
+import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.discovery.ClassSelector;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
@@ -18,107 +20,120 @@ import org.junit.platform.engine.discovery.MethodSelector;
 import org.junit.platform.engine.discovery.NestedClassSelector;
 import org.junit.platform.engine.discovery.NestedMethodSelector;
 import org.junit.platform.engine.discovery.UniqueIdSelector;
-import org.junit.platform.engine.support.discovery.DiscoveryIssueReporter;
+import org.junit.platform.engine.support.discovery.EngineDiscoveryRequestResolver;
 import org.junit.platform.engine.support.discovery.SelectorResolver;
 
 /**
- * Turns what an IDE or a build tool selects into descriptors. A simulation that cannot be run gets a descriptor too, and fails when it
- * is executed: an error during discovery would stop every test of the module.
+ * Turns the selectors of an IDE or a build tool into descriptors. A simulation that is declared wrongly gets a descriptor too, and fails
+ * when it is executed, because an error during discovery would stop every test of the module.
  */
 final class SimulationResolver implements SelectorResolver {
-    private final UniqueId engine;
-    private final Predicate<String> names;
-    private final DiscoveryIssueReporter issues;
+    private final Predicate<String> classNames;
+    private final Map<UniqueId, SimulationDescriptor> simulations = new HashMap<>();
 
-    SimulationResolver(UniqueId engine, Predicate<String> names, DiscoveryIssueReporter issues) {
-        this.engine = engine;
-        this.names = names;
-        this.issues = issues;
+    private SimulationResolver(Predicate<String> classNames) {
+        this.classNames = classNames;
+    }
+
+    /** Adds the selected simulations to the engine's descriptor. */
+    static void discover(EngineDiscoveryRequest request, TestDescriptor engine) {
+        EngineDiscoveryRequestResolver.<TestDescriptor>builder()
+                .addClassContainerSelectorResolver(type -> Simulations.areIn(TestClass.of(type)))
+                .addSelectorResolver(context -> new SimulationResolver(context.getClassNameFilter()))
+                .addTestDescriptorVisitor(context -> TestDescriptor::prune).build().resolve(request, engine);
     }
 
     @Override
     public Resolution resolve(ClassSelector selector, Context context) {
-        var type = selector.getJavaClass();
-        if (!names.test(type.getName()) && !Simulations.isInner(type)) {
-            return Resolution.unresolved();
-        }
-        Simulations.strays(type).forEach(this::warn);
-        return Simulations.isIn(type) ? classResolution(type, context) : Resolution.unresolved();
+        var owner = TestClass.of(selector.getJavaClass());
+        return owner.outer().isPresent() || classNames.test(selector.getClassName()) ? resolve(owner, context)
+                : Resolution.unresolved();
     }
 
-    /** An inner class cannot be run; it is resolved like any other class, so that its simulations fail. */
     @Override
     public Resolution resolve(NestedClassSelector selector, Context context) {
-        return resolve(DiscoverySelectors.selectClass(selector.getNestedClass()), context);
+        return resolve(TestClass.of(selector.getEnclosingClasses()).inner(selector.getNestedClass()), context);
     }
 
     @Override
     public Resolution resolve(MethodSelector selector, Context context) {
-        return methodResolution(selector.getJavaClass(), selector.getJavaMethod(), context);
+        return resolve(test(selector), Set.of(), context);
     }
 
     @Override
     public Resolution resolve(NestedMethodSelector selector, Context context) {
-        return methodResolution(selector.getNestedClass(), selector.getMethod(), context);
+        return resolve(test(selector), Set.of(), context);
     }
 
-    /** Seeds are not iterations that can be selected: the simulation runs as a whole. */
+    /** Selects cases. Seeds are not iterations: a simulation without cases runs as a whole. */
     @Override
     public Resolution resolve(IterationSelector selector, Context context) {
-        return context.resolve(selector.getParentSelector()).map(Match::exact).map(Resolution::match)
-                .orElseGet(Resolution::unresolved);
+        return resolve(test(selector.getParentSelector()),
+                selector.getIterationIndices().stream().map(index -> index + 1).collect(Collectors.toSet()), context);
     }
 
     @Override
     public Resolution resolve(UniqueIdSelector selector, Context context) {
         var id = selector.getUniqueId();
-        return switch (id.getLastSegment().getType()) {
-            case ClassDescriptor.SEGMENT -> classNamed(id)
-                    .map(type -> resolve(DiscoverySelectors.selectClass(type), context))
-                    .orElseGet(Resolution::unresolved);
-            case SimulationDescriptor.SEGMENT -> classNamed(id.removeLastSegment()).flatMap(type -> method(type, id)
-                    .map(method -> methodResolution(type, method, context))).orElseGet(Resolution::unresolved);
-            default -> Resolution.unresolved();
-        };
+        var owner = TestClass.load(values(id, ClassDescriptor.SEGMENT).toList());
+        var method = values(id, SimulationDescriptor.SEGMENT).findFirst();
+        if (owner.isEmpty() || method.isEmpty()) {
+            return owner.map(found -> resolve(found, context)).orElseGet(Resolution::unresolved);
+        }
+        var cases = values(id, SimulationDescriptor.CASE_SEGMENT).filter(value -> value.matches("#\\d{1,9}"))
+                .map(value -> Integer.valueOf(value.substring(1))).collect(Collectors.toSet());
+        return resolve(SimulatedTest.find(owner.get() + "#" + method.get()), cases, context);
     }
 
-    /** Every class is a child of the engine, also an inner class that is found through its outer class. */
-    private Resolution classResolution(Class<?> type, Context context) {
-        return context.addToParent(() -> DiscoverySelectors.selectUniqueId(engine),
-                parent -> Optional.of(new ClassDescriptor(parent.getUniqueId(), type)))
-                .map(descriptor -> Match.exact(descriptor, () -> members(type))).map(Resolution::match)
+    /** Returns the values of one type of segment that follow the last engine, which is ours even inside a suite. */
+    private static Stream<String> values(UniqueId id, String type) {
+        var segments = id.getSegments();
+        int engine = segments.stream().map(UniqueId.Segment::getType).toList().lastIndexOf("engine");
+        return segments.stream().skip(engine + 1L).filter(segment -> segment.getType().equals(type))
+                .map(UniqueId.Segment::getValue);
+    }
+
+    private static Optional<SimulatedTest> test(DiscoverySelector selector) {
+        var test = selector instanceof MethodSelector method
+                ? new SimulatedTest(TestClass.of(method.getJavaClass()), method.getJavaMethod())
+                : selector instanceof NestedMethodSelector nested ? new SimulatedTest(
+                        TestClass.of(nested.getEnclosingClasses()).inner(nested.getNestedClass()), nested.getMethod())
+                        : null;
+        return Optional.ofNullable(test)
+                .filter(found -> found.isMeant() && Simulations.in(found.owner()).anyMatch(found::equals));
+    }
+
+    private Resolution resolve(TestClass owner, Context context) {
+        if (!Simulations.areIn(owner)) {
+            return Resolution.unresolved();
+        }
+        Function<TestDescriptor, Optional<TestDescriptor>> create =
+                parent -> Optional.of(new ClassDescriptor(parent.getUniqueId(), owner));
+        return owner.outer().map(outer -> context.addToParent(() -> selector(outer), create))
+                .orElseGet(() -> context.addToParent(create))
+                .map(descriptor -> Resolution.match(Match.exact(descriptor, () -> members(owner))))
                 .orElseGet(Resolution::unresolved);
     }
 
-    private static Set<? extends DiscoverySelector> members(Class<?> type) {
-        return Stream.<DiscoverySelector>concat(
-                Simulations.all(type).map(method -> DiscoverySelectors.selectMethod(type, method)),
-                Simulations.inner(type).map(DiscoverySelectors::selectClass))
+    private Resolution resolve(Optional<SimulatedTest> found, Set<Integer> cases, Context context) {
+        return found.flatMap(test -> context.addToParent(() -> selector(test.owner()), parent -> {
+            var created = new SimulationDescriptor(parent.getUniqueId(), test);
+            var descriptor = simulations.computeIfAbsent(created.getUniqueId(), id -> created);
+            descriptor.select(cases);
+            return Optional.of(descriptor);
+        })).map(descriptor -> Resolution.match(cases.isEmpty() ? Match.exact(descriptor) : Match.partial(descriptor)))
+                .orElseGet(Resolution::unresolved);
+    }
+
+    private static Set<DiscoverySelector> members(TestClass owner) {
+        return Stream.concat(Simulations.in(owner).map(SimulatedTest::selector),
+                Simulations.innerClasses(owner).map(SimulationResolver::selector))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    private void warn(Method stray) {
-        issues.reportIssue(MethodRules.stray(stray).issue(DiscoveryIssue.Severity.WARNING));
-    }
-
-    private Resolution methodResolution(Class<?> type, Method method, Context context) {
-        if (Simulations.isStray(method)) {
-            warn(method);
-        }
-        if (Simulations.all(type).noneMatch(method::equals)) {
-            return Resolution.unresolved();
-        }
-        return context.addToParent(() -> DiscoverySelectors.selectClass(type),
-                parent -> Optional.of(new SimulationDescriptor(parent.getUniqueId(), type, method)))
-                .map(descriptor -> Resolution.match(Match.exact(descriptor))).orElseGet(Resolution::unresolved);
-    }
-
-    private static Optional<Class<?>> classNamed(UniqueId id) {
-        return ReflectionSupport.tryToLoadClass(id.getLastSegment().getValue()).toOptional();
-    }
-
-    private static Optional<Method> method(Class<?> type, UniqueId id) {
-        return Simulations.all(type)
-                .filter(method -> SimulationDescriptor.id(method).equals(id.getLastSegment().getValue())).findFirst();
+    private static DiscoverySelector selector(TestClass owner) {
+        return owner.outer()
+                .<DiscoverySelector>map(outer -> DiscoverySelectors.selectNestedClass(outer.classes(), owner.type()))
+                .orElseGet(() -> DiscoverySelectors.selectClass(owner.type()));
     }
 }

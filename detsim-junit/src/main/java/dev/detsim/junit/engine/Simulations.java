@@ -1,34 +1,66 @@
 package dev.detsim.junit.engine;
 
-import dev.detsim.Sim;
 import dev.detsim.junit.Simulation;
-import dev.detsim.junit.entry.ClassFiles;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.util.Arrays;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/** Finds the methods of a class that are annotated with {@link Simulation}. */
+/** Finds the simulations of a class, including those that are declared wrongly. */
 public final class Simulations {
+    private static final int CANNOT_RUN = Modifier.PRIVATE | Modifier.STATIC | Modifier.ABSTRACT;
+
     private Simulations() {
     }
 
-    /** Whether the class has something to look at, be it well-formed or not. */
-    static boolean isIn(Class<?> type) {
-        return isReadable(type) && (hasSimulations(type) || inner(type).findAny().isPresent());
+    /** Returns whether a class or one of its inner classes has simulations. */
+    static boolean areIn(TestClass owner) {
+        return in(owner).findAny().isPresent() || innerClasses(owner).findAny().isPresent();
     }
 
-    /** Whether all that its methods refer to is there. If that of an ordinary class is missing, it is for other engines to say so. */
+    /** Returns the tests of a class, inherited ones first. An abstract class leaves those that can run to its subclasses. */
+    public static Stream<SimulatedTest> in(TestClass owner) {
+        if (!isReadable(owner.type())) {
+            return Stream.empty();
+        }
+        var runnable = isAbstract(owner.type()) ? List.<Method>of() : ReflectionSupport.findMethods(owner.type(),
+                method -> (method.getModifiers() & CANNOT_RUN) == 0 && new SimulatedTest(owner, method).isMeant(),
+                HierarchyTraversalMode.TOP_DOWN);
+        var misplaced = lineage(owner.type()).flatMap(type -> Stream.of(type.getDeclaredMethods()))
+                .filter(method -> (method.getModifiers() & CANNOT_RUN) != 0 && !method.isBridge()
+                        && method.isAnnotationPresent(Simulation.class));
+        return Stream.concat(runnable.stream(), misplaced).map(method -> new SimulatedTest(owner, method));
+    }
+
+    /** Returns the names of the simulations of a class. */
+    public static List<String> names(Class<?> type) {
+        return in(TestClass.of(type)).map(test -> test.method().getName()).toList();
+    }
+
+    /** Returns the inner classes that have simulations. An inner class may extend its outer class, and would then contain itself. */
+    static Stream<TestClass> innerClasses(TestClass owner) {
+        return isAbstract(owner.type()) ? Stream.empty() : lineage(owner.type()).flatMap(Simulations::declaredClasses)
+                .filter(type -> TestClass.isInner(type) && !owner.classes().contains(type)).map(owner::inner)
+                .filter(Simulations::areIn);
+    }
+
+    /** Returns a class and all classes and interfaces that it inherits from. */
+    public static Stream<Class<?>> lineage(Class<?> type) {
+        var parents = Stream.<Class<?>>concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()));
+        return type == Object.class ? Stream.empty()
+                : Stream.concat(Stream.of(type), parents.flatMap(Simulations::lineage)).distinct();
+    }
+
+    private static boolean isAbstract(Class<?> type) {
+        return Modifier.isAbstract(type.getModifiers());
+    }
+
+    /** Returns whether all types in the method signatures exist. For a class without simulations, other engines report a missing one. */
     private static boolean isReadable(Class<?> type) {
         try {
-            lineage(type).forEach(Class::getDeclaredMethods);
-            return true;
+            return lineage(type).allMatch(declaring -> declaring.getDeclaredMethods() != null);
         } catch (LinkageError missing) {
             if (ClassFiles.haveSimulations(type)) {
                 throw missing;
@@ -37,87 +69,12 @@ public final class Simulations {
         }
     }
 
-    /** Those that could be run, inherited ones first; what a subclass overrides is not among them. */
-    static List<Method> of(Class<?> type) {
-        return ReflectionSupport.findMethods(type, method -> isSimulation(method) && !isMisplaced(method),
-                HierarchyTraversalMode.TOP_DOWN);
-    }
-
-    /** Returns the names of the methods that could be run. */
-    public static List<String> names(Class<?> type) {
-        return of(type).stream().map(Method::getName).toList();
-    }
-
-    /** Those that can never be run, of the class and all that it inherits from. */
-    static Stream<Method> misplaced(Class<?> type) {
-        return lineage(type).flatMap(declaring -> Arrays.stream(declaring.getDeclaredMethods()))
-                .filter(method -> isSimulation(method) && isMisplaced(method));
-    }
-
-    /** Returns all methods that get a verdict, runnable or not. An abstract class leaves the runnable ones to its subclasses. */
-    static Stream<Method> all(Class<?> type) {
-        return Stream.concat(Modifier.isAbstract(type.getModifiers()) ? Stream.empty() : of(type).stream(),
-                misplaced(type));
-    }
-
-    /** Returns its inner classes with simulations, including those that an outer class inherits. */
-    static Stream<Class<?>> inner(Class<?> type) {
-        // An inner class may extend its outer class, and would then contain itself.
-        return isInner(type) ? declaredInner(type) : lineage(type).flatMap(Simulations::declaredInner);
-    }
-
-    private static Stream<Class<?>> declaredInner(Class<?> type) {
-        return Arrays.stream(nested(type)).filter(nested -> isInner(nested) && isReadable(nested)
-                && (hasSimulations(nested) || declaredInner(nested).findAny().isPresent()));
-    }
-
-    private static boolean hasSimulations(Class<?> type) {
-        return misplaced(type).findAny().isPresent() || !of(type).isEmpty();
-    }
-
-    /** None if one of them needs a library that is not there: such a class is for those who have it. */
-    private static Class<?>[] nested(Class<?> type) {
+    /** Returns none if one of them needs a library that is missing. */
+    private static Stream<Class<?>> declaredClasses(Class<?> type) {
         try {
-            return type.getDeclaredClasses();
+            return Stream.of(type.getDeclaredClasses());
         } catch (LinkageError missing) {
-            return new Class<?>[0];
+            return Stream.empty();
         }
-    }
-
-    /** Tests of other engines that ask for a world. */
-    static Stream<Method> strays(Class<?> type) {
-        return !isReadable(type) ? Stream.empty()
-                : Arrays.stream(type.getDeclaredMethods()).filter(Simulations::isStray);
-    }
-
-    static boolean isStray(Method method) {
-        return List.of(method.getParameterTypes()).contains(Sim.class) && !isSimulation(method)
-                && Jupiter.testsOfOthers(method).findAny().isPresent();
-    }
-
-    static boolean isInner(Class<?> type) {
-        return type.getEnclosingClass() != null && !Modifier.isStatic(type.getModifiers());
-    }
-
-    /** The class and all classes and interfaces that it inherits from. */
-    static Stream<Class<?>> lineage(Class<?> type) {
-        var lineage = new LinkedHashSet<Class<?>>();
-        collect(type, lineage);
-        return lineage.stream();
-    }
-
-    private static void collect(@Nullable Class<?> type, Set<Class<?>> lineage) {
-        if (type != null && type != Object.class && lineage.add(type)) {
-            collect(type.getSuperclass(), lineage);
-            Arrays.stream(type.getInterfaces()).forEach(parent -> collect(parent, lineage));
-        }
-    }
-
-    private static boolean isSimulation(Method method) {
-        return method.isAnnotationPresent(Simulation.class) && !method.isBridge();
-    }
-
-    private static boolean isMisplaced(Method method) {
-        return (method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC | Modifier.ABSTRACT)) != 0;
     }
 }

@@ -1,4 +1,4 @@
-/** Discovery and execution on the JUnit Platform. */
+/** Discovers simulations and reports their results, in the JVM of the build. Compiled for Java 17. */
 @NullMarked
 package dev.detsim.junit.engine;
 

@@ -1,6 +1,6 @@
 package dev.detsim.junit.suite;
 
-import dev.detsim.junit.entry.FailureEntry;
+import dev.detsim.junit.host.WorldLauncher;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -15,9 +15,6 @@ import org.junit.vintage.engine.descriptor.RunnerTestDescriptor;
 enum Framework {
     /** JUnit 5 and later. */
     JUPITER("junit-jupiter") {
-        private static final String ORDER = "junit.jupiter.execution.order.random.seed";
-        private static final String DETECTION = "junit.jupiter.extensions.autodetection.";
-
         @Override
         TestEngine engine() {
             return new JupiterTestEngine();
@@ -26,11 +23,7 @@ enum Framework {
         /** Orders that are random follow the seed; an extension tells where a test fails, whatever others the suite has Jupiter detect. */
         @Override
         Map<String, String> worldly(Map<String, String> own, long seed) {
-            var ours = FailureEntry.class.getName();
-            var detected = Boolean.parseBoolean(own.get(DETECTION + "enabled"))
-                    ? own.getOrDefault(DETECTION + "include", "*") + "," + ours : ours;
-            return Map.of(ORDER, own.getOrDefault(ORDER, Long.toString(seed)), FailureEntry.WORLD, "true",
-                    DETECTION + "enabled", "true", DETECTION + "include", detected);
+            return WorldLauncher.jupiterParameters(own, seed);
         }
 
         @Override

@@ -9,10 +9,11 @@ import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.run.HostedBody;
 import dev.detsim.core.run.Worlds;
 import dev.detsim.core.trace.CounterNames;
+import dev.detsim.junit.engine.SimulationFilter;
+import dev.detsim.junit.host.WorldLauncher;
 import dev.detsim.runner.report.LaunchTool;
 import dev.detsim.runner.sweep.LeakedThreadsError;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,19 +22,9 @@ import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
-import org.junit.platform.launcher.core.LauncherConfig;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
 
 /** Runs the tests of a class by an engine of their own, in the world. */
 record SuiteBody(SuiteClass suite) implements HostedBody {
-    /** One test after the other; what nodes print is shown by detsim, and what engines advise they have told outside. */
-    private static final Map<String, String> FORCED = Map.of(
-            "junit.jupiter.execution.parallel.enabled", "false",
-            "junit.vintage.execution.parallel.enabled", "false",
-            "junit.vintage.discovery.issue.reporting.enabled", "false",
-            "junit.platform.output.capture.stdout", "false",
-            "junit.platform.output.capture.stderr", "false");
     private static final Duration WHILE = Duration.ofSeconds(1);
     /** That of a worker of Gradle is at its end. */
     private static final boolean INPUT_IS_OPEN =
@@ -71,7 +62,8 @@ record SuiteBody(SuiteClass suite) implements HostedBody {
 
     /** Runs the tests here and now, with these parameters besides their own. */
     void run(TestExecutionListener listener, Map<String, String> more) {
-        LauncherFactory.create(engineAlone()).execute(request(more), listener);
+        WorldLauncher.of(suite.framework().engine()).execute(request(more),
+                WorldLauncher.listeners(listener, suite.parameters()));
     }
 
     /** Those that would keep a JVM alive a while after the last test, without this one. */
@@ -90,25 +82,14 @@ record SuiteBody(SuiteClass suite) implements HostedBody {
     /** The unique ids of all tests of a class, as far as they are known before it runs. Makes no world. */
     static Set<String> tests(SuiteClass suite) {
         var body = new SuiteBody(suite);
-        var plan = LauncherFactory.create(body.engineAlone()).discover(body.request(Map.of()));
+        var plan = WorldLauncher.of(suite.framework().engine()).discover(body.request(Map.of()));
         return plan.getRoots().stream().flatMap(root -> plan.getDescendants(root).stream())
                 .filter(test -> plan.getChildren(test).isEmpty()).map(TestIdentifier::getUniqueId).map(LastingId::of)
                 .collect(Collectors.toSet());
     }
 
-    private LauncherConfig engineAlone() {
-        return LauncherConfig.builder().enableLauncherSessionListenerAutoRegistration(false)
-                .enableLauncherDiscoveryListenerAutoRegistration(false)
-                .enableTestExecutionListenerAutoRegistration(false).enableTestEngineAutoRegistration(false)
-                .enablePostDiscoveryFilterAutoRegistration(false).addTestEngines(suite.framework().engine()).build();
-    }
-
     private LauncherDiscoveryRequest request(Map<String, String> more) {
-        var parameters = new HashMap<>(suite.parameters());
-        parameters.putAll(FORCED);
-        parameters.putAll(more);
-        return LauncherDiscoveryRequestBuilder.request().selectors(selectors()).configurationParameters(parameters)
-                .enableImplicitConfigurationParameters(false).build();
+        return WorldLauncher.request(selectors(), new SimulationFilter(), suite.parameters(), more);
     }
 
     private List<? extends DiscoverySelector> selectors() {

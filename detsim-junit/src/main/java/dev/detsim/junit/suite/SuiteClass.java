@@ -1,8 +1,8 @@
 package dev.detsim.junit.suite;
 
 import dev.detsim.SimBody;
-import dev.detsim.junit.engine.Lifecycle;
 import dev.detsim.junit.engine.Simulations;
+import dev.detsim.junit.host.Lifecycle;
 import dev.detsim.runner.sweep.Subject;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

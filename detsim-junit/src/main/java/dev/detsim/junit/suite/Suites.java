@@ -2,15 +2,15 @@ package dev.detsim.junit.suite;
 
 import dev.detsim.core.race.RaceRules;
 import dev.detsim.core.run.OwnLoggers;
-import dev.detsim.junit.engine.ReplayMain;
+import dev.detsim.junit.engine.DetsimEngine;
 import dev.detsim.junit.entry.SuiteEntry;
+import dev.detsim.junit.host.ReplayMain;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.session.SubjectRunner;
 import dev.detsim.runner.trial.Defaults;
 import dev.detsim.runner.verdict.Verdicts;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -141,10 +141,7 @@ public final class Suites implements SuiteEntry.Found {
 
     /** The configuration parameters. */
     Map<String, String> settings() {
-        var values = new HashMap<String, String>();
-        var parameters = request.getConfigurationParameters();
-        parameters.keySet().forEach(key -> parameters.get(key).ifPresent(value -> values.put(key, value)));
-        return values;
+        return DetsimEngine.parameters(request.getConfigurationParameters());
     }
 
     @Override

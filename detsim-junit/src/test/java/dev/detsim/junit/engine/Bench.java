@@ -1,5 +1,6 @@
 package dev.detsim.junit.engine;
 
+import dev.detsim.junit.host.SimulationHost;
 import dev.detsim.runner.jvm.Replays;
 import dev.detsim.runner.sweep.SeedRunner;
 import dev.detsim.runner.trial.Surroundings;
@@ -10,8 +11,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.stream.Stream;
 import org.junit.platform.engine.DiscoveryIssue;
 import org.junit.platform.engine.DiscoverySelector;
+import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineExecutionResults;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
@@ -40,8 +43,14 @@ final class Bench {
         return kit(selectors).discover().getDiscoveryIssues();
     }
 
+    /** Runs tests, and returns the warnings followed by the lines of all error messages. */
     List<String> messages(DiscoverySelector... selectors) {
-        return issues(selectors).stream().map(issue -> issue.severity() + ": " + issue.message()).toList();
+        var errors = run(selectors).allEvents().failed()
+                .map(event -> event.getRequiredPayload(TestExecutionResult.class))
+                .map(result -> result.getThrowable().orElseThrow()).filter(IllegalArgumentException.class::isInstance)
+                .flatMap(error -> error.getMessage().lines()).map("ERROR: "::concat);
+        return Stream.concat(err().lines().filter(line -> line.startsWith("detsim: warning: "))
+                .map(line -> line.replace("detsim: warning", "WARNING")), errors).toList();
     }
 
     List<Long> seeds() {
@@ -62,7 +71,8 @@ final class Bench {
     }
 
     EngineTestKit.Builder kit(DiscoverySelector... selectors) {
-        return EngineTestKit.engine(new DetsimEngine(this::surroundings)).configurationParameters(parameters)
+        return EngineTestKit.engine(new DetsimEngine((given, _) -> new SimulationHost(given, surroundings())))
+                .configurationParameters(parameters)
                 .selectors(selectors);
     }
 

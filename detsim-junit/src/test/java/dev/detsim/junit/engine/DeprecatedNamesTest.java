@@ -6,6 +6,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMetho
 
 import dev.detsim.Delays;
 import dev.detsim.junit.Simulation;
+import dev.detsim.junit.host.AnnotationDefaults;
 import dev.detsim.runner.option.Knob;
 import dev.detsim.tests.junit.Samples;
 import java.io.IOException;
@@ -55,7 +56,6 @@ class DeprecatedNamesTest {
             """)
     void precedenceHoldsAcrossNames(String settings, Delays expected) {
         set(settings + " file:detsim.seed=1");
-        assertThat(bench.messages(FAILS)).isEmpty();
         bench.run(FAILS);
         assertThat(bench.worlds.runs).extracting(run -> run.plan().threads().often()).containsExactly(expected);
     }

@@ -8,7 +8,6 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMetho
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectPackage;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectUniqueId;
 
-import dev.detsim.junit.entry.EngineEntry;
 import dev.detsim.tests.junit.Samples;
 import dev.detsim.tests.junit.scan.ScannedSample;
 import java.nio.file.Path;
@@ -29,7 +28,7 @@ class DiscoveryTest {
 
     @Test
     void platformFindsTheEngine() {
-        assertThat(ServiceLoader.load(TestEngine.class)).anyMatch(EngineEntry.class::isInstance);
+        assertThat(ServiceLoader.load(TestEngine.class)).anyMatch(DetsimEngine.class::isInstance);
     }
 
     @Test

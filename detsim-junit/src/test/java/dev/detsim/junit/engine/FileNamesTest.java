@@ -5,6 +5,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import dev.detsim.Sim;
 import dev.detsim.junit.Simulation;
+import dev.detsim.junit.host.SimulationMethod;
 import dev.detsim.runner.sweep.FileNames;
 import java.nio.file.Path;
 import java.util.List;
@@ -61,7 +62,8 @@ class FileNamesTest {
     }
 
     private static List<SimulationMethod> subjects() {
-        return Simulations.of(Names.class).stream().map(method -> new SimulationMethod(Names.class, method)).toList();
+        return Simulations.in(TestClass.of(Names.class)).map(test -> new SimulationMethod(Names.class, test.method()))
+                .toList();
     }
 
     @Test

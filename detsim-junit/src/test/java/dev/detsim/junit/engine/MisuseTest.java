@@ -15,9 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,7 +35,6 @@ class MisuseTest {
         var text = new StringBuilder();
         for (var type : misuses()) {
             text.append(type.getSimpleName()).append('\n');
-            bench.messages(selectClass(type)).forEach(message -> text.append("  ").append(message).append('\n'));
             failures(selectClass(type)).forEach(message -> text.append("  FAILED: ").append(message).append('\n'));
         }
         return text.toString();
@@ -56,8 +53,7 @@ class MisuseTest {
             // passes
         }
 
-        @Timeout(1)
-        @Simulation
+        @Simulation(seeds = 0)
         void annotated() {
             // is never run
         }
@@ -69,7 +65,6 @@ class MisuseTest {
     }
 
     abstract static class MixedBase {
-        @Nested
         class Inherited extends MixedBase {
             @Simulation
             void inner() {
@@ -82,15 +77,15 @@ class MisuseTest {
     void aMisuseFailsOnlyItsOwnSimulation(@TempDir Path directory) {
         var report = directory.resolve("report.json");
         bench.parameters.put("detsim.report", report.toString());
-        var selectors = new DiscoverySelector[] {selectClass(Mixed.class), selectClass(Misuses.AroundAll.class),
+        var selectors = new DiscoverySelector[] {selectClass(Mixed.class), selectClass(Misuses.Result.class),
             selectClass(ScannedSample.class)};
         assertThat(bench.issues(selectors)).isEmpty();
         bench.run(selectors).testEvents().assertStatistics(tests -> tests.succeeded(2).failed(4));
-        assertThat(report).content().contains("[@Timeout] is not supported", "[@BeforeAll] is not supported");
+        assertThat(report).content().contains("seeds is [0]", "returns [int]");
     }
 
     private static List<? extends Class<?>> misuses() {
-        return Stream.of(Misuses.class.getDeclaredClasses()).filter(type -> type != Misuses.Extension.class)
+        return Stream.of(Misuses.class.getDeclaredClasses())
                 .sorted((one, other) -> one.getName().compareTo(other.getName())).toList();
     }
 
@@ -98,10 +93,10 @@ class MisuseTest {
     void aMisuseIsReportedForASelectedMethodToo() {
         assertThat(failures(selectMethod(Misuses.NoSeeds.class, "test"))).hasSize(1);
         assertThat(failures(selectMethod(Misuses.PrivateMethod.class, "test"))).hasSize(1);
-        assertThat(failures(selectMethod(Misuses.Extended.class, "test"))).hasSize(1);
+        assertThat(failures(selectMethod(Misuses.Result.class, "test"))).hasSize(1);
         var inner = Misuses.Outer.class.getDeclaredClasses()[0];
         assertThat(failures(selectNestedMethod(List.of(Misuses.Outer.class), inner, "test")))
-                .anyMatch(message -> message.contains("@Simulation methods are in an [inner] class"));
+                .anyMatch(message -> message.contains("it is an [inner] class with simulations"));
     }
 
     @Test

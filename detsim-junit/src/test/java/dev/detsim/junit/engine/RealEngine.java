@@ -2,6 +2,8 @@ package dev.detsim.junit.engine;
 
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
+import dev.detsim.junit.host.ReplayMain;
+import dev.detsim.junit.host.SimulationHost;
 import dev.detsim.runner.trial.Surroundings;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -19,7 +21,8 @@ final class RealEngine {
 
     /** What fails a simulation; empty if nothing does. */
     Optional<Throwable> run(Class<?> type, String method) {
-        return EngineTestKit.engine(new DetsimEngine(this::surroundings)).configurationParameters(knobs)
+        return EngineTestKit.engine(new DetsimEngine((given, _) -> new SimulationHost(given, surroundings())))
+                .configurationParameters(knobs)
                 .selectors(selectMethod(type, method, "dev.detsim.Sim")).execute().testEvents().finished()
                 .map(event -> event.getRequiredPayload(TestExecutionResult.class)).findFirst().orElseThrow()
                 .getThrowable();

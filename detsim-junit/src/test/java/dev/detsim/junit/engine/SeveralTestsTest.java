@@ -3,6 +3,7 @@ package dev.detsim.junit.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.core.race.RaceRules;
+import dev.detsim.junit.host.ReplayMain;
 import dev.detsim.runner.option.KnobSource;
 import dev.detsim.runner.option.Knobs;
 import dev.detsim.runner.option.Settings;

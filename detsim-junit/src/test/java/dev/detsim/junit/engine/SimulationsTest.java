@@ -40,19 +40,18 @@ class SimulationsTest {
 
     @Test
     void anOrdinaryClassIsLeftToOthers() throws Exception {
-        assertThat(Simulations.isIn(withoutLibrary(Ordinary.class))).isFalse();
-        assertThat(Simulations.strays(withoutLibrary(Ordinary.class))).isEmpty();
+        assertThat(Simulations.areIn(TestClass.of(withoutLibrary(Ordinary.class)))).isFalse();
     }
 
     @Test
     void aSimulationBesideSuchAClassIsFound() throws Exception {
-        assertThat(Simulations.isIn(withoutLibrary(Simulated.class))).isTrue();
+        assertThat(Simulations.areIn(TestClass.of(withoutLibrary(Simulated.class)))).isTrue();
     }
 
     @Test
     void aSimulationThatCannotBeSeenIsNotPassedOver() throws Exception {
         var type = withoutLibrary(Unreadable.class);
-        assertThatThrownBy(() -> Simulations.isIn(type)).isInstanceOf(NoClassDefFoundError.class)
+        assertThatThrownBy(() -> Simulations.areIn(TestClass.of(type))).isInstanceOf(NoClassDefFoundError.class)
                 .hasMessageContaining("Library");
     }
 

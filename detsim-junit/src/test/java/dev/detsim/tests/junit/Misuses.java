@@ -2,18 +2,7 @@ package dev.detsim.tests.junit;
 
 import dev.detsim.Sim;
 import dev.detsim.junit.Simulation;
-import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInfo;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.AfterEachCallback;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
 
 /** Simulations that must be refused: never selected but by the test that says with which words. */
 public final class Misuses {
@@ -48,13 +37,6 @@ public final class Misuses {
         }
     }
 
-    /** Unknown parameters. */
-    public static class Parameters {
-        @Simulation
-        void test(Sim sim, int port) {
-        }
-    }
-
     /** A result. */
     public static class Result {
         @Simulation
@@ -84,22 +66,6 @@ public final class Misuses {
         }
     }
 
-    /** Two engines. */
-    public static class TwoEngines {
-        @Test
-        @Simulation
-        void test() {
-        }
-    }
-
-    /** Two engines, the other with parameters. */
-    public static class Parameterized {
-        @ParameterizedTest
-        @Simulation
-        void test() {
-        }
-    }
-
     /** An ordinary test that asks for a world. */
     public static class Ordinary {
         @Test
@@ -107,82 +73,16 @@ public final class Misuses {
         }
     }
 
-    /** Something around all. */
-    public static class AroundAll {
-        @BeforeAll
-        static void start() {
-        }
-
+    /** A test of JUnit 4 too. */
+    public static class TwoFrameworks {
+        @org.junit.Test
         @Simulation
-        void test() {
-        }
-    }
-
-    /** An extension. */
-    @ExtendWith(Extension.class)
-    public static class Extended {
-        @Simulation
-        void test() {
-        }
-    }
-
-    /** An extension. */
-    public static class Extension implements AfterEachCallback {
-        @Override
-        public void afterEach(org.junit.jupiter.api.extension.ExtensionContext context) {
-        }
-    }
-
-    /** One instance for all. */
-    @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-    public static class PerClass {
-        @Simulation
-        void test() {
-        }
-    }
-
-    /** What the simulation's own time limit is for. */
-    public static class RealTimeout {
-        @Timeout(3)
-        @Simulation
-        void test() {
-        }
-    }
-
-    /** A field that Jupiter would fill once for all. */
-    public static class TemporaryFolder {
-        @TempDir
-        static Path folder;
-
-        @Simulation
-        void test() {
-        }
-    }
-
-    /** A parameter that Jupiter would resolve. */
-    public static class LifecycleParameter {
-        @BeforeEach
-        void prepare(TestInfo info) {
-        }
-
-        @Simulation
-        void test() {
-        }
-    }
-
-    /** No constructor that can be called. */
-    public static class ConstructorParameter {
-        ConstructorParameter(int port) {
-        }
-
-        @Simulation
-        void test() {
+        public void test() {
         }
     }
 
     /** Holds an inner class. */
     public static class Outer {
-        @Nested
         class Inner {
             @Simulation
             void test() {

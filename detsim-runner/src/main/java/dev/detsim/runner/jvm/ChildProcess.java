@@ -5,6 +5,7 @@ import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.run.AssertionPlaces;
 import dev.detsim.core.run.RewriteGaps;
 import dev.detsim.runner.jvm.ChildProcesses.Printed;
+import dev.detsim.runner.launch.LastLines;
 import dev.detsim.runner.sweep.Subject;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package dev.detsim.runner.jvm;
 
+import dev.detsim.runner.launch.JvmArguments;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.StandardProtocolFamily;
@@ -70,10 +71,10 @@ public final class ChildProcesses implements SeedProcesses {
         var socket = folder.resolve("line");
         var door = ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(socket));
         Files.writeString(arguments,
-                JvmCommand.file(JvmCommand.arguments(here, conditions, ChildMain.class, socket.toString())),
+                JvmArguments.file(JvmCommand.arguments(here, conditions, ChildMain.class, socket.toString())),
                 StandardCharsets.UTF_8);
         var builder = new ProcessBuilder(here.java().toString(), "@" + arguments);
-        builder.environment().keySet().removeAll(JvmCommand.VARIABLES);
+        builder.environment().keySet().removeAll(JvmArguments.VARIABLES);
         var process = builder.start();
         Runnable cleanUp = () -> delete(arguments, socket, folder);
         process.onExit().thenRun(cleanUp);

@@ -1,5 +1,6 @@
 package dev.detsim.runner.jvm;
 
+import dev.detsim.runner.launch.JvmArguments;
 import dev.detsim.runner.sweep.FileNames;
 import dev.detsim.runner.sweep.Subject;
 import java.io.IOException;
@@ -85,10 +86,10 @@ public final class ReplayScripts implements Replays {
         var here = ThisJvm.of(test.type(), system);
         var options = script.resolveSibling(script.getFileName() + ".options");
         var order = script.resolveSibling(script.getFileName() + ".test");
-        write(options, "rw-------", JvmCommand.file(JvmCommand.replay(here, settings)));
-        write(order, "rw-------", JvmCommand.file(ReplayOrder.of(here, test).arguments(main)));
+        write(options, "rw-------", JvmArguments.file(JvmCommand.replay(here, settings)));
+        write(order, "rw-------", JvmArguments.file(ReplayOrder.of(here, test).arguments(main)));
         write(script, "rwx------", SCRIPT.formatted(seed, oneLine(test.qualified()),
-                quoted(Path.of("").toAbsolutePath().toString()), String.join(" ", JvmCommand.VARIABLES), variables(),
+                quoted(Path.of("").toAbsolutePath().toString()), String.join(" ", JvmArguments.VARIABLES), variables(),
                 quoted(here.java().toString()), quoted("@" + options), quoted("@" + order)));
         return script;
     }

@@ -1,5 +1,6 @@
 package dev.detsim.runner.option;
 
+import dev.detsim.core.plan.Sample;
 import dev.detsim.core.plan.StopAt;
 import dev.detsim.core.race.RaceRules;
 import dev.detsim.core.time.StartDate;
@@ -48,6 +49,8 @@ public enum Form {
     /** Which shard of a sweep. */
     SHARD("a shard number from 0, or merge", "0",
             text -> text.equals("merge") || isWithin(text, 0, Integer.MAX_VALUE)),
+    /** An input of a property. */
+    SAMPLE(Sample.EXPECTED, "3.0.2", text -> Sample.parse(text).isPresent()),
     /** Any text. */
     TEXT("text", "text", _ -> true);
 

@@ -25,6 +25,9 @@ public enum Knob {
     /** Runs one seed. */
     SEED("detsim.seed", Form.SEED, "none", false,
             "Runs only this seed"),
+    /** The shrunk input of a property. */
+    SAMPLE("detsim.sample", Form.SAMPLE, "chosen by the seed", true,
+            "Shrunk input of a jqwik property, from its reproduce command"),
     /** How many seeds. */
     SEEDS("detsim.seeds", Form.COUNT, "from the annotation", false,
             "Number of seeds that each test runs"),
@@ -55,6 +58,9 @@ public enum Knob {
     /** How many other JVMs. */
     FORKS("detsim.forks", Form.PROCESSES, "none", false,
             "Number of forked JVMs that run the seeds, so that a JVM crash loses only one seed"),
+    /** The JDK of the child JVM. The launcher reads this option before there are settings. */
+    JDK("detsim.jdk", Form.TEXT, "found automatically", false,
+            "Home directory of the JDK that runs @Simulation tests"),
     /** How many jobs share the seeds. */
     SHARDS("detsim.shards", Form.COUNT, "none", false,
             "Number of jobs (shards) that share the seeds of each test"),

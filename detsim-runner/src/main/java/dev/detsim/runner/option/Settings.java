@@ -1,6 +1,7 @@
 package dev.detsim.runner.option;
 
 import dev.detsim.Delays;
+import dev.detsim.core.plan.Sample;
 import dev.detsim.core.plan.StopAt;
 import dev.detsim.core.race.RaceRules;
 import java.nio.file.Path;
@@ -22,7 +23,8 @@ public record Settings(Mode mode, Overrides overrides, Execution execution, Outp
 
     /** Values that replace those of the test; each is empty if the test decides. */
     public record Overrides(OptionalInt seeds, OptionalLong base, OptionalInt failures, Optional<Duration> timeLimit,
-            Optional<StartTime> date, OptionalInt processors, Optional<Delays> delays, Optional<RaceRules> races) {
+            Optional<StartTime> date, OptionalInt processors, Optional<Delays> delays, Optional<RaceRules> races,
+            Optional<Sample> sample) {
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.detsim.runner.option;
 
 import dev.detsim.Delays;
+import dev.detsim.core.plan.Sample;
 import dev.detsim.core.plan.StopAt;
 import dev.detsim.core.race.RaceRules;
 import dev.detsim.runner.option.Settings.NodeOutput;
@@ -44,7 +45,7 @@ record SettingsParser(Knobs given) {
                 given.randomBase() ? OptionalLong.empty() : given.number(Knob.BASE), given.count(Knob.FAILURES),
                 given.duration(Knob.TIME_LIMIT), given.text(Knob.DATE).flatMap(StartTime::parse),
                 given.count(Knob.PROCESSORS), constant(Knob.DELAYS).map(Delays::valueOf),
-                given.text(Knob.RACES).flatMap(RaceRules::parse));
+                given.text(Knob.RACES).flatMap(RaceRules::parse), given.text(Knob.SAMPLE).flatMap(Sample::parse));
     }
 
     private Settings.Execution execution() {

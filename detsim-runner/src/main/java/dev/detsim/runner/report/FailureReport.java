@@ -1,5 +1,6 @@
 package dev.detsim.runner.report;
 
+import dev.detsim.core.trace.Recording;
 import dev.detsim.runner.jvm.Replays;
 import dev.detsim.runner.option.Knob;
 import dev.detsim.runner.option.Mode;
@@ -118,6 +119,9 @@ public final class FailureReport {
         if (failure.test().isOrdinary() && options.plainTests().selection().isEmpty()) {
             more.add(new Setting(Knob.ALL, "true", Knob.ALL.key()));
         }
+        failure.first().recording().input().map(Recording.Input::sample).filter(sample -> !sample.isEmpty())
+                .filter(_ -> options.overrides().sample().isEmpty() && !(options.mode() instanceof Mode.PlanReplay))
+                .ifPresent(sample -> more.add(new Setting(Knob.SAMPLE, sample, Knob.SAMPLE.key())));
         failure.date().filter(_ -> !(options.mode() instanceof Mode.PlanReplay))
                 .ifPresent(date -> more.add(new Setting(Knob.DATE, date.toString(), Knob.DATE.key())));
         return more;

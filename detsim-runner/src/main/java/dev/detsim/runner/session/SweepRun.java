@@ -7,6 +7,7 @@ import dev.detsim.core.run.SharedStatics;
 import dev.detsim.core.run.Worlds;
 import dev.detsim.runner.check.Ledger;
 import dev.detsim.runner.failure.FailurePipeline;
+import dev.detsim.runner.failure.InputShrinker;
 import dev.detsim.runner.failure.ReportedFailure;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings.NodeOutput;
@@ -34,7 +35,8 @@ final class SweepRun {
     /** Number of failing seeds that a flaky-test search names for each class; it may find thousands. */
     private static final int NAMED_IN_SEARCH = 10;
 
-    private final Trial trial;
+    /** Replaced once the input of a failed property has been shrunk. */
+    private Trial trial;
     private final Resources resources;
     private final Predicate<Tally> enough;
     private final RunFiles files;
@@ -74,9 +76,12 @@ final class SweepRun {
         var loop = new SeedLoop(trial, files, enough);
         var ledger = new Ledger(trial.settings().execution().check(), loop.lastListener());
         var log = resources.results().log(trial, ledger, this::announce);
-        var sweep =
+        var found =
                 shards.isPresent() ? loop.read(shards.get(), resources.jvms(), log) : loop.run(resources.jvms(), log);
-        long nanosPerSeed = (trial.around().clocks().cpuNanos() - cpuAtStart) / Math.max(1, sweep.tally().seeds());
+        long nanosPerSeed = (trial.around().clocks().cpuNanos() - cpuAtStart) / Math.max(1, found.tally().seeds());
+        var shrunk = InputShrinker.shrink(trial, found, resources.jvms());
+        trial = shrunk.trial();
+        var sweep = shrunk.sweep();
 
         var verdicts = refusal(sweep).orElseGet(() -> judge(sweep, ledger, earlierFailure));
         NeverHeld.note(sweep.tally());

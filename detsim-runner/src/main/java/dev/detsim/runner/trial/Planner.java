@@ -7,6 +7,7 @@ import dev.detsim.core.plan.PlanSettings.Option;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
+import dev.detsim.core.plan.Sample;
 import dev.detsim.core.race.RaceRules;
 import dev.detsim.core.run.JvmOptions;
 import dev.detsim.core.run.OwnLoggers;
@@ -49,6 +50,12 @@ public record Planner(Subject subject, SimBody body, Defaults defaults, Instant 
         return trial;
     }
 
+    /** Returns whether the settings replay a plan that names this test. */
+    public static boolean isPlanFor(Subject subject, Settings settings) {
+        return settings.mode() instanceof Mode.PlanReplay(Path file)
+                && PlanText.parse(PlanFile.given(file)).test().equals(PlanText.test(subject.qualified()));
+    }
+
     private SweepPlan sweep(Settings settings, RaceRules races) {
         var overrides = settings.overrides();
         var options = RunOptions.of(RunPlan.of(0).with(planSettings(settings))).named(subject.qualified())
@@ -85,6 +92,7 @@ public record Planner(Subject subject, SimBody body, Defaults defaults, Instant 
     private PlanSettings planSettings(Settings settings) {
         return JvmOptions.current(System.getProperties())
                 .with(Option.STRICT, subject.isOrdinary() && settings.plainTests().strict() ? "true" : "")
+                .with(Option.SAMPLE, settings.overrides().sample().map(Sample::toString).orElse(""))
                 .with(Option.ASSERTIONS, AssertionStatus.of(subject.type().getClassLoader()).toString());
     }
 

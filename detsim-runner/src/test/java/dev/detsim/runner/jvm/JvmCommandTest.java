@@ -3,6 +3,7 @@ package dev.detsim.runner.jvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.runner.Golden;
+import dev.detsim.runner.launch.JvmArguments;
 import java.io.File;
 import java.net.URI;
 import java.net.URL;
@@ -53,7 +54,7 @@ class JvmCommandTest {
 
     @Test
     void argumentFileTakesAnything() {
-        assertThat(JvmCommand.file(List.of("-Da=b c", "C:\\x\\\"y\"", "#z")))
+        assertThat(JvmArguments.file(List.of("-Da=b c", "C:\\x\\\"y\"", "#z")))
                 .isEqualTo("\"-Da=b c\"\n\"C:\\\\x\\\\\\\"y\\\"\"\n\"#z\"\n");
     }
 

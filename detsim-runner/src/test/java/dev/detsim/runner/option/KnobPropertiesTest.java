@@ -2,6 +2,7 @@ package dev.detsim.runner.option;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.core.plan.Sample;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +33,7 @@ class KnobPropertiesTest {
     /** What the engine makes of it. Nothing here may throw. */
     private static String used(Knobs knobs, Knob knob) {
         return switch (knob.form()) {
+            case SAMPLE -> knobs.text(knob).flatMap(Sample::parse).toString();
             case SEED -> knobs.number(knob).toString();
             case BASE -> knobs.randomBase() ? "random" : knobs.number(knob).toString();
             case COUNT, WORLDS, PROCESSES, PROCESSORS -> knobs.count(knob).toString();

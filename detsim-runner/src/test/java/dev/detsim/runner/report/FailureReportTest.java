@@ -162,7 +162,7 @@ class FailureReportTest {
         var thrown = new IllegalStateException("broken", cause);
         thrown.setStackTrace(frames("com.acme.Test", "dev.detsim.samples.raft.Log",
                 "jdk.internal.reflect.DirectMethodHandleAccessor",
-                "dev.detsim.junit.engine.SimulationMethod", "dev.detsim.core.world.World"));
+                "dev.detsim.junit.host.SimulationMethod", "dev.detsim.core.world.World"));
         var error = new FailureReport(LaunchTool.OTHER, FINGERPRINT, knobs(Map.of()), Replays.NONE)
                 .error(new Failure(Named.of(Samples.Outcomes.class, "chosen"), run(thrown, 1, List.of()),
                         Again.never("it was not asked for"), List.of()), Again.WHOLE);

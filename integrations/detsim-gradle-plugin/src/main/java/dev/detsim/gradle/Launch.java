@@ -45,7 +45,10 @@ final class Launch implements Action<Task> {
     }
 
     private void start(Test test, File agent) {
-        test.jvmArgs("-javaagent:" + agent);
+        // On an older JDK, the engine starts a child JVM with the agent.
+        if (test.getJavaLauncher().get().getMetadata().getLanguageVersion().canCompileOrRun(DetsimPlugin.JDK)) {
+            test.jvmArgs("-javaagent:" + agent);
+        }
         test.getSystemProperties().putIfAbsent("detsim.command", command);
         test.systemProperties(properties.get());
         // Gradle keeps the environment of an earlier build in its configuration cache.

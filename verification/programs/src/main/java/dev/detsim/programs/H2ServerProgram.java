@@ -7,11 +7,18 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.h2.tools.Server;
 
 /** H2 as a server with a table on its disk, asked over JDBC. */
 public final class H2ServerProgram implements Service {
     private static final String PORT = "9092";
+    private static final AtomicReference<String> ADDRESS = new AtomicReference<>();
+
+    /** H2 reads its bind address once per JVM, so all runs on a plain JVM use the address of the first. */
+    private static String address(String host) {
+        return ADDRESS.updateAndGet(first -> first == null ? host : first);
+    }
 
     @Override
     public int servers() {
@@ -20,7 +27,7 @@ public final class H2ServerProgram implements Service {
 
     @Override
     public AutoCloseable serve(Machine machine) throws SQLException {
-        System.setProperty("h2.bindAddress", machine.host());
+        System.setProperty("h2.bindAddress", address(machine.host()));
         Server server = Server.createTcpServer("-tcpPort", PORT, "-tcpAllowOthers", "-ifNotExists", "-baseDir",
                 machine.disk().toString()).start();
         return server::stop;
@@ -28,7 +35,7 @@ public final class H2ServerProgram implements Service {
 
     @Override
     public Client connect(List<String> hosts) {
-        return new Caller("jdbc:h2:tcp://" + hosts.getFirst() + ":" + PORT + "/./squares");
+        return new Caller("jdbc:h2:tcp://" + address(hosts.getFirst()) + ":" + PORT + "/./squares");
     }
 
     private record Caller(String url) implements Client {

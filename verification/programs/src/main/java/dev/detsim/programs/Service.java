@@ -16,6 +16,9 @@ public interface Service extends Program {
     /** Between an attempt that failed and the next one. */
     int PAUSE_MILLIS = 100;
 
+    /** Maximum number of attempts where nothing fails, so that a broken program does not hang its test. */
+    int ATTEMPTS = 600;
+
     /** How many servers it takes. */
     int servers();
 
@@ -37,7 +40,7 @@ public interface Service extends Program {
             open.addFirst(client);
             List<String> answers = new ArrayList<>();
             for (int i = 0; i < QUESTIONS; i++) {
-                answers.add(client.insist(seed + i));
+                answers.add(client.insist(seed + i, ATTEMPTS));
             }
             for (AutoCloseable each : open) {
                 each.close();
@@ -71,10 +74,18 @@ public interface Service extends Program {
 
         /** Asks until there is an answer. */
         default String insist(long question) throws InterruptedException {
-            while (true) {
+            return insist(question, Long.MAX_VALUE);
+        }
+
+        /** Asks until there is an answer, and fails after this many attempts. */
+        default String insist(long question, long attempts) throws InterruptedException {
+            for (long attempt = 1;; attempt++) {
                 try {
                     return ask(question);
                 } catch (Exception noAnswerYet) {
+                    if (attempt == attempts) {
+                        throw new IllegalStateException("no answer in " + attempts + " attempts", noAnswerYet);
+                    }
                     Thread.sleep(PAUSE_MILLIS);
                 }
             }

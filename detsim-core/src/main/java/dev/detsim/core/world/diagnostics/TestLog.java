@@ -2,6 +2,7 @@ package dev.detsim.core.world.diagnostics;
 
 import dev.detsim.RunResult.Verdict;
 import dev.detsim.core.trace.Moment;
+import dev.detsim.core.trace.Recording;
 import dev.detsim.core.vm.Threads;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -15,6 +16,7 @@ public final class TestLog {
     private final Outcome outcome;
     private final Map<String, Verdict> verdicts = new LinkedHashMap<>();
     private @Nullable Running running;
+    private Optional<Recording.Input> input = Optional.empty();
 
     private record Running(String test, Record about) {
     }
@@ -51,6 +53,16 @@ public final class TestLog {
     /** Fails and ends the run, because the remaining tests do not matter. */
     public void endRun(Throwable why) {
         outcome.fail(why);
+    }
+
+    /** Notes the generated arguments of a property, for the failure report. */
+    public void noteInput(Recording.Input generated) {
+        input = Optional.of(generated);
+    }
+
+    /** Returns the generated arguments; empty if the body is not a property. */
+    public Optional<Recording.Input> input() {
+        return input;
     }
 
     /** Returns whether the run has had only one thread so far. */

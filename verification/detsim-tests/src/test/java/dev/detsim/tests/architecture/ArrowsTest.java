@@ -51,7 +51,8 @@ class ArrowsTest {
 
     @Test
     void theApiKnowsOfTheCoreHowToRunAndWhatARunIs() {
-        nothingBut("dev.detsim", "dev.detsim", "dev.detsim.core.run", "dev.detsim.core.plan", "dev.detsim.core.trace");
+        nothingBut("dev.detsim", "dev.detsim", "dev.detsim.agent", "dev.detsim.core.run", "dev.detsim.core.plan",
+                "dev.detsim.core.trace");
     }
 
     @Test

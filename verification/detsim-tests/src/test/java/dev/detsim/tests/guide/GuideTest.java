@@ -13,9 +13,11 @@ class GuideTest {
     private static final String FENCE = "```";
 
     @Test
-    void theGuideShowsTheBuildFile() {
-        assertThat(Repository.text("docs/getting-started/installation.md"))
-                .contains(FENCE + "xml\n" + Repository.text("example/pom.xml") + FENCE);
+    void theGuideShowsTheDependencyOfTheExample() {
+        var guide = Repository.text("docs/getting-started/installation.md");
+        var shown = guide.split(FENCE + "xml")[1].split(FENCE)[0].replace("0.1.0-SNAPSHOT", "${detsim.version}");
+
+        assertThat(Repository.text("example/pom.xml")).containsIgnoringWhitespaces(shown);
     }
 
     /** The first world loads it, the others find it: they run the same. */

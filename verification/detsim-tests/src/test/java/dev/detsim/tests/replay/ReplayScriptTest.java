@@ -2,7 +2,7 @@ package dev.detsim.tests.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.detsim.junit.engine.ReplayMain;
+import dev.detsim.junit.host.ReplayMain;
 import dev.detsim.tests.jvm.AnotherJvm;
 import java.io.File;
 import java.nio.charset.StandardCharsets;

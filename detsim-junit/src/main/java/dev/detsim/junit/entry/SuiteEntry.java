@@ -1,0 +1,97 @@
+package dev.detsim.junit.entry;
+
+import dev.detsim.agent.AgentException;
+import dev.detsim.agent.JdkVersion;
+import dev.detsim.junit.engine.Requirements;
+import java.lang.reflect.InvocationTargetException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.platform.engine.FilterResult;
+import org.junit.platform.engine.TestDescriptor;
+import org.junit.platform.launcher.LauncherDiscoveryListener;
+import org.junit.platform.launcher.LauncherDiscoveryRequest;
+import org.junit.platform.launcher.PostDiscoveryFilter;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestPlan;
+
+/**
+ * Sees what the JUnit Platform has found, and has the tests of Jupiter and JUnit 4 run in worlds where {@code detsim.all} asks for it.
+ * It excludes nothing.
+ *
+ * <p>The platform makes an object for each role.
+ */
+public final class SuiteEntry implements PostDiscoveryFilter, LauncherDiscoveryListener {
+    private static final String SUITES = "dev.detsim.junit.suite.Suites";
+    /** The knobs by which ordinary tests run in worlds. */
+    static final String ORDINARY = "all|hunt";
+    private static final ThreadLocal<Found> DISCOVERY = new ThreadLocal<>();
+
+    /** The tests that one request has found. */
+    public interface Found {
+        /** Sees the tests of an engine, before any filter has. */
+        void by(TestDescriptor engine);
+
+        /** All of them have ended. */
+        void end(TestPlan all);
+    }
+
+    /** Comes before any engine is asked, whose error would hide what is wrong. */
+    @Override
+    public void launcherDiscoveryStarted(LauncherDiscoveryRequest request) {
+        if (isSet(request, ORDINARY)) {
+            Requirements.missing().ifPresent(reason -> {
+                throw new AgentException(reason);
+            });
+            JdkVersion.check(Runtime.version().feature());
+            DISCOVERY.set(suites(request));
+            End.LAST.set(Optional.of(DISCOVERY.get()));
+        }
+    }
+
+    @Override
+    public void launcherDiscoveryFinished(LauncherDiscoveryRequest request) {
+        DISCOVERY.remove();
+    }
+
+    @Override
+    public FilterResult apply(TestDescriptor descriptor) {
+        var found = DISCOVERY.get();
+        if (found != null && descriptor.isRoot()) {
+            found.by(descriptor);
+        }
+        return FilterResult.included("detsim excludes nothing");
+    }
+
+    /** A class of its own, because JUnit before 5.6 loads this listener but lacks the other interfaces. */
+    public static final class End implements TestExecutionListener {
+        private static final AtomicReference<Optional<Found>> LAST = new AtomicReference<>(Optional.empty());
+
+        @Override
+        public void testPlanExecutionFinished(TestPlan all) {
+            LAST.getAndSet(Optional.empty()).ifPresent(found -> found.end(all));
+        }
+    }
+
+    /** Whether one of some knobs is set, in each spelling that is understood: the engine decides what it says. */
+    static boolean isSet(LauncherDiscoveryRequest request, String knobs) {
+        var name = Pattern.compile("(?i)[^a-z]*detsim[^a-z]*(" + knobs + ")").asMatchPredicate();
+        var parameters =
+                Requirements.missing().isEmpty() ? request.getConfigurationParameters().keySet() : Set.<String>of();
+        return Stream.of(parameters, System.getProperties().stringPropertyNames(),
+                System.getenv().keySet()).flatMap(Set::stream).map(typed -> typed.replace("\0", ""))
+                .anyMatch(name);
+    }
+
+    private static Found suites(LauncherDiscoveryRequest request) {
+        try {
+            return (Found) Class.forName(SUITES).getConstructor(LauncherDiscoveryRequest.class).newInstance(request);
+        } catch (InvocationTargetException mistake) {
+            throw AgentException.of(mistake.getCause());
+        } catch (ReflectiveOperationException e) {
+            throw AgentException.of(e);
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package dev.detsim.junit.extension;
+
+import dev.detsim.Sim;
+import dev.detsim.core.run.Worlds;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
+import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
+import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
+import org.junit.platform.engine.UniqueId;
+import org.opentest4j.TestAbortedException;
+
+/** Connects Jupiter to the simulation that it runs in. For a plain test under {@code detsim.all}, it only reports the moment of failure. */
+public final class WorldExtension
+        implements
+            TestExecutionExceptionHandler,
+            LifecycleMethodExecutionExceptionHandler,
+            AfterTestExecutionCallback,
+            ParameterResolver,
+            TestTemplateInvocationContextProvider,
+            ExecutionCondition {
+    /** The configuration parameter that Jupiter has in every world. */
+    public static final String WORLD = "detsim-world";
+    /** The configuration parameter that Jupiter has when it runs a {@code @Simulation} test: {@link #RUN} or {@link #TEMPLATE}. */
+    public static final String SIMULATION = "detsim-simulation";
+    /** Runs a method that has a test annotation of Jupiter's. */
+    public static final String RUN = "run";
+    /** Runs a method that has only {@code @Simulation}, which is a test template with one invocation. */
+    public static final String TEMPLATE = "template";
+    /** The configuration parameter that makes Jupiter report each invocation as skipped, instead of running it. */
+    public static final String LIST = "detsim-list";
+
+    /** Returns whether a unique ID names one call of a test method. */
+    public static boolean isInvocation(String id) {
+        return Set.of("method", "test-factory", "test-template-invocation")
+                .contains(UniqueId.parse(id).getLastSegment().getType());
+    }
+
+    @Override
+    public void handleTestExecutionException(ExtensionContext context, Throwable thrown) throws Throwable {
+        throw failing(context, thrown);
+    }
+
+    @Override
+    public void handleBeforeEachMethodExecutionException(ExtensionContext context, Throwable thrown) throws Throwable {
+        throw failing(context, thrown);
+    }
+
+    private static Throwable failing(ExtensionContext context, Throwable thrown) {
+        if (isSimulation(context) && thrown instanceof TestAbortedException) {
+            Worlds.beforeTeardown(); // A failed assumption must not hide a violation in the same step.
+        }
+        if (context.getConfigurationParameter(WORLD).isPresent()) {
+            Worlds.failing(thrown);
+        }
+        return thrown;
+    }
+
+    @Override
+    public void afterTestExecution(ExtensionContext context) {
+        if (isSimulation(context) && context.getExecutionException().isEmpty()) {
+            Worlds.beforeTeardown();
+        }
+    }
+
+    @Override
+    public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+        return isSimulation(context) && parameter.getParameter().getType() == Sim.class
+                && parameter.getParameter().getAnnotations().length == 0;
+    }
+
+    @Override
+    public Sim resolveParameter(ParameterContext parameter, ExtensionContext context) {
+        return RunningTest.sim().orElseThrow();
+    }
+
+    @Override
+    public boolean supportsTestTemplate(ExtensionContext context) {
+        return context.getConfigurationParameter(SIMULATION).filter(TEMPLATE::equals).isPresent();
+    }
+
+    @Override
+    public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
+        return Stream.of(new TestTemplateInvocationContext() {
+            @Override
+            public String getDisplayName(int index) {
+                return context.getDisplayName();
+            }
+        });
+    }
+
+    @Override
+    public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+        return context.getConfigurationParameter(LIST).isPresent() && isInvocation(context.getUniqueId())
+                ? ConditionEvaluationResult.disabled("only listed") : ConditionEvaluationResult.enabled("not listing");
+    }
+
+    private static boolean isSimulation(ExtensionContext context) {
+        return context.getConfigurationParameter(SIMULATION).isPresent();
+    }
+}

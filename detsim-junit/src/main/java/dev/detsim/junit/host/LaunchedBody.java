@@ -1,0 +1,154 @@
+package dev.detsim.junit.host;
+
+import dev.detsim.Node;
+import dev.detsim.Sim;
+import dev.detsim.core.run.HostedBody;
+import dev.detsim.junit.engine.Annotations;
+import dev.detsim.junit.engine.Jupiter;
+import dev.detsim.junit.extension.RunningTest;
+import dev.detsim.junit.extension.WorldExtension;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.platform.engine.FilterResult;
+import org.junit.platform.engine.TestEngine;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.launcher.PostDiscoveryFilter;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.opentest4j.TestAbortedException;
+
+/** Runs a {@link LaunchedTest} in a world, or lists its cases. */
+final class LaunchedBody implements HostedBody {
+    private final LaunchedTest subject;
+    private final Optional<Consumer<TestIdentifier>> listing;
+    private final Class<? extends TestEngine> engine;
+    private final Map<String, String> variables = new TreeMap<>();
+
+    /** Ends a run in which a condition has disabled the test. */
+    static final class Skipped extends TestAbortedException {
+        private static final long serialVersionUID = 1L;
+
+        Skipped(String reason) {
+            super(reason);
+        }
+    }
+
+    /** With a {@code listing}, the body passes each case to it instead of running the case. */
+    LaunchedBody(LaunchedTest subject, Optional<Consumer<TestIdentifier>> listing) {
+        this.subject = subject;
+        this.listing = listing;
+        this.engine = subject.test().isProperty() ? engine("net.jqwik.engine.JqwikTestEngine", "net.jqwik:jqwik")
+                : engine("org.junit.jupiter.engine.JupiterTestEngine", "org.junit.jupiter:junit-jupiter");
+        Stream.<AnnotatedElement>concat(Stream.of(subject.test().method()), subject.test().owner().classes().stream())
+                .flatMap(Annotations::on).flatMap(LaunchedBody::variableNames)
+                .forEach(name -> Optional.ofNullable(System.getenv(name))
+                        .ifPresent(value -> variables.put(name, value)));
+    }
+
+    private static Class<? extends TestEngine> engine(String name, String artifact) {
+        try {
+            return Class.forName(name, false, LaunchedBody.class.getClassLoader()).asSubclass(TestEngine.class);
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException(
+                    "this simulation needs the test engine [%s]: add %s to the test dependencies"
+                            .formatted(name, artifact),
+                    e);
+        }
+    }
+
+    @Override
+    public Class<?> host() {
+        return subject.outermost();
+    }
+
+    /** A node does not see the real environment, but conditions such as {@code @EnabledIfEnvironmentVariable} must. */
+    @Override
+    public void prepare(Node node) {
+        variables.forEach(node::variable);
+    }
+
+    private static Stream<String> variableNames(Annotation annotation) {
+        var name = Annotations.name(annotation);
+        if (!name.matches("org\\.junit\\.jupiter\\..*IfEnvironmentVariables?")) {
+            return Stream.empty();
+        }
+        return name.endsWith("s")
+                ? Stream.of((Annotation[]) Annotations.value(annotation)).flatMap(LaunchedBody::variableNames)
+                : Stream.of(Annotations.value(annotation, "named").toString().strip());
+    }
+
+    @Override
+    public void run(Sim sim) throws Throwable {
+        RunningTest.begin(sim);
+        var method = subject.test().method();
+        var more = new HashMap<>(WorldLauncher.jupiterParameters(subject.parameters(), sim.seed()));
+        more.put(WorldExtension.SIMULATION, Jupiter.isTest(method) ? WorldExtension.RUN : WorldExtension.TEMPLATE);
+        listing.ifPresent(_ -> more.put(WorldExtension.LIST, "true"));
+        more.putAll(Map.of("jqwik.database", "", "jqwik.reporting.usejunitplatform", "true"));
+        // With @Test, Jupiter finds the method twice: as a test, and as the template that @Simulation is.
+        boolean isFoundTwice = Jupiter.isTest(method) && !Annotations.isPresent(method, Jupiter.TEST_TEMPLATE);
+        PostDiscoveryFilter once = test -> FilterResult.includedIf(
+                !isFoundTwice || !test.getUniqueId().getLastSegment().getType().equals("test-template"));
+        var selector = subject.selector().isEmpty() ? subject.test().selector()
+                : DiscoverySelectors.selectUniqueId(subject.selector());
+        var outcome = new Outcome();
+        WorldLauncher.of(engine.getConstructor().newInstance()).execute(
+                WorldLauncher.request(List.of(selector), once, subject.parameters(), more),
+                WorldLauncher.listeners(outcome, subject.parameters()));
+        outcome.throwUnlessPassed();
+    }
+
+    private final class Outcome implements TestExecutionListener {
+        private final Attempt failures = new Attempt();
+        private @Nullable TestAbortedException aborted;
+        private boolean hasMethod;
+        private boolean hasPassed;
+
+        @Override
+        public void executionSkipped(TestIdentifier test, String reason) {
+            aborted = new Skipped(reason);
+            listing.filter(_ -> WorldExtension.isInvocation(test.getUniqueId())).ifPresent(cases -> cases.accept(test));
+        }
+
+        @Override
+        public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+            hasMethod |= test.getSource().filter(MethodSource.class::isInstance).isPresent();
+            var thrown =
+                    result.getThrowable().orElseGet(() -> new AssertionError(test.getDisplayName() + ": " + result));
+            switch (result.getStatus()) {
+                case SUCCESSFUL -> hasPassed |= test.isTest();
+                case ABORTED -> aborted = thrown instanceof TestAbortedException known ? known
+                        : new TestAbortedException(thrown.getMessage(), thrown);
+                case FAILED -> failures.run(() -> {
+                    throw thrown;
+                });
+            }
+        }
+
+        void throwUnlessPassed() throws Throwable {
+            failures.end();
+            if (hasPassed) {
+                return;
+            }
+            if (aborted != null) {
+                throw aborted;
+            }
+            if (hasMethod || !subject.selector().isEmpty()) {
+                throw new TestAbortedException("the test has no such invocation under this seed");
+            }
+            throw new IllegalStateException(
+                    "%s does not accept [%s] as a test: check the modifiers of the method and its classes"
+                            .formatted(engine.getSimpleName(), subject.spoken()));
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package dev.detsim.junit.host;
+
+import dev.detsim.Delays;
+import dev.detsim.core.plan.Printing;
+import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.plan.RunPlan;
+import dev.detsim.core.run.JvmOptions;
+import dev.detsim.junit.engine.SimulatedTest;
+import dev.detsim.runner.launch.TestHost;
+import dev.detsim.runner.option.Knobs;
+import dev.detsim.runner.session.SubjectRunner;
+import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.sweep.Tally;
+import dev.detsim.runner.trial.Planner;
+import dev.detsim.runner.trial.Surroundings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the simulations of one test run in this JVM. */
+public final class SimulationHost implements TestHost {
+    /** Number of seeds after which a test that a condition has always disabled counts as skipped. */
+    private static final int SEEDS_TO_SKIP = 3;
+
+    private final Surroundings around;
+    private final Map<String, String> parameters;
+    private final Knobs options;
+    /** Created for the first simulation, because the options of a run without simulations need not be valid. */
+    private @Nullable SubjectRunner runner;
+
+    /** Creates a host in the real environment. */
+    public SimulationHost(Map<String, String> parameters) {
+        this(parameters, ReplayMain.surroundings());
+    }
+
+    /** Warns of unknown options. Throws if options are invalid and keep plain tests from being simulated. */
+    public SimulationHost(Map<String, String> parameters, Surroundings around) {
+        this.around = around;
+        this.parameters = parameters;
+        this.options = around.options(name -> Optional.ofNullable(parameters.get(name)), parameters.keySet());
+        options.unknown().forEach(warning -> around.console().err().println("detsim: warning: " + warning));
+        if (options.isForOrdinaryTests()) {
+            around.settings(options);
+        }
+    }
+
+    /** Lists the cases in a world of their own, because argument providers may depend on {@code @BeforeAll} or on extensions. */
+    @Override
+    public List<Case> cases(String reference) {
+        var test = checked(reference);
+        var settings = around.settings(options);
+        var cases = new ArrayList<Case>();
+        var body = new LaunchedBody(new LaunchedTest(test, 0, "", parameters),
+                Optional.of(found -> cases
+                        .add(new Case(reference, cases.size() + 1, found.getUniqueId(), found.getDisplayName()))));
+        var plan = RunPlan.of(0).with(JvmOptions.current(System.getProperties()));
+        var result = around.runner().run(RunOptions.of(plan).heldUp(Delays.NONE).shown(Printing.NOTHING)
+                .limited(settings.overrides().timeLimit().orElse(AnnotationDefaults.of(test).timeLimit()))
+                .watched(settings.execution().watchdog()), body);
+        if (Tally.hasFailed(result)) {
+            return List.of();
+        }
+        var planned = cases.stream().filter(one -> Planner.isPlanFor(subject(test, one), settings)).toList();
+        return planned.isEmpty() ? cases : planned;
+    }
+
+    @Override
+    public void run(Case one, BooleanSupplier isCanceled) throws Throwable {
+        var test = checked(one.test());
+        var skipped = new AtomicReference<Throwable>();
+        var outcome = runner().run(subject(test, one), AnnotationDefaults.of(test), tally -> {
+            if (tally.seeds() >= SEEDS_TO_SKIP && tally.aborted() == tally.seeds()) {
+                tally.assumption().filter(LaunchedBody.Skipped.class::isInstance).ifPresent(skipped::set);
+            }
+            return skipped.get() != null || isCanceled.getAsBoolean();
+        }).whole();
+        var thrown = Optional.ofNullable(skipped.get()).filter(_ -> !outcome.isFailed()).or(outcome::thrown);
+        if (thrown.isPresent()) {
+            throw thrown.get();
+        }
+    }
+
+    private Subject subject(SimulatedTest test, Case one) {
+        return test.isProperty() || JupiterFeatures.areUsedBy(test)
+                ? new LaunchedTest(test, one.number(), one.selector(), parameters)
+                : new SimulationMethod(test.owner().type(), test.method());
+    }
+
+    private SimulatedTest checked(String reference) {
+        var test = SimulatedTest.find(reference).orElseThrow(() -> new IllegalArgumentException(
+                "the test [%s] was not found: expected it on the class path of the JVM that runs simulations"
+                        .formatted(reference)));
+        try {
+            ClassRules.check(test);
+            return test;
+        } catch (IllegalArgumentException e) {
+            runner().reject(subject(test, Case.whole(reference)), e);
+            throw e;
+        }
+    }
+
+    private SubjectRunner runner() {
+        if (runner == null) {
+            runner = new SubjectRunner(around, around.settings(options));
+        }
+        return runner;
+    }
+
+    @Override
+    public void close() {
+        if (runner != null) {
+            runner.close();
+        }
+    }
+}

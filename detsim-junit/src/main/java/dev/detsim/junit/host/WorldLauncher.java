@@ -1,0 +1,107 @@
+package dev.detsim.junit.host;
+
+import dev.detsim.junit.engine.Requirements;
+import dev.detsim.junit.extension.WorldExtension;
+import java.io.IOException;
+import java.net.URL;
+import java.util.Collections;
+import java.util.Enumeration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.platform.engine.DiscoverySelector;
+import org.junit.platform.engine.TestEngine;
+import org.junit.platform.launcher.Launcher;
+import org.junit.platform.launcher.LauncherDiscoveryRequest;
+import org.junit.platform.launcher.PostDiscoveryFilter;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.TestPlan;
+import org.junit.platform.launcher.core.LauncherConfig;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+
+/** Starts one test engine inside a world. */
+public final class WorldLauncher {
+    private static final String ORDER = "junit.jupiter.execution.order.random.seed";
+    private static final String DETECTION = "junit.jupiter.extensions.autodetection.";
+    private static final String EXTENSIONS = "META-INF/services/org.junit.jupiter.api.extension.Extension";
+    /** Before JUnit 5.12, extension detection cannot be limited by a parameter. */
+    private static final boolean CAN_LIMIT_DETECTION =
+            Requirements.hasClass("org.junit.jupiter.api.extension.PreInterruptCallback");
+    /** Tests run in sequence, detsim shows the output of nodes, and discovery issues have been reported outside. */
+    private static final Map<String, String> FORCED = Map.of("junit.jupiter.execution.parallel.enabled", "false",
+            "junit.vintage.execution.parallel.enabled", "false", "junit.vintage.discovery.issue.reporting.enabled",
+            "false",
+            "junit.platform.output.capture.stdout", "false", "junit.platform.output.capture.stderr", "false");
+
+    private WorldLauncher() {
+    }
+
+    /** Returns a launcher that has only this engine, and no listeners. */
+    public static Launcher of(TestEngine engine) {
+        return LauncherFactory.create(LauncherConfig.builder().enableLauncherSessionListenerAutoRegistration(false)
+                .enableLauncherDiscoveryListenerAutoRegistration(false)
+                .enableTestExecutionListenerAutoRegistration(false)
+                .enableTestEngineAutoRegistration(false).enablePostDiscoveryFilterAutoRegistration(false)
+                .addTestEngines(engine).build());
+    }
+
+    /** Returns a request with the project's parameters, overridden by {@code more}. */
+    public static LauncherDiscoveryRequest request(List<? extends DiscoverySelector> selectors,
+            PostDiscoveryFilter filter,
+            Map<String, String> own, Map<String, String> more) {
+        var parameters = new HashMap<>(own);
+        parameters.putAll(FORCED);
+        parameters.putAll(more);
+        return LauncherDiscoveryRequestBuilder.request().selectors(selectors).filters(filter)
+                .configurationParameters(parameters)
+                .enableImplicitConfigurationParameters(false).build();
+    }
+
+    /** Returns the parameters that make Jupiter's random orders follow the seed, and register {@link WorldExtension}. */
+    public static Map<String, String> jupiterParameters(Map<String, String> own, long seed) {
+        var ours = WorldExtension.class.getName();
+        return Map.of(ORDER, own.getOrDefault(ORDER, Long.toString(seed)), WorldExtension.WORLD, "true",
+                DETECTION + "enabled", "true",
+                DETECTION + "include", detects(own) ? own.getOrDefault(DETECTION + "include", "*") + "," + ours : ours);
+    }
+
+    /** Returns listeners that include {@code listener}, and keep an older Jupiter from detecting extensions that the project does not want. */
+    public static TestExecutionListener[] listeners(TestExecutionListener listener, Map<String, String> own) {
+        return CAN_LIMIT_DETECTION || detects(own) ? new TestExecutionListener[] {listener}
+                : new TestExecutionListener[] {new OnlyOurExtension(Thread.currentThread().getContextClassLoader()),
+                    listener};
+    }
+
+    private static boolean detects(Map<String, String> parameters) {
+        return Boolean.parseBoolean(parameters.get(DETECTION + "enabled"));
+    }
+
+    /** The context class loader while Jupiter detects extensions, which it does before it reports that the engine has started. */
+    private static final class OnlyOurExtension extends ClassLoader implements TestExecutionListener {
+        OnlyOurExtension(ClassLoader parent) {
+            super(parent);
+        }
+
+        @Override
+        public void testPlanExecutionStarted(TestPlan plan) {
+            Thread.currentThread().setContextClassLoader(this);
+        }
+
+        @Override
+        public void executionStarted(TestIdentifier test) {
+            if (test.getParentId().isEmpty()) {
+                Thread.currentThread().setContextClassLoader(getParent());
+            }
+        }
+
+        @Override
+        public Enumeration<URL> getResources(String name) throws IOException {
+            var ours = String.valueOf(getResource(WorldExtension.class.getName().replace('.', '/') + ".class"));
+            return Collections.enumeration(Collections.list(super.getResources(name)).stream()
+                    .filter(url -> !name.equals(EXTENSIONS) || ours.startsWith(url.toString().replace(EXTENSIONS, "")))
+                    .toList());
+        }
+    }
+}

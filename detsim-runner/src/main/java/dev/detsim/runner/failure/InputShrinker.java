@@ -1,0 +1,130 @@
+package dev.detsim.runner.failure;
+
+import dev.detsim.RunResult;
+import dev.detsim.core.plan.PlanSettings;
+import dev.detsim.core.plan.Printing;
+import dev.detsim.core.plan.Sample;
+import dev.detsim.runner.jvm.Forks;
+import dev.detsim.runner.jvm.SeedProcesses;
+import dev.detsim.runner.option.Mode;
+import dev.detsim.runner.sweep.FailureKind;
+import dev.detsim.runner.sweep.SeedRunner;
+import dev.detsim.runner.sweep.SweepPlan;
+import dev.detsim.runner.sweep.SweepResult;
+import dev.detsim.runner.sweep.Tally;
+import dev.detsim.runner.trial.Trial;
+import java.time.Duration;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * Shrinks the input of a failed property, before {@link FailurePipeline} shrinks its faults. The property's own framework proposes the
+ * candidates, inside each run. Another input gives a seed another schedule, so each candidate gets several seeds.
+ */
+public final class InputShrinker {
+    private static final Duration LONGEST = Duration.ofSeconds(20);
+    /** Number of seeds from which the failure rate of the original input is estimated. */
+    private static final int TRIAL_SEEDS = 12;
+    /** Number of failures to expect from the seeds of a candidate that has the bug. With 4, 2% of such candidates are missed. */
+    private static final int EXPECTED_FAILURES = 4;
+
+    private final Trial trial;
+    private final SeedRunner runner;
+    private final long deadline;
+    private RunResult smallest;
+    private Sample sample;
+
+    /** A sweep whose first failure has the smallest input that was found, and the trial in which that failure replays. */
+    public record Result(Trial trial, SweepResult sweep) {
+    }
+
+    private InputShrinker(Trial trial, SeedRunner runner, RunResult failed) {
+        this.trial = trial;
+        this.runner = runner;
+        this.smallest = failed;
+        this.sample = Sample.of(failed.seed());
+        this.deadline = trial.around().clocks().nanos()
+                + Math.min(LONGEST.toNanos(), trial.settings().execution().explain().toNanos());
+    }
+
+    /** Returns its arguments unchanged, unless a property has failed in a sweep that was free to choose its inputs. */
+    public static Result shrink(Trial trial, SweepResult sweep, SeedProcesses jvms) {
+        var failed = sweep.all().failed();
+        var mode = trial.settings().mode();
+        if (failed.isEmpty()
+                || failed.getFirst().recording().input().filter(input -> input.sample().isEmpty()).isEmpty()
+                || trial.settings().execution().explain().isZero() || mode instanceof Mode.SingleSeed
+                || mode instanceof Mode.PlanReplay) {
+            return new Result(trial, sweep);
+        }
+        var forks = trial.forks(jvms);
+        try {
+            var runner = forks.map(SeedRunner.class::cast).orElse(trial.around().runner());
+            return new InputShrinker(trial, runner, failed.getFirst()).shrink(sweep);
+        } finally {
+            forks.ifPresent(Forks::close);
+        }
+    }
+
+    private Result shrink(SweepResult sweep) {
+        trial.print("detsim: %s: shrinking the input of seed %d".formatted(trial.subject().spoken(), smallest.seed()));
+        if (!search(seedsPerCandidate())) {
+            trial.print("detsim: the time for shrinking the input is used up, so a smaller input may fail too");
+        }
+        if (sample.skips().isEmpty()) {
+            return new Result(trial, sweep);
+        }
+        var others = sweep.all().failed().stream().skip(1).filter(run -> run.seed() != smallest.seed());
+        var failures =
+                new SweepResult.Failures(Stream.concat(Stream.of(smallest), others).toList(), sweep.all().lost());
+        return new Result(trial.with(plan(sample)),
+                new SweepResult(sweep.tally(), failures, sweep.cancelled(), sweep.cost()));
+    }
+
+    private int seedsPerCandidate() {
+        long failures = LongStream.rangeClosed(1, TRIAL_SEEDS).takeWhile(_ -> hasTime())
+                .filter(offset -> failsAlike(run(sample, smallest.seed() + offset))).count();
+        return failures == TRIAL_SEEDS ? 1 : (int) (EXPECTED_FAILURES * (TRIAL_SEEDS + 1) / (failures + 1));
+    }
+
+    /** Returns false if the time ran out before the candidates did. */
+    private boolean search(int seeds) {
+        int index = 0;
+        while (hasTime()) {
+            var candidate = sample.candidate(index++);
+            var result = run(candidate, smallest.seed());
+            if (result.recording().input().isEmpty()) {
+                return true;
+            }
+            for (int offset = 1; offset < seeds && !failsAlike(result) && hasTime(); offset++) {
+                result = run(candidate, smallest.seed() + offset);
+            }
+            if (failsAlike(result)) {
+                smallest = result;
+                sample = candidate;
+                index = 0;
+            }
+        }
+        return false;
+    }
+
+    private boolean hasTime() {
+        return trial.around().clocks().nanos() - deadline < 0;
+    }
+
+    private boolean failsAlike(RunResult run) {
+        return Tally.hasFailed(run) && run.recording().input().isPresent()
+                && run.failure().map(FailureKind::of).equals(smallest.failure().map(FailureKind::of));
+    }
+
+    private RunResult run(Sample input, long seed) {
+        return runner.run(plan(input).options(seed).shown(Printing.OF_FAILURES), trial.body());
+    }
+
+    private SweepPlan plan(Sample input) {
+        var plan = trial.plan();
+        var run = plan.each().plan();
+        var options = plan.each().planned(run.with(run.settings().with(PlanSettings.Option.SAMPLE, input.toString())));
+        return new SweepPlan(plan.seeds(), options, plan.dates(), plan.parallel(), plan.failures());
+    }
+}

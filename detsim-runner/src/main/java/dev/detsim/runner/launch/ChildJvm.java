@@ -1,0 +1,96 @@
+package dev.detsim.runner.launch;
+
+import dev.detsim.agent.DetsimAgent;
+import java.io.File;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Starts a JVM that has the agent, and otherwise the arguments and the class path of this one. The child reads requests from its standard
+ * input, and exits when that is closed, even if this JVM was killed.
+ *
+ * @param command the launcher and its arguments
+ */
+record ChildJvm(List<String> command) {
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
+    /** Arguments that belong to one JDK build, or that JDK 25 rejects. */
+    private static final Pattern OF_THIS_JDK = Pattern.compile(
+            "-XX:(SharedArchiveFile|AOTCache)=.*|-Djava\\.security\\.manager.*|--illegal-access.*|-Djdk\\.module\\.main.*");
+
+    /** Describes a child on the JDK in {@code home}, for tests such as {@code test}. */
+    static ChildJvm like(Path home, Class<?> test) throws IOException {
+        var command = new ArrayList<>(List.of(JdkFinder.launcher(home).toString(), "-XX:+IgnoreUnrecognizedVMOptions",
+                // Lets a Mockito that is older than the child's JDK create mocks.
+                "-Dnet.bytebuddy.experimental=true"));
+        if (test.desiredAssertionStatus()) {
+            command.add("-ea"); // Surefire enables assertions on the class loader, without an argument.
+        }
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream().filter(JvmArguments::isInherited)
+                .filter(argument -> !OF_THIS_JDK.matcher(argument).matches()).forEach(command::add);
+        if (!DetsimAgent.isOnCommandLine()) {
+            command.add("-javaagent:" + agent());
+        }
+        command.add("-cp");
+        command.add(
+                TestClassPath.of(test).stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
+        command.addAll(JvmArguments.mainClass(HostMain.class));
+        return new ChildJvm(command);
+    }
+
+    /** In a build that has detsim as a module, the class path has the agent's classes, and the jar is beside them. */
+    private static Path agent() {
+        return TestClassPath.source(DetsimAgent.class)
+                .flatMap(source -> Stream.of(source, source.resolveSibling("detsim-agent.jar")))
+                .filter(Files::isRegularFile)
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("the jar of detsim-agent is not on the class path:"
+                        + " add it, or start the JVM with -javaagent:<path of detsim-agent.jar>"));
+    }
+
+    /** Starts the child, which lives until this JVM ends. */
+    Connection start() throws IOException {
+        var arguments = Files.createTempFile("detsim", ".args");
+        // The launcher reads the file in the operating system's encoding. The child deletes it, unless it does not start.
+        Files.writeString(arguments, JvmArguments.file(command.subList(1, command.size())),
+                Charset.forName(System.getProperty("native.encoding")));
+        var builder =
+                new ProcessBuilder(command.get(0), "@" + arguments, arguments.toString()).redirectErrorStream(true);
+        builder.environment().keySet().removeAll(JvmArguments.VARIABLES);
+        var process = builder.start();
+        var printed = new LastLines();
+        var responses = FramedStreams.reader(process.getInputStream(), line -> {
+            printed.add(line);
+            System.err.println(line);
+        });
+        var connection = new Connection(responses, process.getOutputStream(), () -> {
+            process.waitFor(EXIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            Files.deleteIfExists(arguments);
+            return "the child JVM that runs simulations [%s] exited with status %d%s".formatted(command.get(0),
+                    process.destroyForcibly().waitFor(), printed);
+        });
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(process, connection), "detsim-child-exit"));
+        return connection;
+    }
+
+    /** Gives the child time for its shutdown hooks, which save the agent's cache and coverage data. */
+    private static void stop(Process process, Connection connection) {
+        try {
+            connection.closeAndDrain(EXIT_TIMEOUT);
+            process.waitFor(EXIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package dev.detsim.runner.launch;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** The client's end of the streams to a {@link HostServer}. */
+final class Connection {
+    private static final Duration POLL = Duration.ofMillis(100);
+    /** Maximum number of unread messages. A host that prints faster than the build tool reads has to wait. */
+    private static final int BACKLOG = 1000;
+
+    private final BlockingQueue<HostMessage> received = new ArrayBlockingQueue<>(BACKLOG);
+    private final OutputStream requests;
+    private final Callable<String> causeOfEnd;
+    private final Thread reader;
+
+    Connection(InputStream responses, OutputStream requests, Callable<String> causeOfEnd) {
+        this.requests = requests;
+        this.causeOfEnd = causeOfEnd;
+        reader = new Thread(() -> read(new BufferedInputStream(responses)), "detsim-host-responses");
+        reader.setDaemon(true);
+        reader.start();
+    }
+
+    private void read(InputStream responses) {
+        try {
+            for (var next = HostMessage.readFrom(responses); next.isPresent(); next = HostMessage.readFrom(responses)) {
+                received.put(next.get());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    boolean isOpen() {
+        return reader.isAlive();
+    }
+
+    /**
+     * Sends a request and waits for its answer. This thread prints the host's output meanwhile, so that build tools attribute it to the
+     * running test. An interrupt cancels the request, and is preserved.
+     */
+    HostMessage.Done call(HostMessage request, BooleanSupplier isCanceled) throws Exception {
+        boolean isInterrupted = false;
+        send(request);
+        try {
+            while (isOpen() || !received.isEmpty()) {
+                try {
+                    if (receive() instanceof HostMessage.Done done) {
+                        return done;
+                    }
+                } catch (InterruptedException e) {
+                    isInterrupted = true;
+                }
+                if (received.isEmpty() && (isInterrupted || isCanceled.getAsBoolean())) {
+                    send(new HostMessage.Cancel());
+                }
+            }
+            throw new IllegalStateException(causeOfEnd.call());
+        } finally {
+            if (isInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private void send(HostMessage request) {
+        try {
+            request.writeTo(requests);
+        } catch (IOException e) {
+            // The host has died. The reader notices that too, and the caller then reports the cause.
+        }
+    }
+
+    private @Nullable HostMessage receive() throws InterruptedException {
+        var message = received.poll(POLL.toMillis(), TimeUnit.MILLISECONDS);
+        if (message instanceof HostMessage.Output output) {
+            (output.isError() ? System.err : System.out).print(output.text());
+        }
+        return message;
+    }
+
+    /** Tells the host to exit. */
+    void close() {
+        try {
+            requests.close();
+        } catch (IOException e) {
+            // The host has already exited.
+        }
+    }
+
+    /** Tells the host to exit, and prints its remaining output. */
+    void closeAndDrain(Duration timeout) throws InterruptedException {
+        close();
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while ((isOpen() || !received.isEmpty()) && System.nanoTime() - deadline < 0) {
+            receive();
+        }
+    }
+}

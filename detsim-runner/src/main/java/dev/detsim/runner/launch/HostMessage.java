@@ -1,0 +1,69 @@
+package dev.detsim.runner.launch;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
+import java.io.ObjectStreamException;
+import java.io.OutputStream;
+import java.io.Serializable;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** A message between a {@link RemoteHost} and its {@link HostServer}. Each request except {@link Cancel} gets one {@link Done}. */
+sealed interface HostMessage extends Serializable {
+    /** Starts a test run. */
+    record Open(String hostClass, Map<String, String> parameters,
+            Map<String, String> properties) implements HostMessage {
+    }
+
+    /** Asks for {@link TestHost#cases}. */
+    record ListCases(String test) implements HostMessage {
+    }
+
+    /** Asks for {@link TestHost#run}. */
+    record Run(TestHost.Case test) implements HostMessage {
+    }
+
+    /** Cancels the sweep that is running. */
+    record Cancel() implements HostMessage {
+    }
+
+    /** Ends the test run. */
+    record Close() implements HostMessage {
+    }
+
+    /** Text that the host has printed to its standard output or error. */
+    record Output(boolean isError, String text) implements HostMessage {
+    }
+
+    /** The answer to a request. */
+    record Done(List<TestHost.Case> cases, @Nullable RelayedThrowable failure) implements HostMessage {
+    }
+
+    /** Writes this message as a stream of its own, so that the stream keeps no reference to earlier messages. */
+    default void writeTo(OutputStream out) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        try (var objects = new ObjectOutputStream(bytes)) {
+            objects.writeObject(this);
+        }
+        synchronized (out) {
+            bytes.writeTo(out);
+            out.flush();
+        }
+    }
+
+    /** Returns the next message; empty if the other side has closed the stream or died. */
+    static Optional<HostMessage> readFrom(InputStream in) {
+        try {
+            return Optional.of((HostMessage) new ObjectInputStream(in).readObject());
+        } catch (ObjectStreamException | ClassNotFoundException e) {
+            throw new IllegalStateException("unreadable message from another JVM", e);
+        } catch (IOException closed) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package dev.detsim.runner.launch;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
+
+/** Serves the requests of a {@link RemoteHost} until their stream ends. It is public only so that another class loader can create it. */
+public final class HostServer implements Runnable {
+    private final InputStream requests;
+    private final OutputStream responses;
+    /** Runs the requests, so that the server's own thread can notice a cancellation or the end of the client. */
+    private final ExecutorService worker = Executors.newSingleThreadExecutor(task -> {
+        var thread = new Thread(task, "detsim-tests");
+        thread.setDaemon(true);
+        return thread;
+    });
+    private volatile boolean isCanceled;
+    private @Nullable TestHost host;
+
+    /** Creates a server that has not started. */
+    public HostServer(InputStream requests, OutputStream responses) {
+        this.requests = new BufferedInputStream(requests);
+        this.responses = responses;
+    }
+
+    @Override
+    public void run() {
+        for (var next = HostMessage.readFrom(requests); next.isPresent(); next = HostMessage.readFrom(requests)) {
+            var request = next.get();
+            isCanceled = request instanceof HostMessage.Cancel;
+            if (!isCanceled) {
+                worker.execute(() -> send(answer(request)));
+            }
+        }
+    }
+
+    private HostMessage.Done answer(HostMessage request) {
+        try {
+            return new HostMessage.Done(List.copyOf(handle(request)), null);
+        } catch (Throwable e) {
+            return new HostMessage.Done(List.of(), RelayedThrowable.of(e));
+        } finally {
+            System.out.flush();
+            System.err.flush();
+        }
+    }
+
+    private List<TestHost.Case> handle(HostMessage request) throws Throwable {
+        if (request instanceof HostMessage.Open open) {
+            open.properties().forEach(System::setProperty);
+            host = TestHost.create(open.hostClass(), open.parameters());
+        } else if (request instanceof HostMessage.ListCases list) {
+            return Objects.requireNonNull(host).cases(list.test());
+        } else if (request instanceof HostMessage.Run run) {
+            Objects.requireNonNull(host).run(run.test(), () -> isCanceled);
+        } else {
+            Objects.requireNonNull(host).close();
+        }
+        return List.of();
+    }
+
+    void send(HostMessage response) {
+        try {
+            response.writeTo(responses);
+        } catch (IOException e) {
+            // The client has died, which also ends the stream of requests.
+        }
+    }
+}

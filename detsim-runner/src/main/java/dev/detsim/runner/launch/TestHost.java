@@ -1,0 +1,46 @@
+package dev.detsim.runner.launch;
+
+import java.io.Serializable;
+import java.lang.reflect.InvocationTargetException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+
+/** Runs the simulations of one test run. It lives in this JVM or in another one, so tests are named by texts that only it understands. */
+public interface TestHost extends AutoCloseable {
+    /**
+     * One sweep of a test.
+     *
+     * @param number   the position among the cases of a parameterized test, from 1; 0 for the test as a whole
+     * @param selector identifies the case within its test; empty for the test as a whole
+     * @param name     the display name of the case
+     */
+    record Case(String test, int number, String selector, String name) implements Serializable {
+        /** Returns the case that stands for a whole test. */
+        public static Case whole(String test) {
+            return new Case(test, 0, "", "");
+        }
+    }
+
+    /** Returns the cases of a parameterized test; none if they cannot be listed, in which case running the whole test shows why. */
+    List<Case> cases(String test) throws Throwable;
+
+    /** Runs a sweep, and throws unless it passes. */
+    void run(Case test, BooleanSupplier isCanceled) throws Throwable;
+
+    /** Ends the test run. */
+    @Override
+    void close();
+
+    /** Creates a host in this JVM. Its class needs a public constructor that takes the test framework's parameters as a map. */
+    static TestHost create(String className, Map<String, String> parameters) throws Throwable {
+        try {
+            return Class.forName(className, true, TestHost.class.getClassLoader()).asSubclass(TestHost.class)
+                    .getConstructor(Map.class)
+                    .newInstance(parameters);
+        } catch (InvocationTargetException e) {
+            throw Objects.requireNonNullElse(e.getCause(), e);
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package dev.detsim.tests.child;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.detsim.agent.DetsimAgent;
+import dev.detsim.api.Detsim;
+import dev.detsim.junit.Simulation;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+
+/** Tests for a JVM without the agent, and a main method that runs them as an IDE does. */
+class ChildSamples {
+    private static int runs;
+
+    /** Arguments: the names of the methods. It loads the test class before JUnit, as IDEs do. */
+    public static void main(String[] names) {
+        var methods = Stream.of(names).map(name -> DiscoverySelectors.selectMethod(ChildSamples.class, name)).toList();
+        LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request().selectors(methods).build(),
+                new TestExecutionListener() {
+                    @Override
+                    public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+                        if (test.isTest()) {
+                            System.out.println(test.getDisplayName() + " " + result);
+                        }
+                    }
+                });
+    }
+
+    @Test
+    void plain() {
+        assertThat(DetsimAgent.isOnCommandLine()).isFalse();
+    }
+
+    @Simulation(seed = 3, races = "off")
+    void direct() throws InterruptedException {
+        count();
+    }
+
+    @Timeout(60)
+    @Simulation(seed = 3, races = "off")
+    void throughJupiter() throws InterruptedException {
+        count();
+    }
+
+    private static synchronized void increment() {
+        runs++;
+    }
+
+    private static void count() throws InterruptedException {
+        var other = Thread.ofPlatform().start(ChildSamples::increment);
+        increment();
+        other.join();
+        System.out.println("counted " + runs + " in " + System.getProperty("shop", "no shop"));
+    }
+
+    @Simulation(seeds = 1, races = "off")
+    void endsItsJvm() throws Exception {
+        Detsim.escape("halt", () -> {
+            Runtime.getRuntime().halt(42);
+            return 0;
+        });
+    }
+
+    @Simulation(seeds = Integer.MAX_VALUE)
+    void endless() throws InterruptedException {
+        Thread.sleep(1);
+    }
+}

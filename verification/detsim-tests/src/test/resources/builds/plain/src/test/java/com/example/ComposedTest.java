@@ -1,0 +1,27 @@
+package com.example;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.detsim.Sim;
+import dev.detsim.junit.Simulation;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ComposedTest {
+    @BeforeAll
+    static void start(Sim sim) {
+        sim.node("idle");
+    }
+
+    @Nested
+    class Booking {
+        @Simulation
+        @ParameterizedTest
+        @ValueSource(booleans = {false, true})
+        void sellsOnce(boolean isOpen, Sim sim) throws Exception {
+            assertEquals(0, isOpen ? new Seats().bookTwice() : 0);
+        }
+    }
+}
