@@ -30,7 +30,10 @@ public final class Settings {
     /** Properties that depend on the launcher, or on the tool that started the JVM. */
     private static final List<String> LEFT_OUT = List.of("surefire.", "sun.java.launcher", "jdk.launcher.",
             "user.script", "user.variant", "user.language.", "user.country.", "user.script.", "user.variant.",
-            "user.extensions", "localRepository", "basedir", "detsim.");
+            "user.extensions", "localRepository", "basedir", "detsim.", "org.gradle.", "idea.", "maven.repo.local",
+            "maven.surefire.", "failsafe.");
+    /** What selects tests in Maven. A reproduce command sets it, and a program that lists its properties would run differently. */
+    private static final Set<String> SELECTORS = Set.of("test", "it.test");
     /** What the JDK reads once and keeps for all processes of a JVM. */
     private static final Set<String> OF_THE_JVM = Set.of("java.locale.providers",
             "java.nio.channels.spi.AsynchronousChannelProvider", "java.nio.channels.spi.SelectorProvider",
@@ -109,7 +112,7 @@ public final class Settings {
     Properties properties() {
         Properties made = new Properties();
         Map<String, String> around = around();
-        around.keySet().removeIf(key -> LEFT_OUT.stream().anyMatch(key::startsWith));
+        around.keySet().removeIf(key -> SELECTORS.contains(key) || LEFT_OUT.stream().anyMatch(key::startsWith));
         made.putAll(around);
         made.computeIfPresent("user.dir", (_, directory) -> DetsimWindowsNames.onNode((String) directory));
         made.putAll(FIXED);

@@ -56,6 +56,14 @@ public final class Worlds {
         return World.of(DetsimWorld.current()).options.plan().settings();
     }
 
+    /**
+     * Tells the caller's world that the test's own code starts now. Preemptions and delays are most frequent at the start of a run, and
+     * would otherwise be spent on a framework's setup.
+     */
+    public static void testStarts() {
+        World.of(DetsimWorld.current()).restartSearch();
+    }
+
     /** Tells the world of the caller, if there is one, that its test has failed by this, and cleans up next. */
     public static void failing(Throwable thrown) {
         if (World.of(DetsimWorld.current()) instanceof World world) {

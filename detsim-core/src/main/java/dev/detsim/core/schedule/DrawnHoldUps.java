@@ -50,6 +50,12 @@ final class DrawnHoldUps implements Iterator<ComingHoldUp> {
         };
     }
 
+    /** Makes the next delays come as soon as those at the start of a run. */
+    void restart() {
+        points = FEWEST_POINTS / 2;
+        pause = 0;
+    }
+
     /** True: a seed that is not calm never becomes so. */
     @Override
     public boolean hasNext() {

@@ -21,9 +21,15 @@ public final class Accesses {
      * does.
      */
     void grant(SimThread t) {
-        int next = rate.next(t.drawn(DetsimRandom.ACCESSES), t.draw(DetsimRandom.ACCESSES));
+        int next = rate.next(t.drawn(DetsimRandom.ACCESSES) - t.earlierGrants, t.draw(DetsimRandom.ACCESSES));
         t.granted += next - t.accesses;
         t.accesses = next;
+    }
+
+    /** Makes the thread's scheduling points as frequent as those of a new thread. */
+    public void restart(SimThread t) {
+        t.earlierGrants = t.drawn(DetsimRandom.ACCESSES);
+        grant(t);
     }
 
     /** Others may run before the next access, if they see it; the thread may be killed. */

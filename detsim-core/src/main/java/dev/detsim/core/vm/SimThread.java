@@ -32,6 +32,8 @@ public final class SimThread extends DetsimContinuation {
     public int deadSpins;
     /** How many accesses it has been granted so far. */
     long granted;
+    /** Number of grants before {@link Accesses#restart}, which do not count towards its age. */
+    long earlierGrants;
     /** Neighbours in the world's list of live threads. */
     public @Nullable SimThread previous;
     public @Nullable SimThread next;

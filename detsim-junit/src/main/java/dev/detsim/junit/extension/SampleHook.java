@@ -178,7 +178,7 @@ public final class SampleHook implements AroundPropertyHook, AroundTryHook, Reso
         return described.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", described));
     }
 
-    /** Tells the simulation that the property's method has ended, before {@code @AfterTry} cleans up. */
+    /** Tells the simulation when the property's method starts, and when it has ended, before {@code @AfterTry} cleans up. */
     public static final class Innermost implements AroundTryHook {
         @Override
         public PropagationMode propagateTo() {
@@ -197,6 +197,7 @@ public final class SampleHook implements AroundPropertyHook, AroundTryHook, Reso
 
         @Override
         public TryExecutionResult aroundTry(TryLifecycleContext context, TryExecutor attempt, List<Object> arguments) {
+            Worlds.testStarts();
             var result = attempt.execute(arguments);
             result.throwable().filter(thrown -> result.isFalsified()).ifPresentOrElse(Worlds::failing,
                     Worlds::beforeTeardown);

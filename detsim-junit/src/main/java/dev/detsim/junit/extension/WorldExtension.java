@@ -5,6 +5,7 @@ import dev.detsim.core.run.Worlds;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
+import org.junit.jupiter.api.extension.BeforeTestExecutionCallback;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -22,7 +23,7 @@ public final class WorldExtension
         implements
             TestExecutionExceptionHandler,
             LifecycleMethodExecutionExceptionHandler,
-            AfterTestExecutionCallback,
+            BeforeTestExecutionCallback, AfterTestExecutionCallback,
             ParameterResolver,
             TestTemplateInvocationContextProvider,
             ExecutionCondition {
@@ -61,6 +62,13 @@ public final class WorldExtension
             Worlds.failing(thrown);
         }
         return thrown;
+    }
+
+    @Override
+    public void beforeTestExecution(ExtensionContext context) {
+        if (isSimulation(context)) {
+            Worlds.testStarts();
+        }
     }
 
     @Override

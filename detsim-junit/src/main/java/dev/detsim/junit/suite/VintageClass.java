@@ -6,6 +6,7 @@ import java.util.List;
 import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.runner.Description;
+import org.junit.runner.Request;
 import org.junit.runner.Runner;
 import org.junit.runner.notification.Failure;
 import org.junit.runner.notification.RunNotifier;
@@ -18,11 +19,13 @@ import org.junit.vintage.engine.descriptor.VintageTestDescriptor;
  */
 final class VintageClass extends RunnerTestDescriptor {
     private final ClassRun run;
+    private final Runner plain;
 
     VintageClass(RunnerTestDescriptor found, ClassRun run) {
-        super(found.getUniqueId(), ((ClassSource) found.getSource().orElseThrow()).getJavaClass(), found.getRunner(),
+        super(found.getUniqueId(), ((ClassSource) found.getSource().orElseThrow()).getJavaClass(), found.toRequest().getRunner(),
                 found.isIgnored());
         this.run = run;
+        this.plain = found.toRequest().getRunner();
         for (var test : List.copyOf(found.getChildren())) {
             found.removeChild(test);
             addChild(test);
@@ -31,7 +34,13 @@ final class VintageClass extends RunnerTestDescriptor {
 
     @Override
     public Runner getRunner() {
-        return isIgnored() ? super.getRunner() : new Told();
+        return isIgnored() ? plain : new Told();
+    }
+
+    /** Older versions of the engine call this instead of {@link #getRunner}. */
+    @Override
+    public Request toRequest() {
+        return Request.runner(getRunner());
     }
 
     private final class Told extends Runner {
@@ -44,7 +53,7 @@ final class VintageClass extends RunnerTestDescriptor {
         public void run(RunNotifier notifier) {
             run.run(VintageClass.this);
             if (run.isReal()) {
-                VintageClass.super.getRunner().run(notifier);
+                plain.run(notifier);
             } else {
                 tellChildren(VintageClass.this, notifier);
                 run.failure().ifPresent(failure -> notifier.fireTestFailure(new Failure(getDescription(), failure)));

@@ -10,6 +10,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectUniqu
 import dev.detsim.tests.composed.JupiterSamples;
 import dev.detsim.tests.junit.Misuses;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -41,6 +42,15 @@ class JupiterTest {
         assertThat(ended).hasToString("[1 buyers SUCCESSFUL, 2 buyers FAILED]");
         assertThat(EVENTS).containsOnly("buyers 1", "buyers 2").filteredOn("buyers 1"::equals).hasSize(100);
         assertThat(ended.getLast().id()).endsWith("[method:sells(int, dev.detsim.Sim)]/[invocation:#2]");
+    }
+
+    @Test
+    void aLongSetUpDoesNotHideARace() {
+        platform.run(selectClass(JupiterSamples.LongSetUp.class));
+
+        int early = Collections.frequency(EVENTS, "early");
+        assertThat(early).isGreaterThan(10);
+        assertThat(Collections.frequency(EVENTS, "late")).isGreaterThan(early / 2);
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -126,6 +127,40 @@ public final class JupiterSamples {
         @org.junit.jupiter.params.provider.MethodSource("missing")
         void hasNoArguments(int buyers) {
             note("never");
+        }
+    }
+
+    /** The same race, with and without a long setup. */
+    @Simulation
+    public static class LongSetUp {
+        @BeforeEach
+        void start(TestInfo test) throws InterruptedException {
+            var counter = new AtomicInteger();
+            for (int round = 0; test.getDisplayName().startsWith("late") && round < 10; round++) {
+                IntStream.range(0, 500).forEach(_ -> counter.incrementAndGet());
+                Thread.sleep(1);
+            }
+        }
+
+        @Test
+        void early() throws InterruptedException {
+            race("early");
+        }
+
+        @Test
+        void late() throws InterruptedException {
+            race("late");
+        }
+
+        private static void race(String name) throws InterruptedException {
+            var seats = new AtomicInteger(1);
+            Runnable book = () -> seats.addAndGet(seats.get() > 0 ? -1 : 0);
+            var other = Thread.ofPlatform().start(book);
+            book.run();
+            other.join();
+            if (seats.get() < 0) {
+                note(name);
+            }
         }
     }
 

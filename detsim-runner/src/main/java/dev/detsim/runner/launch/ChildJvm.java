@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,12 +27,22 @@ record ChildJvm(List<String> command) {
     /** Arguments that belong to one JDK build, or that JDK 25 rejects. */
     private static final Pattern OF_THIS_JDK = Pattern.compile(
             "-XX:(SharedArchiveFile|AOTCache)=.*|-Djava\\.security\\.manager.*|--illegal-access.*|-Djdk\\.module\\.main.*");
+    /** The test JVM of a build tool can outlive a build that was killed, and the child must not. */
+    private static final Optional<ProcessHandle> BUILD = build();
+
+    /** Returns the nearest JVM among the ancestors of this one, if this is a test JVM of Maven or Gradle. */
+    private static Optional<ProcessHandle> build() {
+        boolean isForked = Stream.of("surefire.real.class.path", "org.gradle.test.worker").anyMatch(System.getProperties()::containsKey);
+        return Stream.iterate(ProcessHandle.current().parent(), parent -> isForked && parent.isPresent(), parent -> parent.flatMap(ProcessHandle::parent))
+                .flatMap(Optional::stream).filter(process -> process.info().command().orElse("").matches(".*java(\\.exe)?")).findFirst();
+    }
 
     /** Describes a child on the JDK in {@code home}, for tests such as {@code test}. */
     static ChildJvm like(Path home, Class<?> test) throws IOException {
-        var command = new ArrayList<>(List.of(JdkFinder.launcher(home).toString(), "-XX:+IgnoreUnrecognizedVMOptions",
-                // Lets a Mockito that is older than the child's JDK create mocks.
-                "-Dnet.bytebuddy.experimental=true"));
+        var command = new ArrayList<>(List.of(JdkFinder.launcher(home).toString(), "-XX:+IgnoreUnrecognizedVMOptions"));
+        if (hasOldByteBuddy(test.getClassLoader())) {
+            command.add("-Dnet.bytebuddy.experimental=true");
+        }
         if (test.desiredAssertionStatus()) {
             command.add("-ea"); // Surefire enables assertions on the class loader, without an argument.
         }
@@ -47,6 +58,16 @@ record ChildJvm(List<String> command) {
         return new ChildJvm(command);
     }
 
+    /** Returns whether the project's Byte Buddy, which Mockito uses, refuses JDK 25 by default. */
+    private static boolean hasOldByteBuddy(ClassLoader loader) {
+        try {
+            return Stream.of(Class.forName("net.bytebuddy.ClassFileVersion", false, loader).getFields())
+                    .noneMatch(field -> field.getName().equals("JAVA_V25"));
+        } catch (ClassNotFoundException e) {
+            return false;
+        }
+    }
+
     /** In a build that has detsim as a module, the class path has the agent's classes, and the jar is beside them. */
     private static Path agent() {
         return TestClassPath.source(DetsimAgent.class)
@@ -57,8 +78,12 @@ record ChildJvm(List<String> command) {
                         + " add it, or start the JVM with -javaagent:<path of detsim-agent.jar>"));
     }
 
-    /** Starts the child, which lives until this JVM ends. */
+    /** Starts the child, which lives until this JVM or its build ends. */
+    @SuppressWarnings("FutureReturnValueIgnored")
     Connection start() throws IOException {
+        if (BUILD.filter(build -> !build.isAlive()).isPresent()) {
+            throw new IllegalStateException("the build that started these tests has ended");
+        }
         var arguments = Files.createTempFile("detsim", ".args");
         // The launcher reads the file in the operating system's encoding. The child deletes it, unless it does not start.
         Files.writeString(arguments, JvmArguments.file(command.subList(1, command.size())),
@@ -78,6 +103,7 @@ record ChildJvm(List<String> command) {
             return "the child JVM that runs simulations [%s] exited with status %d%s".formatted(command.get(0),
                     process.destroyForcibly().waitFor(), printed);
         });
+        BUILD.ifPresent(build -> build.onExit().thenRun(connection::close));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(process, connection), "detsim-child-exit"));
         return connection;
     }

@@ -53,7 +53,9 @@ class BuildMatrixTest {
             var hash = takeHash(project, test);
             assertThat(project.run(command)).contains("reproduce: ");
             assertThat(takeHash(project, test)).as(command).isEqualTo(hash);
-            assertThat(HASHES.computeIfAbsent(test.equals("DirectTest") ? test : junit, _ -> hash)).as(test)
+            // Spring reads the whole class path, which each tool orders in its own way.
+            var libraries = junit.equals("boot") ? parts[0] : junit;
+            assertThat(HASHES.computeIfAbsent(test.equals("DirectTest") ? test : libraries, _ -> hash)).as(test)
                     .isEqualTo(hash);
         }
     }

@@ -77,6 +77,7 @@ record UserProject(Path directory, Path jdk) {
     String run(String command) throws IOException {
         var builder = new ProcessBuilder("bash", "-c", command).directory(directory.toFile()).redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.startsWith("MAVEN_"));
+        builder.environment().put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
         builder.environment().put("JAVA_HOME", jdk.toString());
         try (var output = builder.start().getInputStream()) {
             return new String(output.readAllBytes(), StandardCharsets.UTF_8);
