@@ -43,7 +43,7 @@
     <license.directory>${project.basedir}/..</license.directory>
     <!-- The supported JDK versions, read by the agent and the plugins. The build uses the first. See docs/contributing/porting.md. -->
     <jdk.range>[25,28)</jdk.range>
-    <!-- C2 and a collector with threads of its own pay only where a JVM lives long: in raft-sample, and in the proofs. -->
+    <!-- C2 and a collector with threads of its own pay only where a JVM lives long: in the profiles raft and proof. -->
     <jvm.options>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</jvm.options>
     <!-- For every JVM that runs tests. Modules whose tests run with the agent put it after this. -->
     <argLine>-Xmx2g ${jvm.options}</argLine>

@@ -12,8 +12,6 @@
   <name>raft-sample</name>
   <description>A Raft implementation and its simulation tests</description>
   <properties>
-    <!-- Its sweeps are long. -->
-    <jvm.options>-XX:+UseSerialGC</jvm.options>
     <!-- No part of a release. -->
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
@@ -66,6 +64,8 @@
       <id>raft</id>
       <properties>
         <maven.test.skip>false</maven.test.skip>
+        <!-- C2 pays off in a long sweep. -->
+        <jvm.options>-XX:+UseSerialGC</jvm.options>
         <test>RaftSimulationTest</test>
       </properties>
     </profile>

@@ -23,7 +23,8 @@ public final class WorldExtension
         implements
             TestExecutionExceptionHandler,
             LifecycleMethodExecutionExceptionHandler,
-            BeforeTestExecutionCallback, AfterTestExecutionCallback,
+            BeforeTestExecutionCallback,
+            AfterTestExecutionCallback,
             ParameterResolver,
             TestTemplateInvocationContextProvider,
             ExecutionCondition {

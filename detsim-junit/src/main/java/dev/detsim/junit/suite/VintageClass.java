@@ -22,7 +22,8 @@ final class VintageClass extends RunnerTestDescriptor {
     private final Runner plain;
 
     VintageClass(RunnerTestDescriptor found, ClassRun run) {
-        super(found.getUniqueId(), ((ClassSource) found.getSource().orElseThrow()).getJavaClass(), found.toRequest().getRunner(),
+        super(found.getUniqueId(), ((ClassSource) found.getSource().orElseThrow()).getJavaClass(),
+                found.toRequest().getRunner(),
                 found.isIgnored());
         this.run = run;
         this.plain = found.toRequest().getRunner();

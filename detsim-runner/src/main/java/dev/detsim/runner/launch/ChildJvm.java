@@ -32,9 +32,13 @@ record ChildJvm(List<String> command) {
 
     /** Returns the nearest JVM among the ancestors of this one, if this is a test JVM of Maven or Gradle. */
     private static Optional<ProcessHandle> build() {
-        boolean isForked = Stream.of("surefire.real.class.path", "org.gradle.test.worker").anyMatch(System.getProperties()::containsKey);
-        return Stream.iterate(ProcessHandle.current().parent(), parent -> isForked && parent.isPresent(), parent -> parent.flatMap(ProcessHandle::parent))
-                .flatMap(Optional::stream).filter(process -> process.info().command().orElse("").matches(".*java(\\.exe)?")).findFirst();
+        boolean isForked = Stream.of("surefire.real.class.path", "org.gradle.test.worker")
+                .anyMatch(System.getProperties()::containsKey);
+        return Stream
+                .iterate(ProcessHandle.current().parent(), parent -> isForked && parent.isPresent(),
+                        parent -> parent.flatMap(ProcessHandle::parent))
+                .flatMap(Optional::stream)
+                .filter(process -> process.info().command().orElse("").matches(".*java(\\.exe)?")).findFirst();
     }
 
     /** Describes a child on the JDK in {@code home}, for tests such as {@code test}. */

@@ -51,7 +51,8 @@ public final class JvmArguments {
     /** Returns the system properties for a JVM of another JDK, which has its own default encodings. */
     static Map<String, String> inheritedProperties(Properties system) {
         var inherited = new TreeMap<String, String>();
-        system.stringPropertyNames().stream().filter(name -> name.equals("java.class.path") || !describesJvm(name) && !describesJdk(name))
+        system.stringPropertyNames().stream()
+                .filter(name -> name.equals("java.class.path") || !describesJvm(name) && !describesJdk(name))
                 .filter(name -> !name.matches("(file|stdin|sun\\.std(out|err))\\.encoding|jdk\\.module\\..*"))
                 .forEach(name -> inherited.put(name, system.getProperty(name, "")));
         return inherited;

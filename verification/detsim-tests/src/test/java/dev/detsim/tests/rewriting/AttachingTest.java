@@ -20,8 +20,9 @@ class AttachingTest {
     void withoutAnyOption(@TempDir Path directory) throws Exception {
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         var log = directory.resolve("log");
-        var builder = new ProcessBuilder(java, "-cp", CLASS_PATH, Launch.class.getName(), "monitor", "references")
-                .directory(directory.toFile()).redirectErrorStream(true).redirectOutput(log.toFile());
+        var builder =
+                new ProcessBuilder(java, "-cp", CLASS_PATH, Launch.Attaching.class.getName(), "monitor", "references")
+                        .directory(directory.toFile()).redirectErrorStream(true).redirectOutput(log.toFile());
         builder.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
         builder.environment().put("DETSIM_EXPLAIN", "1s");
         builder.start().waitFor();
@@ -38,6 +39,6 @@ class AttachingTest {
     void fromTheClassLoaderOfALauncher() throws Exception {
         var own = Path.of(Launch.class.getProtectionDomain().getCodeSource().getLocation().toURI()).toString();
         assertThat(AnotherJvm.run(List.of("-cp", own, "-Ddetsim.races=fail"), Launch.InOwnLoader.class,
-                List.of(CLASS_PATH, "correct")).succeeded()).contains("passed: 1");
+                List.of(CLASS_PATH, "correct")).succeeded()).contains("passed: correct");
     }
 }

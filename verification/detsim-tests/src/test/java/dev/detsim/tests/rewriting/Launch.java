@@ -1,5 +1,6 @@
 package dev.detsim.tests.rewriting;
 
+import dev.detsim.runner.SeedSweep;
 import java.io.File;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -27,6 +28,32 @@ public final class Launch {
         System.out.println("passed: " + listener.getSummary().getTestsSucceededCount());
     }
 
+    /** Runs them through {@code SeedSweep}, which attaches the agent instead of starting a child JVM. */
+    public static final class Attaching {
+        private Attaching() {
+        }
+
+        /** Arguments: the names of the methods. */
+        public static void main(String[] args) {
+            System.out.println("loaded early: " + List.of(Races.class.getDeclaredClasses()));
+            for (String name : args) {
+                try {
+                    SeedSweep.seeds(name.equals("correct") ? 5 : 100).named(name)
+                            .run(_ -> {
+                                switch (name) {
+                                    case "monitor" -> new Races().monitor();
+                                    case "references" -> new Races().references();
+                                    default -> new Races().correct();
+                                }
+                            });
+                    System.out.println("passed: " + name);
+                } catch (AssertionError e) {
+                    e.printStackTrace(System.out);
+                }
+            }
+        }
+    }
+
     /** The same in a class loader of its own, as the console launcher runs the classes of its option {@code --class-path}. */
     static final class InOwnLoader {
         private InOwnLoader() {
@@ -40,7 +67,7 @@ public final class Launch {
             }
             var loader = new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
             Thread.currentThread().setContextClassLoader(loader);
-            loader.loadClass(InOwnLoader.class.getPackageName() + ".Launch").getMethod("main", String[].class)
+            loader.loadClass(InOwnLoader.class.getPackageName() + ".Launch$Attaching").getMethod("main", String[].class)
                     .invoke(null, (Object) Stream.of(args).skip(1).toArray(String[]::new));
         }
     }
