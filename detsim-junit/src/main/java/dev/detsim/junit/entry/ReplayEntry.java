@@ -17,10 +17,8 @@ import org.junit.platform.launcher.PostDiscoveryFilter;
 /**
  * Fails a replay that finds no test: a build tool that is asked for a name which is not there any more says that all is well, and so would
  * the failing seed seem mended. It excludes nothing.
- *
- * <p>The platform makes an object for each role.
  */
-public final class ReplayEntry implements LauncherDiscoveryListener, PostDiscoveryFilter {
+public final class ReplayEntry implements PostDiscoveryFilter {
     private static final String REPLAY = "seed|plan";
     private static final String NOTHING =
             """
@@ -39,6 +37,8 @@ public final class ReplayEntry implements LauncherDiscoveryListener, PostDiscove
         return FilterResult.included("detsim excludes nothing");
     }
 
+    /** A class of its own, because JUnit 5.7 loads the filter but lacks this interface. */
+    public static final class Discovery implements LauncherDiscoveryListener {
     /** Filters have been applied by now. */
     @Override
     public void launcherDiscoveryFinished(LauncherDiscoveryRequest request) {
@@ -48,6 +48,7 @@ public final class ReplayEntry implements LauncherDiscoveryListener, PostDiscove
                     .anyMatch(engine -> areOrdinaryIn || isOurs(engine)));
         }
         ENGINES.remove();
+    }
     }
 
     /**

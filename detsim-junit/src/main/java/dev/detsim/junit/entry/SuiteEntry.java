@@ -20,10 +20,8 @@ import org.junit.platform.launcher.TestPlan;
 /**
  * Sees what the JUnit Platform has found, and has the tests of Jupiter and JUnit 4 run in worlds where {@code detsim.all} asks for it.
  * It excludes nothing.
- *
- * <p>The platform makes an object for each role.
  */
-public final class SuiteEntry implements PostDiscoveryFilter, LauncherDiscoveryListener {
+public final class SuiteEntry implements PostDiscoveryFilter {
     private static final String SUITES = "dev.detsim.junit.suite.Suites";
     /** The knobs by which ordinary tests run in worlds. */
     static final String ORDINARY = "all|hunt";
@@ -38,6 +36,8 @@ public final class SuiteEntry implements PostDiscoveryFilter, LauncherDiscoveryL
         void end(TestPlan all);
     }
 
+    /** A class of its own, because JUnit 5.7 loads the filter but lacks this interface. */
+    public static final class Discovery implements LauncherDiscoveryListener {
     /** Comes before any engine is asked, whose error would hide what is wrong. */
     @Override
     public void launcherDiscoveryStarted(LauncherDiscoveryRequest request) {
@@ -54,6 +54,7 @@ public final class SuiteEntry implements PostDiscoveryFilter, LauncherDiscoveryL
     @Override
     public void launcherDiscoveryFinished(LauncherDiscoveryRequest request) {
         DISCOVERY.remove();
+    }
     }
 
     @Override

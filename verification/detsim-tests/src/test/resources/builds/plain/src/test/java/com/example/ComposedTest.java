@@ -19,9 +19,9 @@ class ComposedTest {
     class Booking {
         @Simulation
         @ParameterizedTest
-        @ValueSource(booleans = {false, true})
-        void sellsOnce(boolean isOpen, Sim sim) throws Exception {
-            assertEquals(0, isOpen ? new Seats().bookTwice() : 0);
+        @ValueSource(ints = {0, 2})
+        void sellsOnce(int buyers, Sim sim) throws Exception {
+            assertEquals(0, buyers == 2 ? new Seats().bookTwice() : 0);
         }
     }
 }
