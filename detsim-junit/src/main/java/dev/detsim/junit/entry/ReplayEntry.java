@@ -39,16 +39,16 @@ public final class ReplayEntry implements PostDiscoveryFilter {
 
     /** A class of its own, because JUnit 5.7 loads the filter but lacks this interface. */
     public static final class Discovery implements LauncherDiscoveryListener {
-    /** Filters have been applied by now. */
-    @Override
-    public void launcherDiscoveryFinished(LauncherDiscoveryRequest request) {
-        if (SuiteEntry.isSet(request, REPLAY)) {
-            var areOrdinaryIn = SuiteEntry.isSet(request, SuiteEntry.ORDINARY);
-            look(request, ENGINES.get().stream().filter(TestDescriptor::containsTests)
-                    .anyMatch(engine -> areOrdinaryIn || isOurs(engine)));
+        /** Filters have been applied by now. */
+        @Override
+        public void launcherDiscoveryFinished(LauncherDiscoveryRequest request) {
+            if (SuiteEntry.isSet(request, REPLAY)) {
+                var areOrdinaryIn = SuiteEntry.isSet(request, SuiteEntry.ORDINARY);
+                look(request, ENGINES.get().stream().filter(TestDescriptor::containsTests)
+                        .anyMatch(engine -> areOrdinaryIn || isOurs(engine)));
+            }
+            ENGINES.remove();
         }
-        ENGINES.remove();
-    }
     }
 
     /**

@@ -38,23 +38,23 @@ public final class SuiteEntry implements PostDiscoveryFilter {
 
     /** A class of its own, because JUnit 5.7 loads the filter but lacks this interface. */
     public static final class Discovery implements LauncherDiscoveryListener {
-    /** Comes before any engine is asked, whose error would hide what is wrong. */
-    @Override
-    public void launcherDiscoveryStarted(LauncherDiscoveryRequest request) {
-        if (isSet(request, ORDINARY)) {
-            Requirements.missing().ifPresent(reason -> {
-                throw new AgentException(reason);
-            });
-            JdkVersion.check(Runtime.version().feature());
-            DISCOVERY.set(suites(request));
-            End.LAST.set(Optional.of(DISCOVERY.get()));
+        /** Comes before any engine is asked, whose error would hide what is wrong. */
+        @Override
+        public void launcherDiscoveryStarted(LauncherDiscoveryRequest request) {
+            if (isSet(request, ORDINARY)) {
+                Requirements.missing().ifPresent(reason -> {
+                    throw new AgentException(reason);
+                });
+                JdkVersion.check(Runtime.version().feature());
+                DISCOVERY.set(suites(request));
+                End.LAST.set(Optional.of(DISCOVERY.get()));
+            }
         }
-    }
 
-    @Override
-    public void launcherDiscoveryFinished(LauncherDiscoveryRequest request) {
-        DISCOVERY.remove();
-    }
+        @Override
+        public void launcherDiscoveryFinished(LauncherDiscoveryRequest request) {
+            DISCOVERY.remove();
+        }
     }
 
     @Override

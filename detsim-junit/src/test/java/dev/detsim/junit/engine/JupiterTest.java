@@ -107,8 +107,12 @@ class JupiterTest {
     @Test
     void simulatingPlainTestsDoesNotRunASimulationTwice() {
         platform.options.putAll(Map.of("detsim.all", "true", "detsim.seeds", "1"));
-
-        assertThat(platform.run(selectClass(JupiterSamples.Mixed.class))).hasSize(2);
+        var shared = System.getProperty("detsim.share", ""); // detsim.all changes it for the whole JVM.
+        try {
+            assertThat(platform.run(selectClass(JupiterSamples.Mixed.class))).hasSize(2);
+        } finally {
+            System.setProperty("detsim.share", shared);
+        }
         assertThat(EVENTS).containsExactlyInAnyOrder("before all", "plain", "before all", "simulated");
     }
 

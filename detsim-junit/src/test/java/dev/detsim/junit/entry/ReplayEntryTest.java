@@ -85,7 +85,8 @@ class ReplayEntryTest {
     private static List<String> discover(Class<?> type, Map<String, String> knobs, PostDiscoveryFilter filter) {
         var config = LauncherConfig.builder().enableLauncherSessionListenerAutoRegistration(false)
                 .enableLauncherDiscoveryListenerAutoRegistration(false).enablePostDiscoveryFilterAutoRegistration(false)
-                .addLauncherSessionListeners(new ReplayEntry.End()).addLauncherDiscoveryListeners(new ReplayEntry.Discovery())
+                .addLauncherSessionListeners(new ReplayEntry.End())
+                .addLauncherDiscoveryListeners(new ReplayEntry.Discovery())
                 .addPostDiscoveryFilters(new ReplayEntry()).build();
         try (var session = LauncherFactory.openSession(config)) {
             var plan = session.getLauncher().discover(LauncherDiscoveryRequestBuilder.request()

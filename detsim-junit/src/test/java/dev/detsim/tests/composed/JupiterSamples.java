@@ -130,7 +130,7 @@ public final class JupiterSamples {
         }
     }
 
-    /** The same race, with and without a long setup. */
+    /** The same race, with and without a long setup. It notes each lost update instead of failing. */
     @Simulation
     public static class LongSetUp {
         @BeforeEach
