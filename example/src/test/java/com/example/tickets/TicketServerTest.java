@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
+@SuppressWarnings("try") // The body of a try block need not use its partition.
 class TicketServerTest {
     private final History<String, Integer> history = new History<>();
     private final Set<Integer> numbers = ConcurrentHashMap.newKeySet();
