@@ -1,5 +1,6 @@
 package dev.detsim.junit.engine;
 
+import dev.detsim.junit.extension.Requirements;
 import dev.detsim.runner.launch.TestHost;
 import dev.detsim.runner.launch.TestHosts;
 import java.util.Map;
@@ -54,10 +55,9 @@ public final class DetsimEngine implements TestEngine {
     @Override
     public TestDescriptor discover(EngineDiscoveryRequest request, UniqueId id) {
         var engine = new EngineDescriptor(id, "detsim");
+        // Before JUnit 5.6, Jupiter fails the simulations itself, through the extension on @Simulation.
         if (Requirements.hasClass("org.junit.platform.engine.discovery.NestedClassSelector")) {
             SimulationResolver.discover(request, engine);
-        } else {
-            engine.addChild(new FailingDescriptor(engine, Requirements.missing().orElseThrow()));
         }
         return engine;
     }

@@ -1,6 +1,7 @@
 package dev.detsim.junit.engine;
 
 import dev.detsim.agent.AgentException;
+import dev.detsim.junit.extension.Requirements;
 import dev.detsim.runner.launch.TestHost;
 import dev.detsim.runner.launch.TestHosts;
 import java.io.FileDescriptor;

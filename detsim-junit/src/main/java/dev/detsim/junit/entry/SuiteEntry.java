@@ -2,7 +2,7 @@ package dev.detsim.junit.entry;
 
 import dev.detsim.agent.AgentException;
 import dev.detsim.agent.JdkVersion;
-import dev.detsim.junit.engine.Requirements;
+import dev.detsim.junit.extension.Requirements;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Optional;
 import java.util.Set;

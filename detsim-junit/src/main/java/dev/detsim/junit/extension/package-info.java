@@ -1,4 +1,4 @@
-/** What Jupiter and jqwik load as services. It has no effect outside a simulation. Compiled for Java 17. */
+/** The extensions for Jupiter and jqwik, which have no effect outside a simulation, and the check of JUnit's version. Compiled for Java 17. */
 @NullMarked
 package dev.detsim.junit.extension;
 

@@ -1,6 +1,6 @@
 package dev.detsim.junit.host;
 
-import dev.detsim.junit.engine.Requirements;
+import dev.detsim.junit.extension.Requirements;
 import dev.detsim.junit.extension.WorldExtension;
 import java.io.IOException;
 import java.net.URL;

@@ -1,4 +1,4 @@
-package dev.detsim.junit.engine;
+package dev.detsim.junit.extension;
 
 import java.util.Optional;
 import org.junit.platform.engine.TestEngine;
