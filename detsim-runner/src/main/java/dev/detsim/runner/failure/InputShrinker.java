@@ -4,10 +4,12 @@ import dev.detsim.RunResult;
 import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.plan.Printing;
 import dev.detsim.core.plan.Sample;
+import dev.detsim.runner.jvm.ForkedClocks;
 import dev.detsim.runner.jvm.Forks;
 import dev.detsim.runner.jvm.SeedProcesses;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.sweep.FailureKind;
+import dev.detsim.runner.sweep.RealClocks;
 import dev.detsim.runner.sweep.SeedRunner;
 import dev.detsim.runner.sweep.SweepPlan;
 import dev.detsim.runner.sweep.SweepResult;
@@ -30,6 +32,8 @@ public final class InputShrinker {
 
     private final Trial trial;
     private final SeedRunner runner;
+    private final RealClocks clocks;
+    /** The CPU time at which the search ends, in nanoseconds. */
     private final long deadline;
     private RunResult smallest;
     private Sample sample;
@@ -38,12 +42,13 @@ public final class InputShrinker {
     public record Result(Trial trial, SweepResult sweep) {
     }
 
-    private InputShrinker(Trial trial, SeedRunner runner, RunResult failed) {
+    private InputShrinker(Trial trial, SeedRunner runner, RealClocks clocks, RunResult failed) {
         this.trial = trial;
         this.runner = runner;
+        this.clocks = clocks;
         this.smallest = failed;
         this.sample = Sample.of(failed.seed());
-        this.deadline = trial.around().clocks().nanos()
+        this.deadline = clocks.cpuNanos()
                 + Math.min(LONGEST.toNanos(), trial.settings().execution().explain().toNanos());
     }
 
@@ -60,7 +65,9 @@ public final class InputShrinker {
         var forks = trial.forks(jvms);
         try {
             var runner = forks.map(SeedRunner.class::cast).orElse(trial.around().runner());
-            return new InputShrinker(trial, runner, failed.getFirst()).shrink(sweep);
+            var own = trial.around().clocks();
+            var clocks = forks.<RealClocks>map(forked -> new ForkedClocks(own, forked)).orElse(own);
+            return new InputShrinker(trial, runner, clocks, failed.getFirst()).shrink(sweep);
         } finally {
             forks.ifPresent(Forks::close);
         }
@@ -69,7 +76,7 @@ public final class InputShrinker {
     private Result shrink(SweepResult sweep) {
         trial.print("detsim: %s: shrinking the input of seed %d".formatted(trial.subject().spoken(), smallest.seed()));
         if (!search(seedsPerCandidate())) {
-            trial.print("detsim: the time for shrinking the input is used up, so a smaller input may fail too");
+            trial.print("detsim: the CPU time for shrinking the input is used up, so a smaller input may fail too");
         }
         if (sample.skips().isEmpty()) {
             return new Result(trial, sweep);
@@ -109,7 +116,7 @@ public final class InputShrinker {
     }
 
     private boolean hasTime() {
-        return trial.around().clocks().nanos() - deadline < 0;
+        return clocks.cpuNanos() - deadline < 0;
     }
 
     private boolean failsAlike(RunResult run) {

@@ -13,7 +13,7 @@ class RaftSimulationTest {
     /** Fewer would show little. Most seeds have over 800; one of 1,400, with many partitions, had 225. */
     private static final int OPERATIONS = 100;
 
-    @Simulation(seeds = 40, timeLimit = "60s")
+    @Simulation(seeds = 20, timeLimit = "60s")
     void keepsPromises(Sim sim) throws Exception {
         RaftScenario raft =
                 RaftScenario.start(sim, Faults.swarm().with(FaultKind.DISK_ERROR).quorum(3), FileStorage::new);

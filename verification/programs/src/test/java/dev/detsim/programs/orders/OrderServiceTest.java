@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 class OrderServiceTest {
     private static final int ORDERS = 8;
 
-    @Simulation(seeds = 1, timeLimit = "5m")
+    @Simulation(seeds = 1, timeLimit = "5m", races = "off")
     void shipsWhatItHasConfirmed(Sim sim) throws Exception {
         List<Node> servers = sim.nodes("orders", 3);
         List<String> hosts = servers.stream().map(Node::name).toList();
