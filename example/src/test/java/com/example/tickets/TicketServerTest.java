@@ -31,11 +31,11 @@ class TicketServerTest {
         clients.forEach(client -> client.main(() -> takeNumbers(client.name())).start());
         sim.always("no number is given twice", () -> repeated.get() == 0);
 
-        sim.faults(Faults.swarm(), List.of(server, clients.getFirst())); // chosen from the seed
-        Thread.sleep(Duration.ofSeconds(10)); // virtual time
+        sim.faults(Faults.swarm(), List.of(server, clients.get(0))); // chosen from the seed
+        Thread.sleep(10_000); // virtual time
         sim.heal();
         try (var partition = sim.network().partition(List.of(server), clients)) { // lasts until the block ends
-            Thread.sleep(Duration.ofSeconds(2));
+            Thread.sleep(2000);
         }
 
         int before = numbers.size();
@@ -51,7 +51,7 @@ class TicketServerTest {
             } catch (IOException e) {
                 System.out.println(client + " got no answer: " + e.getMessage());
             }
-            Thread.sleep(Duration.ofMillis(100));
+            Thread.sleep(100);
         }
     }
 
