@@ -47,8 +47,8 @@
     <jvm.options>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</jvm.options>
     <!-- For every JVM that runs tests. Modules whose tests run with the agent put it after this. -->
     <argLine>-Xmx2g ${jvm.options}</argLine>
-    <!-- The full proofs run for many minutes: see the profile of the same name. -->
-    <excludedGroups>proof</excludedGroups>
+    <!-- .ci/run runs the slow tests in a second step. The proofs run for hours: see the profile of the same name. -->
+    <excludedGroups>slow,proof</excludedGroups>
     <jacoco.version>0.8.15</jacoco.version>
     <asm.version>9.11.1</asm.version>
     <bytebuddy.version>1.18.17</bytebuddy.version>

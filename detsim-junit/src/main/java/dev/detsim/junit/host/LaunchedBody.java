@@ -29,19 +29,13 @@ import org.opentest4j.TestAbortedException;
 
 /** Runs a {@link LaunchedTest} in a world, or lists its cases. */
 final class LaunchedBody implements HostedBody {
+    /** Starts the message of a run that a condition has disabled. A subclass of the exception would not survive a forked JVM. */
+    static final String DISABLED = "disabled: ";
+
     private final LaunchedTest subject;
     private final Optional<Consumer<TestIdentifier>> listing;
     private final Class<? extends TestEngine> engine;
     private final Map<String, String> variables = new TreeMap<>();
-
-    /** Ends a run in which a condition has disabled the test. */
-    static final class Skipped extends TestAbortedException {
-        private static final long serialVersionUID = 1L;
-
-        Skipped(String reason) {
-            super(reason);
-        }
-    }
 
     /** With a {@code listing}, the body passes each case to it instead of running the case. */
     LaunchedBody(LaunchedTest subject, Optional<Consumer<TestIdentifier>> listing) {
@@ -116,7 +110,7 @@ final class LaunchedBody implements HostedBody {
 
         @Override
         public void executionSkipped(TestIdentifier test, String reason) {
-            aborted = new Skipped(reason);
+            aborted = new TestAbortedException(DISABLED + reason);
             listing.filter(_ -> WorldExtension.isInvocation(test.getUniqueId())).ifPresent(cases -> cases.accept(test));
         }
 

@@ -74,7 +74,9 @@ public final class SimulationHost implements TestHost {
         var skipped = new AtomicReference<Throwable>();
         var outcome = runner().run(subject(test, one), AnnotationDefaults.of(test), tally -> {
             if (tally.seeds() >= SEEDS_TO_SKIP && tally.aborted() == tally.seeds()) {
-                tally.assumption().filter(LaunchedBody.Skipped.class::isInstance).ifPresent(skipped::set);
+                tally.assumption()
+                        .filter(reason -> String.valueOf(reason.getMessage()).startsWith(LaunchedBody.DISABLED))
+                        .ifPresent(skipped::set);
             }
             return skipped.get() != null || isCanceled.getAsBoolean();
         }).whole();

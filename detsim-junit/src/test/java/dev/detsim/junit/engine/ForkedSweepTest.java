@@ -11,12 +11,14 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** Forks that die in the middle of a sweep, for real. */
+@Tag("slow")
 class ForkedSweepTest {
     private static final List<Long> LOST = List.of(5L, 17L, 23L);
 

@@ -8,10 +8,12 @@ import dev.detsim.tests.options.NeedsOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A plan lists the options that shape its run, and runs with them whatever the options of the sweep are. */
+@Tag("slow")
 class PlanOptionsTest {
     private static final String SHARE = "option share " + System.getProperty("detsim.share") + "\n";
 

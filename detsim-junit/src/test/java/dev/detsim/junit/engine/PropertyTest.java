@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ class PropertyTest {
         assertThat(EVENTS).isNotEmpty().allMatch(event -> event.endsWith("outside"));
     }
 
+    @Tag("slow")
     @Test
     void theReportAndTheCorpusReproduceTheShrunkInput(@TempDir Path corpus) {
         platform.options.putAll(Map.of("detsim.explain", "60s", "detsim.corpus", corpus.toString()));

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Programs come to the same in a world as on a plain JVM, and a seed is the same run whether its world is alone in the JVM or
  * one of eight, with each collector. All four JVMs are fresh: in that with eight worlds they meet in what a library does once.
  */
+@Tag("slow")
 class ProgramsTest {
     private static final String ENDING = Program.class.getSimpleName() + ".class";
     /** How many seeds the proof runs. */

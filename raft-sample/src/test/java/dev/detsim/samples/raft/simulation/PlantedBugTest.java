@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Bugs that were put into the servers' storage are found within a thousand seeds, as violations of a promise or a server that
  * cannot start again, and the seed that is printed brings each back in a new JVM: the same step, the same hash.
  */
+@Tag("slow")
 class PlantedBugTest {
     private static final Pattern REPORT = Pattern.compile("""
             seed (\\d+) failed: (.*)

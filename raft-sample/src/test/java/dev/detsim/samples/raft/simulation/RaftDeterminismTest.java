@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A seed is the same run in this JVM and in others, which have another collector and another compiler, run the last seed
  * first and several at once, and compete for their cores.
  */
+@Tag("slow")
 class RaftDeterminismTest {
     /** How many pairs the proof runs: {@code -Draft.pairs}. */
     private static final int PAIRS = Integer.getInteger("raft.pairs", 10_000);

@@ -15,10 +15,12 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A JVM without the agent runs simulations elsewhere, and they are the same runs as with the agent. */
+@Tag("slow")
 class ChildJvmTest {
     private static final List<String> OPTIONS =
             List.of("-ea", "-Dshop=café", "-Ddetsim.date=2028-02-29", "-Dstdout.encoding=UTF-8");

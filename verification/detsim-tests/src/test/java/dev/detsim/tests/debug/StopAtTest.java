@@ -16,12 +16,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** A run waits at a step for the debugger of the JDK, and goes on as if nothing had been. */
+@Tag("slow")
 class StopAtTest {
     private static final Pattern PORT = Pattern.compile("-attach localhost:(\\d+)");
 

@@ -21,6 +21,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Events;
 
 /** The lessons of the example, and what their page shows of them. */
+@Tag("slow")
 class LessonsTest {
     static final List<String> LESSONS =
             List.of("Lesson1Seed", "Lesson2Node", "Lesson3Fault", "Lesson4Disk", "Lesson5Plan");

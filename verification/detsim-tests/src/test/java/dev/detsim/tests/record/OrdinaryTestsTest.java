@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** A failure that threads alone decide also becomes an ordinary test, which fails where there is no detsim. */
+@Tag("slow")
 class OrdinaryTestsTest {
     private static final Pattern DETSIM = Pattern.compile("detsim-(api|core|net|fs|natives|runner|junit|check|agent)");
     private static final String SHELF = "verification/detsim-tests/src/test/java/dev/detsim/tests/record/Shelf.java";

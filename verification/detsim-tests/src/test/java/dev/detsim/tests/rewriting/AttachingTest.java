@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Simulations find races in a JVM that was started without the agent, also in classes that were loaded before it. */
+@Tag("slow")
 class AttachingTest {
     private static final String CLASS_PATH = System.getProperty("java.class.path");
 

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Classes as the last JVM has rewritten them do what those do that are rewritten now. */
+@Tag("slow")
 class CacheTest {
     @TempDir
     private Path directory;

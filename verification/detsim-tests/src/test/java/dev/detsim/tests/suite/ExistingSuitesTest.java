@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the page on existing suites shows is what happens to the suite that it speaks of. */
+@Tag("slow")
 class ExistingSuitesTest {
     private static final String PAGE = "docs/getting-started/find-a-flaky-test.md";
     private static final String COMMAND = "-Ddetsim.command=mvn dev.detsim:detsim-maven-plugin:test";

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.platform.engine.DiscoverySelector;
 
 /** Ordinary tests that fail now and then are found, and told from those that always fail. */
+@Tag("slow")
 class HuntTest {
     @Test
     void listsWhatFailsNowAndThen() {

@@ -17,6 +17,7 @@ import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherFactory;
 
 /** Ordinary Jupiter classes have the same tree and the same verdicts in worlds as on a plain JVM. */
+@Tag("slow")
 class SuiteTwinTest {
     private static final String DYNAMIC = "[engine:junit-jupiter]/[class:" + Features.Dynamic.class.getName() + "]/";
     /** What a report says of a failure is tested elsewhere, and each other JVM for it takes seconds. */

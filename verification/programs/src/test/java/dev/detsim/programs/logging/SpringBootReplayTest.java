@@ -8,11 +8,13 @@ import dev.detsim.Sim;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringApplication;
 
 /** Spring Boot resets and reconfigures Logback when it starts. Two nodes that start at once replay exactly and keep their logs. */
+@Tag("slow")
 class SpringBootReplayTest {
     /** An application without beans. */
     static class Application {

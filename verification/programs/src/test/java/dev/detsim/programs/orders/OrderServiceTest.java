@@ -9,11 +9,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 
 /**
  * What the service has confirmed is shipped, whatever fails meanwhile. Power stays on, since H2 does not force to the disk what it
  * confirms. With {@code -Ddetsim.check=all -Ddetsim.seeds=200} no seed may differ in another JVM.
  */
+@Tag("slow")
 class OrderServiceTest {
     private static final int ORDERS = 8;
 

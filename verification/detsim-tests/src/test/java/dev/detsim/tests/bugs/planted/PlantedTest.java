@@ -23,6 +23,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
  * Each mistake is found with the settings that everybody has, its report names the cause, and the plan that it leaves has few events and fails
  * each time.
  */
+@Tag("slow")
 class PlantedTest {
     private static final int MOST_EVENTS = 8;
     private static final int TIMES = 10;

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nothing that processes share can be changed. */
+@Tag("slow")
 class AuditTest {
     private static final String HERE = "dev.detsim.tests.statics.audit.planted.";
     private static final String MUTABLES = HERE + "Mutables";
