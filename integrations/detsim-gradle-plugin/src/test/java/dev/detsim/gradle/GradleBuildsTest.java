@@ -31,13 +31,14 @@ class GradleBuildsTest {
         return Stream.of(System.getProperty("gradles", "gradle").split(","));
     }
 
-    /** As users do it, in a local repository of its own. */
+    /** As users do it, in a local repository of its own. It builds a copy, because other modules are being tested meanwhile. */
     @BeforeAll
-    static void installDetsim() throws IOException {
+    static void installDetsim(@TempDir Path copy) throws IOException {
         assumeTrue(System.getProperty("gradles") != null || Shell.isThere("gradle"),
                 () -> Shell.say("No Gradle was tried: none is on the path, and -Dgradles=… names none."));
         assertThat(new Shell(MODULE.getParent().getParent())
-                .run("mvn -B -Pinstall -Dmaven.javadoc.skip=true '-Dmaven.repo.local=" + REPOSITORY + "'"))
+                .run("tar -c --exclude=target --exclude=.git . | tar -x -C '" + copy + "' && cd '" + copy + "'"
+                        + " && mvn -B -Pinstall -Dmaven.javadoc.skip=true '-Dmaven.repo.local=" + REPOSITORY + "'"))
                 .contains("BUILD SUCCESS");
     }
 
