@@ -141,7 +141,7 @@ final class ChildProcess implements SeedProcess {
                 reader.join(LOOK);
             }
             end.complete(lastWords + ExitStatus.spoken(status) + last);
-        } catch (InterruptedException | IOException unexpected) {
+        } catch (InterruptedException | IOException | LinkageError unexpected) {
             end.completeExceptionally(unexpected);
         }
     }
