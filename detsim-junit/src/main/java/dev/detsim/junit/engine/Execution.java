@@ -79,7 +79,7 @@ final class Execution {
             if (cases.isEmpty()) {
                 tests.run(TestHost.Case.whole(reference), this::isCanceled);
             }
-            cases.stream().filter(simulation::isSelected).forEach(one -> {
+            simulation.selected(cases).forEach(one -> {
                 var invocation = simulation.add(one);
                 listener.dynamicTestRegistered(invocation);
                 report(invocation, () -> tests.run(one, this::isCanceled));

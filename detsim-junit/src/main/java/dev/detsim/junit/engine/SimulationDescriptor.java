@@ -3,8 +3,10 @@ package dev.detsim.junit.engine;
 import dev.detsim.runner.launch.TestHost;
 import java.lang.reflect.AnnotatedElement;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.platform.engine.TestDescriptor;
@@ -41,8 +43,15 @@ final class SimulationDescriptor extends AbstractTestDescriptor {
         selectedCases.addAll(numbers);
     }
 
-    boolean isSelected(TestHost.Case one) {
-        return areAllSelected || selectedCases.contains(one.number());
+    /** Returns the selected ones of all cases. Throws if a selected number is not among them, because nothing would be tested. */
+    List<TestHost.Case> selected(List<TestHost.Case> all) {
+        var missing = new TreeSet<>(selectedCases);
+        all.forEach(one -> missing.remove(one.number()));
+        if (!all.isEmpty() && !missing.isEmpty()) {
+            throw new IllegalArgumentException("%s has no invocation %s: expected a number from 1 to %d"
+                    .formatted(getDisplayName(), missing, all.get(all.size() - 1).number()));
+        }
+        return all.stream().filter(one -> areAllSelected || selectedCases.contains(one.number())).toList();
     }
 
     /** Adds the test for one case. */

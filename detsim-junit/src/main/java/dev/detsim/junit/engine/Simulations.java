@@ -5,6 +5,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ReflectionSupport;
 
@@ -30,7 +31,7 @@ public final class Simulations {
                 HierarchyTraversalMode.TOP_DOWN);
         var misplaced = lineage(owner.type()).flatMap(type -> Stream.of(type.getDeclaredMethods()))
                 .filter(method -> (method.getModifiers() & CANNOT_RUN) != 0 && !method.isBridge()
-                        && method.isAnnotationPresent(Simulation.class));
+                        && AnnotationSupport.isAnnotated(method, Simulation.class));
         return Stream.concat(runnable.stream(), misplaced).map(method -> new SimulatedTest(owner, method));
     }
 

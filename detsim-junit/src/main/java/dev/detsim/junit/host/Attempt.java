@@ -20,7 +20,7 @@ final class Attempt {
         }
     }
 
-    private void add(Throwable thrown) {
+    void add(Throwable thrown) {
         if (failure == null) {
             failure = thrown;
         } else if (failure != thrown) {

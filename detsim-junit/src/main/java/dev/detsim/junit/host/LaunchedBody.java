@@ -117,15 +117,17 @@ final class LaunchedBody implements HostedBody {
         @Override
         public void executionFinished(TestIdentifier test, TestExecutionResult result) {
             hasMethod |= test.getSource().filter(MethodSource.class::isInstance).isPresent();
+            if (result.getStatus() == TestExecutionResult.Status.SUCCESSFUL) {
+                hasPassed |= test.isTest();
+                return;
+            }
             var thrown =
                     result.getThrowable().orElseGet(() -> new AssertionError(test.getDisplayName() + ": " + result));
-            switch (result.getStatus()) {
-                case SUCCESSFUL -> hasPassed |= test.isTest();
-                case ABORTED -> aborted = thrown instanceof TestAbortedException known ? known
+            if (result.getStatus() == TestExecutionResult.Status.FAILED) {
+                failures.add(thrown);
+            } else {
+                aborted = thrown instanceof TestAbortedException known ? known
                         : new TestAbortedException(thrown.getMessage(), thrown);
-                case FAILED -> failures.run(() -> {
-                    throw thrown;
-                });
             }
         }
 

@@ -65,6 +65,12 @@ class JupiterTest {
     }
 
     @Test
+    void selectingAnInvocationThatDoesNotExistFails() {
+        assertThat(platform.run(selectIteration(method(JupiterSamples.Parameterized.class, "sells"), 7))).asString()
+                .contains("FAILED");
+    }
+
+    @Test
     void repetitionsCanBeSelectedByTheirIds() {
         var ended = platform.run(method(JupiterSamples.Parameterized.class, "repeats"));
         assertThat(EVENTS).containsExactly("repetition 1", "repetition 1", "repetition 2", "repetition 2");

@@ -6,7 +6,6 @@ import dev.detsim.runner.option.Knob;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Setting;
 import dev.detsim.runner.option.Settings;
-import dev.detsim.runner.report.Failure.Again;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -51,11 +50,6 @@ public final class FailureReport {
             error.setStackTrace(cause.getStackTrace());
         }
         return error;
-    }
-
-    /** What the runs depend on besides their seeds. */
-    public Fingerprint fingerprint() {
-        return fingerprint;
     }
 
     /** The report for machines. */

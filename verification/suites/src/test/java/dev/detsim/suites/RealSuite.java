@@ -28,6 +28,11 @@ record RealSuite(String name, String classes) {
             new RealSuite("ratis-test",
                     ".*[.]simulation[.]Test(LeaderElection|RetryCache|GroupInfo|ServerPauseResume|RaftSnapshot).*"));
 
+    /** Returns whether its tests depend on real timeouts, so that one of them can fail on a plain JVM even on an idle machine. */
+    boolean isFlakyInRealTime() {
+        return name.equals("ratis-test");
+    }
+
     /** The top-level classes, in the order of their names. */
     List<String> types() throws IOException {
         try (var jar = new JarFile(jar())) {

@@ -40,7 +40,11 @@ class RealSuitesTest {
         write("| %s | %d | %d | %d s | %d s |".formatted(suite, plain.verdicts().size(), others.size(),
                 plain.time().toSeconds(), worlds.time().toSeconds()), others);
         assertThat(worlds.verdicts()).hasSameSizeAs(plain.verdicts());
-        assertThat(others).hasSizeLessThanOrEqualTo(plain.verdicts().size() / 100);
+        if (suite.isFlakyInRealTime()) {
+            assertThat(worlds.verdicts()).allMatch(verdict -> verdict.startsWith("SUCCESSFUL "));
+        } else {
+            assertThat(others).hasSizeLessThanOrEqualTo(plain.verdicts().size() / 100);
+        }
     }
 
     /** In a JVM that has run nothing before. */
