@@ -74,7 +74,6 @@ final class DetsimVirtualThreadNestmate extends DetsimVirtualThreads {
         } else if (from == VirtualThread.UNBLOCKED) {
             U.putIntRelease(v, VirtualThread.STATE, VirtualThread.RUNNING);
             v.cancelTimeoutTask();
-            v.blockPermit = false;
         } else if (from == VirtualThread.YIELDED || from == VirtualThread.STARTED) {
             U.putIntRelease(v, VirtualThread.STATE, VirtualThread.RUNNING);
         } else {
@@ -84,6 +83,9 @@ final class DetsimVirtualThreadNestmate extends DetsimVirtualThreads {
     }
 
     private static void enter(DetsimCarrier carrier, DetsimContinuation c) {
+        // If a thread outside the world frees a monitor just as this one acquires it, the VM unblocks this one needlessly. The permit
+        // would end its next wait for a monitor early, at a moment that no seed decides.
+        c.vehicle.blockPermit = false;
         carrier.current = c;
         carrier.inside = carrier.home;
         U.putInt(carrier, PROBE, c.probe);
@@ -159,12 +161,7 @@ final class DetsimVirtualThreadNestmate extends DetsimVirtualThreads {
             }
         } else if (s == VirtualThread.BLOCKING) {
             v.state = VirtualThread.BLOCKED;
-            if (v.blockPermit) {
-                v.state = VirtualThread.UNBLOCKED;
-                c.world.ready(c);
-            } else {
-                c.world.blocked(c);
-            }
+            c.world.blocked(c);
         } else {
             v.afterYield();
             reportMonitor(c, v);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import dev.detsim.RunResult;
 import dev.detsim.Sim;
 import dev.detsim.SimBody;
+import dev.detsim.Simulator;
 import dev.detsim.StuckError;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.run.Worlds;
@@ -24,6 +25,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,6 +76,30 @@ class ForeignLockTest {
     @Test
     void aMonitorHeldOutsideLeavesNoTrace() throws Exception {
         assertNoTrace(this::underMonitor);
+    }
+
+    /** The VM leaves such a permit if a thread outside the world frees a monitor just as a simulated thread acquires it. */
+    @Test
+    void aLeftOverUnblockPermitLeavesNoTrace() throws Exception {
+        var permit = Class.forName("java.lang.VirtualThread").getDeclaredField("blockPermit");
+        permit.setAccessible(true);
+        LongFunction<SimBody> contends = permits -> _ -> {
+            var guard = new Object();
+            var blocked = Thread.ofVirtual().unstarted(() -> {
+                synchronized (guard) {
+                    guard.notifyAll();
+                }
+            });
+            permit.setBoolean(blocked, permits > 0);
+            synchronized (guard) {
+                blocked.start();
+                Thread.sleep(100);
+            }
+            blocked.join();
+        };
+
+        assertThat(Simulator.seed(0).result(contends.apply(1)).hash())
+                .isEqualTo(Simulator.seed(0).result(contends.apply(0)).hash());
     }
 
     /** In the step that waits, others may have become free to go on: they still do so after it. */
