@@ -39,5 +39,10 @@ public enum FaultKind {
     /** All connections of a node are reset, though both ends live, as by a firewall that has forgotten them. */
     RESET,
     /** The same, but only those hear of it who are connected with the node; it does itself when it sends next. */
-    RESET_ONE_WAY
+    RESET_ONE_WAY,
+    /**
+     * One connection of a node goes silent for good, while new connections work: see {@link Traffic#silence}. Only a timeout or a
+     * heartbeat can detect this.
+     */
+    SILENT_CONNECTION
 }

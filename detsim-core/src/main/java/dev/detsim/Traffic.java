@@ -63,6 +63,14 @@ public interface Traffic {
      */
     int reset();
 
+    /**
+     * Makes the TCP connections of these packets silent for good, as a NAT device does that has dropped their entries. Nothing arrives in
+     * either direction, and neither end is told. New connections work. Healing the network does not bring the old ones back.
+     *
+     * @return the number of connections that went silent
+     */
+    int silence();
+
     /** A rule of one's own: it is asked for each packet that sets out, and must neither wait nor draw. */
     Fault rule(Function<Packet, Verdict> rule);
 }

@@ -1,12 +1,19 @@
 package java.lang;
 
+import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 
 /**
  * Scheduling points before accesses that other threads can see: called from rewritten code of the application. A thread is granted
  * a number of accesses, and the world is asked when they are used up, so that all others cost a subtraction.
+ *
+ * <p>
+ * Each hook takes its site: a constant that identifies the instruction, and that is the same in every JVM.
  */
 public final class DetsimAccessPoints {
+    /** The bit that is set in a site of a library, and clear in a site of the project's own classes. */
+    public static final int IN_LIBRARY = 1;
+
     /** Which accesses are points in this JVM, in a word. Set by the agent. */
     public static volatile String level = "off";
 
@@ -19,30 +26,33 @@ public final class DetsimAccessPoints {
     /** As many calls as it takes until they are compiled with counters. */
     private static final int WARM = 20_000;
 
+    /** The site of all points inside JDK methods. */
+    private static final int WITHIN_JDK = 2;
+
     private DetsimAccessPoints() {
     }
 
     /** Before an access to a field or an array, before a monitor is entered, and before calls of what threads share. */
     @ForceInline
-    public static void access() {
-        if (DetsimMode.active != 0 && isUsedUp()) {
-            ask(true);
+    public static void access(int site) {
+        if (DetsimMode.active != 0 && isDue(site)) {
+            ask(site, true);
         }
     }
 
     /** Before a call on an object that threads may share, such as a {@code Map}: it is a point if the object is made for that. */
     @ForceInline
-    public static void call(Object target) {
-        if (DetsimMode.active != 0 && isUsedUp()) {
-            ask(isShared(target));
+    public static void call(Object target, int site) {
+        if (DetsimMode.active != 0 && isDue(site)) {
+            ask(site, isShared(target));
         }
     }
 
-    /** Before an access to plain memory in the project's own classes: it is a point in some worlds. */
+    /** Before an access to plain memory: it is a point in some worlds. */
     @ForceInline
-    public static void plain() {
+    public static void plain(int site) {
         if (plainWorlds != 0) {
-            count();
+            count(site);
         }
     }
 
@@ -53,92 +63,106 @@ public final class DetsimAccessPoints {
     public static void warmUp() {
         for (int i = 0; i < WARM; i++) {
             plainWorlds = i % 8 / 7;
-            plain();
-            plainCall(null);
-            ownCall(null);
-            DetsimCallPoints.plain();
-            DetsimCallPoints.plainCall(null);
+            plain(0);
+            plainCall(null, 0);
+            ownCall(null, 0);
+            DetsimCallPoints.plain(0);
+            DetsimCallPoints.plainCall(null, 0);
             DetsimPlainHooks.adds(null, null, null, 0);
             DetsimPlainHooks.puts(null, 0, null, null, null);
         }
         plainWorlds = 0;
     }
 
-    private static void count() {
-        DetsimContinuation thread = inPlainWorld();
-        if (thread != null && --thread.accesses < 0) {
+    @DontInline
+    private static void count(int site) {
+        DetsimContinuation thread = inPlainWorld(site);
+        if (thread != null && thread.isDue(site)) {
             askForPlain();
         }
     }
 
-    /** The calling thread if it is in a world with points in plain memory, else null. */
-    private static DetsimContinuation inPlainWorld() {
-        return Thread.currentCarrierThread() instanceof DetsimCarrier c && c.inside != null && c.inside.hasPlainPoints
-                ? c.current : null;
+    /** The calling thread if it is in a world where this site's plain memory has points, else null. */
+    private static DetsimContinuation inPlainWorld(int site) {
+        return Thread.currentCarrierThread() instanceof DetsimCarrier c && c.inside != null
+                && c.inside.hasPlainPointsAt(site) ? c.current : null;
     }
 
     /**
-     * Before a call in the project's own classes on an object that is made for one thread, such as an {@code ArrayList}: in some worlds it is
-     * a point, and others may run within the call, too.
+     * Before a call on an object that is made for one thread, such as an {@code ArrayList}: in some worlds it is a point, and others may run
+     * within the call, too.
      */
     @ForceInline
-    public static void plainCall(Object target) {
+    public static void plainCall(Object target, int site) {
         if (plainWorlds != 0) {
-            enter(target);
-            count();
+            enter(target, site);
         }
     }
 
-    private static void enter(Object target) {
-        DetsimContinuation thread = inPlainWorld();
+    @DontInline
+    private static void enter(Object target, int site) {
+        DetsimContinuation thread = inPlainWorld(site);
         if (thread != null) {
             thread.called = target;
+            count(site);
         }
     }
 
-    /** In the middle of a method of the JDK that changes a plain object: others may run if the project's own code has called it. */
+    /** In the middle of a method of the JDK that changes a plain object: others may run if code with plain-memory points has called it. */
     static void within(Object changed) {
-        DetsimContinuation thread = inPlainWorld();
+        DetsimContinuation thread = inPlainWorld(WITHIN_JDK);
         if (thread != null && thread.called == changed) {
-            count();
+            count(WITHIN_JDK);
         }
     }
 
-    /** The same as {@link #call} in the project's own classes, where the object may be a plain one. */
+    /** The same as {@link #call} in code with plain-memory points, where the object may be a plain one. */
     @ForceInline
-    public static void ownCall(Object target) {
+    public static void ownCall(Object target, int site) {
         if (DetsimMode.active != 0 && Thread.currentCarrierThread() instanceof DetsimCarrier c && c.inside != null
                 && c.current != null) {
-            if (c.inside.hasPlainPoints) {
+            boolean isPlain = c.inside.hasPlainPointsAt(site);
+            if (isPlain) {
                 c.current.called = target;
             }
-            if (--c.current.accesses < 0) {
-                askForOwn(target, c.inside.hasPlainPoints);
+            if (c.current.isDue(site)) {
+                askForOwn(target, site, isPlain);
             }
         }
     }
 
-    private static void askForOwn(Object target, boolean isPlainWorld) {
+    /**
+     * Called before a thread initialises a class. If it is already initialising another class, it may be preempted here, which exposes
+     * initialisers that wait for each other.
+     */
+    static void beforeInitializing(Class<?> type) {
+        if (DetsimMode.active != 0 && Thread.currentCarrierThread() instanceof DetsimCarrier c && c.inside != null
+                && c.inside.hasInitializerPoints && c.current != null && c.current.pins > 0) {
+            access(type.getName().hashCode());
+        }
+    }
+
+    private static void askForOwn(Object target, int site, boolean isPlainWorld) {
         boolean isShared = isShared(target);
         if (isPlainWorld && !isShared) {
             askForPlain();
         } else {
-            ask(isShared);
+            ask(site, isShared);
         }
     }
 
-    private static boolean isUsedUp() {
+    private static boolean isDue(int site) {
         return Thread.currentCarrierThread() instanceof DetsimCarrier c && c.inside != null && c.current != null
-                && --c.current.accesses < 0;
+                && c.current.isDue(site);
     }
 
     /** A dead thread only gives its locks back, unless it is in a loop. */
-    private static void ask(boolean isSeen) {
+    private static void ask(int site, boolean isSeen) {
         DetsimCarrier c = DetsimCarrier.current();
         if (c.current.dead) {
             c.inside.spun();
         } else {
-            c.inside.access(isSeen);
+            c.inside.access(site, isSeen);
         }
     }
 

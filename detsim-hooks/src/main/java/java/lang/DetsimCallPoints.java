@@ -9,7 +9,7 @@ import jdk.internal.vm.annotation.ForceInline;
  * budget of accesses, but only in worlds with {@link DetsimWorld#hasCallPoints}. A call on an object without shared state does not count.
  *
  * <p>
- * Hooks whose names begin with {@code own} or {@code plain} are for the project's own classes, and those that begin with {@code memory}
+ * Hooks whose names begin with {@code own} or {@code plain} are for code whose plain memory has points in some worlds, and those that begin with {@code memory}
  * are for the classes that {@code detsim.memory} names.
  */
 public final class DetsimCallPoints {
@@ -23,110 +23,110 @@ public final class DetsimCallPoints {
 
     /** Called before a call that is a point under every seed. */
     @ForceInline
-    public static void shared() {
+    public static void shared(int site) {
         if (DetsimMode.active != 0 && running() != null) {
-            DetsimAccessPoints.access();
+            DetsimAccessPoints.access(site);
         }
     }
 
     /** Called before a call on a thread-safe object that is usually made for each byte or element. */
     @ForceInline
-    public static void frequent() {
+    public static void frequent(int site) {
         if (DetsimMode.active != 0) {
-            countFrequent(running());
+            countFrequent(running(), site);
         }
     }
 
     /** Called before a call that accesses plain memory through its arguments, such as {@code System.arraycopy}. */
     @ForceInline
-    public static void plain() {
+    public static void plain(int site) {
         if (DetsimAccessPoints.plainWorlds != 0 && running() != null) {
-            DetsimAccessPoints.plain();
+            DetsimAccessPoints.plain(site);
         }
     }
 
     /** Called before a call through a JDK type that is not thread-safe. */
     @ForceInline
-    public static void plainCall(Object target) {
+    public static void plainCall(Object target, int site) {
         if (DetsimAccessPoints.plainWorlds != 0) {
-            countInPlainWorld(target);
+            countInPlainWorld(target, site);
         }
     }
 
     /** Called before a call that is a point if the object is thread-safe. */
     @ForceInline
-    public static void call(Object target) {
+    public static void call(Object target, int site) {
         if (DetsimMode.active != 0) {
-            count(target);
+            count(target, site);
         }
     }
 
     /** Like {@link #call}, but any mutable JDK object counts in worlds with points in plain memory. */
     @ForceInline
-    public static void ownCall(Object target) {
-        if (DetsimMode.active != 0 && count(target) == DetsimObjectKinds.PLAIN) {
-            DetsimAccessPoints.plainCall(target);
+    public static void ownCall(Object target, int site) {
+        if (DetsimMode.active != 0 && count(target, site) == DetsimObjectKinds.PLAIN) {
+            DetsimAccessPoints.plainCall(target, site);
         }
     }
 
     /** Like {@link #call}, but any mutable JDK object counts in all worlds. */
     @ForceInline
-    public static void memoryCall(Object target) {
-        if (DetsimMode.active != 0 && count(target) == DetsimObjectKinds.PLAIN) {
-            DetsimAccessPoints.access();
+    public static void memoryCall(Object target, int site) {
+        if (DetsimMode.active != 0 && count(target, site) == DetsimObjectKinds.PLAIN) {
+            DetsimAccessPoints.access(site);
         }
     }
 
     /** {@link #call} for a method that an application interface declares. */
     @ForceInline
-    public static void interfaceCall(Object target) {
+    public static void interfaceCall(Object target, int site) {
         if (target instanceof DetsimInheritedCalls) {
-            call(target);
+            call(target, site);
         }
     }
 
     /** {@link #ownCall} for a method that an application interface declares. */
     @ForceInline
-    public static void ownInterfaceCall(Object target) {
+    public static void ownInterfaceCall(Object target, int site) {
         if (target instanceof DetsimInheritedCalls) {
-            ownCall(target);
+            ownCall(target, site);
         }
     }
 
     /** {@link #memoryCall} for a method that an application interface declares. */
     @ForceInline
-    public static void memoryInterfaceCall(Object target) {
+    public static void memoryInterfaceCall(Object target, int site) {
         if (target instanceof DetsimInheritedCalls) {
-            memoryCall(target);
+            memoryCall(target, site);
         }
     }
 
     @DontInline
-    private static void countInPlainWorld(Object target) {
+    private static void countInPlainWorld(Object target, int site) {
         DetsimContinuation thread = running();
-        if (thread != null && thread.world.hasPlainPoints) {
-            ownCall(target);
+        if (thread != null && thread.world.hasPlainPointsAt(site)) {
+            ownCall(target, site);
         }
     }
 
     /** Counts a call on a thread-safe object. Returns the object's kind, or {@code NONE} if the calling thread has no such points. */
     @DontInline
-    private static int count(Object target) {
+    private static int count(Object target, int site) {
         DetsimContinuation thread = running();
         int kind = thread == null ? DetsimObjectKinds.NONE : DetsimObjectKinds.of(target);
         if (kind == DetsimObjectKinds.THREAD_SAFE) {
-            DetsimAccessPoints.access();
+            DetsimAccessPoints.access(site);
         } else if (kind == DetsimObjectKinds.FREQUENT) {
-            countFrequent(thread);
+            countFrequent(thread, site);
         }
         return kind;
     }
 
     /** Calls in an initialiser that only the first world runs must not shift the count of later calls. */
-    private static void countFrequent(@Nullable DetsimContinuation thread) {
+    private static void countFrequent(@Nullable DetsimContinuation thread, int site) {
         if (thread != null && thread.accesses < UNLIMITED
                 && (thread.world.hasPlainPoints || ++thread.frequentCalls % FREQUENT_CALLS == 0)) {
-            DetsimAccessPoints.access();
+            DetsimAccessPoints.access(site);
         }
     }
 

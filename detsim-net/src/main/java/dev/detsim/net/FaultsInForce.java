@@ -4,6 +4,8 @@ import dev.detsim.Fault;
 import dev.detsim.Node;
 import dev.detsim.Packet;
 import dev.detsim.core.driver.DriverContext;
+import dev.detsim.core.driver.Host;
+import dev.detsim.core.random.Draws;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Payload.FaultChange;
 import dev.detsim.core.trace.Payload.FaultChange.Cut;
@@ -12,6 +14,8 @@ import dev.detsim.net.model.Network;
 import dev.detsim.net.model.rule.Hold;
 import dev.detsim.net.model.rule.Journey;
 import dev.detsim.net.model.rule.Rule;
+import dev.detsim.net.model.tcp.Endpoint;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
@@ -21,15 +25,19 @@ import java.util.function.Predicate;
 
 /** The faults of a network: what a test has asked for, as rules, until it is closed. */
 final class FaultsInForce {
+    private static final String SILENT = "silent-connection";
+
     final DriverContext context;
     private final Network network;
     private final OpenSockets sockets;
+    private final Draws victims;
     private final List<Fault> faults = new ArrayList<>();
 
     FaultsInForce(DriverContext context, Network network, OpenSockets sockets) {
         this.context = context;
         this.network = network;
         this.sockets = sockets;
+        victims = context.draws("silent connections");
     }
 
     /** Puts a rule in force; {@code description} tells the story of the run, and {@code cut} names the nodes that it separates. */
@@ -63,6 +71,30 @@ final class FaultsInForce {
             context.effective(kind);
         }
         return ends;
+    }
+
+    /** Silences up to {@code most} of the connections that carry {@code picked} packets, and returns how many. */
+    int silence(Predicate<Journey> picked, int most) {
+        context.fold(Kind.FAULT, SILENT.hashCode());
+        int silenced = 0;
+        List<Endpoint> ends = new ArrayList<>(sockets.carrying(picked));
+        while (silenced < most && !ends.isEmpty()) {
+            Endpoint end = ends.remove(victims.below(ends.size()));
+            // The other end of the same connection may have come first.
+            if (end.carries(context.now(), picked)) {
+                end.silence();
+                silenced++;
+                context.effective(SILENT);
+                context.event(Kind.FAULT, () -> "the connection between " + name(end.local()) + " and "
+                        + name(end.remote()) + " goes silent for good");
+            }
+        }
+        return silenced;
+    }
+
+    private String name(InetSocketAddress socket) {
+        Host host = context.hostAt(socket.getAddress());
+        return (host == null ? socket.getAddress().getHostAddress() : host.name()) + ":" + socket.getPort();
     }
 
     /** Ends all. */

@@ -141,6 +141,11 @@ class PickedTraffic implements Traffic {
     }
 
     @Override
+    public int silence() {
+        return faults.silence(picked, Integer.MAX_VALUE);
+    }
+
+    @Override
     public Fault rule(Function<Packet, Verdict> rule) {
         requireNonNull(rule, "rule [null]: expected a function");
         return install(new Rule.Own(packet -> judge(rule, packet)), "custom rule for");

@@ -160,6 +160,12 @@ public final class SimulatedNetwork extends PickedTraffic implements NetworkDriv
     }
 
     @Override
+    public void silenceOne(Node node) {
+        int number = faults.number(node);
+        faults.silence(packet -> packet.from() == number, 1);
+    }
+
+    @Override
     public void address(Node node, String literal) {
         sockets.address(faults.context.hostOf(node), literal);
     }

@@ -10,6 +10,8 @@ public enum AccessLevel {
     KEPT("="),
     /** All memory, but what is plain only in the worlds that have points there: for the project's own classes. */
     OWN("~"),
+    /** For a library's method that threads are likely to share: like {@link #OWN}, but in fewer worlds and without array elements. */
+    LIBRARY("/"),
     /** All memory in all worlds: plain fields, elements of arrays and ordinary collections, too. */
     MEMORY("+");
 

@@ -5,6 +5,7 @@ import java.util.function.ToIntFunction;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
@@ -19,14 +20,16 @@ public final class AccessPoints {
     private final ToIntFunction<FieldInsnNode> modifiers;
     private final PlainMemory memory;
     private final HookCode code;
+    private final SiteIds sites;
 
     /**
      * The points of a method; {@code modifiers} tells those of the field that an instruction means, 0 if it is unknown, and
      * {@code isProbe} what was put there to measure coverage.
      */
-    public AccessPoints(MethodNode method, AccessLevel level, ToIntFunction<FieldInsnNode> modifiers,
+    public AccessPoints(MethodNode method, AccessLevel level, SiteIds sites, ToIntFunction<FieldInsnNode> modifiers,
             Predicate<AbstractInsnNode> isProbe) {
         this.method = method;
+        this.sites = sites;
         this.modifiers = modifiers;
         memory = new PlainMemory(method, level, isProbe);
         code = new HookCode(method);
@@ -76,11 +79,11 @@ public final class AccessPoints {
             access(call, SHARED);
         } else if (call.getOpcode() != Opcodes.INVOKESTATIC) {
             code.underArguments(call, false,
-                    new MethodInsnNode(Opcodes.INVOKESTATIC, HOOKS, hook, "(Ljava/lang/Object;)V", false));
+                    new MethodInsnNode(Opcodes.INVOKESTATIC, HOOKS, hook, "(Ljava/lang/Object;I)V", false), sites.next(call));
         }
     }
 
     private void access(AbstractInsnNode place, String hook) {
-        code.before(place, new MethodInsnNode(Opcodes.INVOKESTATIC, HOOKS, hook, "()V", false));
+        code.before(place, new LdcInsnNode(sites.next(place)), new MethodInsnNode(Opcodes.INVOKESTATIC, HOOKS, hook, "(I)V", false));
     }
 }

@@ -6,6 +6,7 @@ import java.util.function.Function;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
@@ -22,6 +23,7 @@ public final class CallPoints {
     private final Function<MethodInsnNode, Callee> callees;
     private final HookCode code;
     private final Scope scope;
+    private final SiteIds sites;
 
     /** The seeds under which objects that are not thread-safe have points, and the hooks that implement this. */
     private enum Scope {
@@ -38,11 +40,12 @@ public final class CallPoints {
     }
 
     /** Prepares the points of a method, whose calls {@code callees} resolves. */
-    public CallPoints(MethodNode method, AccessLevel level, Function<MethodInsnNode, Callee> callees) {
+    public CallPoints(MethodNode method, AccessLevel level, SiteIds sites, Function<MethodInsnNode, Callee> callees) {
         this.method = method;
+        this.sites = sites;
         this.callees = callees;
         scope = level == AccessLevel.MEMORY ? Scope.ALL_SEEDS
-                : level == AccessLevel.OWN ? Scope.SOME_SEEDS : Scope.NO_SEEDS;
+                : level == AccessLevel.OWN || level == AccessLevel.LIBRARY ? Scope.SOME_SEEDS : Scope.NO_SEEDS;
         code = new HookCode(method);
     }
 
@@ -111,18 +114,18 @@ public final class CallPoints {
         Type[] parameters = Type.getArgumentTypes(call.desc);
         for (int i = 0; i < parameters.length; i++) {
             if (parameters[i].getSort() == Type.OBJECT && COLLECTIONS.contains(parameters[i].getInternalName())) {
-                code.withArgument(call, i, hook(scope.call, "(Ljava/lang/Object;)V"));
+                code.withArgument(call, i, hook(scope.call, "(Ljava/lang/Object;I)V"), sites.next(call));
                 return;
             }
         }
     }
 
     private void onReceiver(MethodInsnNode call, String hook) {
-        code.underArguments(call, false, hook(hook, "(Ljava/lang/Object;)V"));
+        code.underArguments(call, false, hook(hook, "(Ljava/lang/Object;I)V"), sites.next(call));
     }
 
     private void before(MethodInsnNode call, String hook) {
-        code.before(call, hook(hook, "()V"));
+        code.before(call, new LdcInsnNode(sites.next(call)), hook(hook, "(I)V"));
     }
 
     private static MethodInsnNode hook(String name, String descriptor) {

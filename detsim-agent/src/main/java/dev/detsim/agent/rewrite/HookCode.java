@@ -61,13 +61,13 @@ final class HookCode {
     }
 
     /** The object is on top. */
-    void onTop(AbstractInsnNode place, MethodInsnNode hook, String... constants) {
+    void onTop(AbstractInsnNode place, MethodInsnNode hook, Object... constants) {
         before(place, new InsnNode(Opcodes.DUP));
         call(place, hook, constants);
     }
 
     /** The object lies below the value that is going to be written. */
-    void underValue(FieldInsnNode write, MethodInsnNode hook, String... constants) {
+    void underValue(FieldInsnNode write, MethodInsnNode hook, Object... constants) {
         underValue(write, () -> call(write, hook, constants));
     }
 
@@ -85,7 +85,7 @@ final class HookCode {
     }
 
     /** The same, and the hook gets the value, too: a number as a long. */
-    void withValue(FieldInsnNode write, MethodInsnNode hook, String... constants) {
+    void withValue(FieldInsnNode write, MethodInsnNode hook, Object... constants) {
         Type value = Type.getType(write.desc);
         before(write, store(value), new InsnNode(Opcodes.DUP), load(value));
         if (value.getSort() != Type.LONG && value.getSort() < Type.ARRAY) {
@@ -96,20 +96,20 @@ final class HookCode {
     }
 
     /** The object is the first argument of a call, or what lies below the arguments. */
-    void underArguments(MethodInsnNode call, boolean isFirst, AbstractInsnNode hook, String... constants) {
+    void underArguments(MethodInsnNode call, boolean isFirst, AbstractInsnNode hook, Object... constants) {
         withOperand(call, isFirst ? new VarInsnNode(Opcodes.ALOAD, method.maxLocals) : new InsnNode(Opcodes.DUP), hook,
                 constants);
     }
 
     /** Calls a hook with the argument of a call that has this index, from 0. */
-    void withArgument(MethodInsnNode call, int index, MethodInsnNode hook) {
+    void withArgument(MethodInsnNode call, int index, MethodInsnNode hook, Object... constants) {
         int offset = Stream.of(Type.getArgumentTypes(call.desc)).limit(index).mapToInt(Type::getSize).sum();
-        withOperand(call, new VarInsnNode(Opcodes.ALOAD, method.maxLocals + offset), hook);
+        withOperand(call, new VarInsnNode(Opcodes.ALOAD, method.maxLocals + offset), hook, constants);
     }
 
     /** Keeps the arguments in variables while {@code operand} pushes the object that the hook takes. */
     private void withOperand(MethodInsnNode call, AbstractInsnNode operand, AbstractInsnNode hook,
-            String... constants) {
+            Object... constants) {
         Type[] arguments = Type.getArgumentTypes(call.desc);
         InsnList load = new InsnList();
         int variable = method.maxLocals;
@@ -150,8 +150,8 @@ final class HookCode {
         return new VarInsnNode(Opcodes.ALOAD, variable);
     }
 
-    private void call(AbstractInsnNode place, AbstractInsnNode hook, String... constants) {
-        for (String constant : constants) {
+    private void call(AbstractInsnNode place, AbstractInsnNode hook, Object... constants) {
+        for (Object constant : constants) {
             before(place, new LdcInsnNode(constant));
         }
         before(place, hook);

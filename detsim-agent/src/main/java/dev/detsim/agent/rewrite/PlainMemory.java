@@ -22,7 +22,11 @@ final class PlainMemory {
 
     /** Whether accesses to it have points at all. */
     boolean hasPoints() {
-        return level == AccessLevel.OWN || level == AccessLevel.MEMORY;
+        return isLookedAtSometimes() || isLookedAtAlways();
+    }
+
+    private boolean isLookedAtSometimes() {
+        return level == AccessLevel.OWN || level == AccessLevel.LIBRARY;
     }
 
     /** Whether they have them in all worlds. */
@@ -32,12 +36,12 @@ final class PlainMemory {
 
     /** The hook before an access. */
     String access() {
-        return level == AccessLevel.OWN ? "plain" : "access";
+        return isLookedAtSometimes() ? "plain" : "access";
     }
 
     /** The hook before a call on an object that may be a plain one, or made for several threads; it takes the object. */
     String call() {
-        return level == AccessLevel.OWN ? "ownCall" : "call";
+        return isLookedAtSometimes() ? "ownCall" : "call";
     }
 
     /** Whether an instruction accesses a field, with these modifiers, that can change: a final one does once, when others may see the object. */
@@ -62,6 +66,6 @@ final class PlainMemory {
         int opcode = i.getOpcode();
         boolean isElement = opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD
                 || opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE;
-        return isElement && hasPoints() && !isProbe.test(i);
+        return isElement && hasPoints() && level != AccessLevel.LIBRARY && !isProbe.test(i);
     }
 }

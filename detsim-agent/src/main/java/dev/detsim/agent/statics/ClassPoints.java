@@ -8,17 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /** Decides which scheduling points each method of a class gets, has them inserted, and notes those that are left out. */
 final class ClassPoints {
     /** Instructions from which a method gets no points at plain memory by default: HotSpot compiles none above 8,000 bytes. */
     private static final int LONG = 2_500;
-    private static final List<String> CONCURRENT = List.of("java/util/concurrent/atomic/",
-            "java/util/concurrent/locks/", "java/util/concurrent/Concurrent");
     private final Site site;
     private final Request request;
     private final List<MethodNode> withPoints = new ArrayList<>();
@@ -49,7 +44,8 @@ final class ClassPoints {
         if (areWanted()) {
             return insertAll();
         }
-        if (request.level() != AccessLevel.NONE && site.node().methods.stream().anyMatch(ClassPoints::isConcurrent)) {
+        // Most generated classes are proxies that only forward calls. Those are not worth a line in the summary.
+        if (request.level() != AccessLevel.NONE && site.node().methods.stream().anyMatch(LibraryMethods::synchronizes)) {
             gaps.add(Gap.GENERATED.in(site.node().name));
         }
         return insertOrderHooks();
@@ -94,16 +90,17 @@ final class ClassPoints {
     }
 
     private boolean insertAll() {
-        boolean changed = request.fallbacks().allowPoints() && PointInserter.insert(site, this::assignLevel);
+        LibraryMethods library = new LibraryMethods(site.node());
+        boolean changed = request.fallbacks().allowPoints() && PointInserter.insert(site, method -> assignLevel(method, library));
         if (!request.earlyMonitors().isEmpty()) {
             for (MethodNode method : withPoints) {
-                changed |= EarlyCode.insertPointsBeforeCalls(method, request.earlyMonitors());
+                changed |= EarlyCode.insertPointsBeforeCalls(site.node().name, method, request.earlyMonitors());
             }
         }
         return changed;
     }
 
-    private AccessLevel assignLevel(MethodNode method) {
+    private AccessLevel assignLevel(MethodNode method, LibraryMethods library) {
         if (!hasRoom(method)) {
             return AccessLevel.NONE;
         }
@@ -116,18 +113,7 @@ final class ClassPoints {
             gaps.add(Gap.LONG.in(site.node().name, method.name));
             return AccessLevel.SHARED;
         }
-        return level;
-    }
-
-    /** Most generated classes are proxies that only forward calls. Those are not worth a line in the summary. */
-    private static boolean isConcurrent(MethodNode method) {
-        for (AbstractInsnNode i : method.instructions) {
-            if (i.getOpcode() == Opcodes.MONITORENTER || (i instanceof MethodInsnNode call
-                    && call.getOpcode() != Opcodes.INVOKESPECIAL && !call.name.equals(method.name)
-                    && CONCURRENT.stream().anyMatch(call.owner::startsWith))) {
-                return true;
-            }
-        }
-        return SynchronizedMethods.concerns(method);
+        return level == AccessLevel.SHARED && method.instructions.size() <= LONG && library.isLikelyShared(method)
+                ? AccessLevel.LIBRARY : level;
     }
 }

@@ -1,11 +1,14 @@
 package dev.detsim.agent.statics;
 
+import dev.detsim.agent.rewrite.AccessLevel;
+import dev.detsim.agent.rewrite.SiteIds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
@@ -51,12 +54,14 @@ final class EarlyCode {
      * Inserts a point before each call of a method with one of these names. A synchronized method of an early class enters its monitor
      * before its first instruction, so the point has to be in the caller. Returns whether there are such calls.
      */
-    static boolean insertPointsBeforeCalls(MethodNode method, Set<String> names) {
+    static boolean insertPointsBeforeCalls(String owner, MethodNode method, Set<String> names) {
+        SiteIds sites = new SiteIds(owner, method, AccessLevel.SHARED);
         boolean changed = false;
         for (AbstractInsnNode i : method.instructions.toArray()) {
             if (i instanceof MethodInsnNode call && names.contains(call.name) && !PureMembers.isJdk(call.owner)) {
+                method.instructions.insertBefore(call, new LdcInsnNode(sites.next(call)));
                 method.instructions.insertBefore(call,
-                        new MethodInsnNode(Opcodes.INVOKESTATIC, "java/lang/DetsimAccessPoints", "access", "()V"));
+                        new MethodInsnNode(Opcodes.INVOKESTATIC, "java/lang/DetsimAccessPoints", "access", "(I)V"));
                 changed = true;
             }
         }

@@ -2,6 +2,7 @@ package dev.detsim.agent.statics;
 
 import dev.detsim.agent.rewrite.AccessLevel;
 import dev.detsim.agent.rewrite.CallPoints;
+import dev.detsim.agent.rewrite.SiteIds;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
@@ -26,14 +27,16 @@ final class LambdaPoints {
         ClassNode node = new ClassNode();
         new ClassReader(classFile).accept(node, 0);
         Callees callees = new Callees(classes::get);
+        int hostEnd = node.name.indexOf("$$Lambda");
+        // The name of a proxy class depends on how many the JVM has made before.
+        String host = node.name.substring(0, Math.max(0, hostEnd));
         boolean changed = false;
         for (MethodNode method : node.methods) {
             boolean forwards = !method.name.startsWith("<") && !method.name.equals("writeReplace");
-            changed |= forwards && new CallPoints(method, level, callees::of).insertAll();
+            changed |= forwards && new CallPoints(method, level, new SiteIds(host, method, level), callees::of).insertAll();
         }
-        int hostEnd = node.name.indexOf("$$Lambda");
         // A host without a class file was generated at run time. It shares its static state, and so has no points.
-        if (!changed || hostEnd > 0 && classes.get(node.name.substring(0, hostEnd)) == null) {
+        if (!changed || hostEnd > 0 && classes.get(host) == null) {
             return null;
         }
         ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);

@@ -5,6 +5,7 @@ import dev.detsim.agent.rewrite.AccessPoints;
 import dev.detsim.agent.rewrite.CallPoints;
 import dev.detsim.agent.rewrite.MethodReferences;
 import dev.detsim.agent.rewrite.RaceHooks;
+import dev.detsim.agent.rewrite.SiteIds;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.objectweb.asm.Opcodes;
@@ -35,10 +36,12 @@ final class PointInserter {
             AccessLevel level = hasPoints(method) ? levels.apply(method) : AccessLevel.NONE;
             if (level != AccessLevel.NONE) {
                 Predicate<AbstractInsnNode> isProbe = Probes.of(method)::have;
-                changed |= new AccessPoints(method, level, site::modifiers, isProbe).insert();
+                SiteIds sites = new SiteIds(site.node().name, method, level);
+                changed |= new AccessPoints(method, level, sites, site::modifiers, isProbe).insert();
                 changed |=
-                        !listsConstants(site, method) && new CallPoints(method, level, callees::of).insertRemaining();
-                changed |= RaceHooks.ON && new RaceHooks(site.node(), method, level, site::modifiers, isProbe).insert();
+                        !listsConstants(site, method) && new CallPoints(method, level, sites, callees::of).insertRemaining();
+                AccessLevel checked = level == AccessLevel.LIBRARY ? AccessLevel.SHARED : level;
+                changed |= RaceHooks.ON && new RaceHooks(site.node(), method, checked, site::modifiers, isProbe).insert();
             }
         }
         return changed;

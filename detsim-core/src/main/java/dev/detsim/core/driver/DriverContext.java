@@ -94,6 +94,11 @@ public interface DriverContext {
     /** The calling thread has given a device data, or got some: its calls are no loop that waits. */
     void moved();
 
+    /** Notes that the calling process has begun to listen on a port. */
+    default void listens() {
+        // only fault injection wants to know
+    }
+
     /**
      * Has the calling thread wait while a device works for it; others run meanwhile. Throws as {@link #point} does when its process
      * is killed. The nanoseconds are not asked for in an initialiser of the JVM, which takes no time: one world runs it, the next does

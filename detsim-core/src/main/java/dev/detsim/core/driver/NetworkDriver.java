@@ -26,6 +26,9 @@ public interface NetworkDriver extends DetsimNetwork, Network {
     /** Resets all connections of a node: those who are connected with it hear of that, and so does it, but for {@code oneWay}. */
     void reset(Node node, boolean oneWay);
 
+    /** Makes one connection of a node silent for good, if it has any. */
+    void silenceOne(Node node);
+
     /** The host of {@code process} has lost its power: nobody hears of its sockets. The process may have ended before. */
     void powerLost(Owner process);
 

@@ -95,7 +95,7 @@ public final class DrawnFaults implements Iterator<FaultEvent> {
         long duration = Math.max(SHORTEST, exponential(wishes.meanFault().toNanos()));
         return switch (kind) {
             case PAUSE, RESET, RESET_ONE_WAY -> new FaultEvent(kind, time, duration, some(1), 0).before(effect());
-            case PARTITION_ONE_WAY, HOLD -> new FaultEvent(kind, time, duration, some(1), 0);
+            case PARTITION_ONE_WAY, HOLD, SILENT_CONNECTION -> new FaultEvent(kind, time, duration, some(1), 0);
             // Several at once: what several processes lose together is what a quorum loses.
             case KILL, POWER_OFF -> new FaultEvent(kind, time, duration, some(minority()), 0).before(effect());
             case PARTITION -> new FaultEvent(kind, time, duration, some(minority()), 0);

@@ -30,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Carries faults out, drawn or listed in the plan of the run: each strikes at its time or just before an effect, and ends at its time,
  * between two steps of the loop. */
@@ -46,6 +47,8 @@ public final class Nemesis {
     private Iterator<FaultEvent> plan = Collections.emptyIterator();
     /** Listed faults that wait for the program to come to a place, and not for a time. */
     private List<FaultEvent> placed = List.of();
+    /** Null unless the faults are chosen from the seed. */
+    private @Nullable StartUpGuard guard;
     private final SimNodes nodes;
     private final List<SimNode> targets;
     private final List<String> names;
@@ -65,11 +68,24 @@ public final class Nemesis {
         names = targets.stream().map(SimNode::name).toList();
     }
 
-    private Iterator<FaultEvent> drawn(long key, Faults wishes) {
-        DrawnFaults drawn =
-                new DrawnFaults(new Draws(key, "faults"), wishes, names, clock.now());
+    private Iterator<FaultEvent> drawn(RunPlan run, Faults wishes) {
+        boolean isCurrent = run.settings().hasFormat3();
+        Faults allowed = isCurrent || wishes.kinds().size() < 2 ? wishes : wishes.without(FaultKind.SILENT_CONNECTION);
+        DrawnFaults drawn = new DrawnFaults(new Draws(run.key(), "faults"), scaled(allowed, run.settings().faultRate()),
+                names, clock.now());
         drawn.impossible().ifPresent(kinds -> log.count(kinds, 1));
+        guard = isCurrent ? new StartUpGuard() : null;
         return drawn;
+    }
+
+    /** Makes faults more frequent by shortening both them and their gaps, and less frequent by lengthening only the gaps. */
+    private static Faults scaled(Faults wishes, double rate) {
+        if (rate == 1) {
+            return wishes;
+        }
+        long fault = (long) (wishes.meanFault().toNanos() / Math.max(1, rate));
+        long period = (long) (wishes.meanQuiet().plus(wishes.meanFault()).toNanos() / rate);
+        return wishes.pace(Duration.ofNanos(Math.max(0, period - fault)), Duration.ofNanos(fault));
     }
 
     /** The listed faults that are still to come; an earlier nemesis has carried out the others. */
@@ -88,11 +104,12 @@ public final class Nemesis {
 
     /** The first fault will strike: one that the plan lists, or else one of the wishes. */
     public void start(RunPlan run, Faults wishes) {
-        plan = run.faults().map(this::listed).orElseGet(() -> drawn(run.key(), wishes));
+        plan = run.faults().map(this::listed).orElseGet(() -> drawn(run, wishes));
         placed.forEach(e -> effects.before(e, () -> {
             drawn(e);
             strike(e);
         }));
+        observeStartUps();
         scheduleNext();
     }
 
@@ -105,13 +122,30 @@ public final class Nemesis {
 
     private void scheduleNext() {
         if (plan.hasNext()) {
-            FaultEvent e = plan.next();
+            FaultEvent e = nextAdmitted();
             timers.removeIf(TimerEntry::isDone);
             timers.add(clock.after(Math.max(0, e.at() - clock.now()), () -> begin(e)));
         }
     }
 
+    private FaultEvent nextAdmitted() {
+        FaultEvent next = plan.next();
+        while (guard != null && !guard.admits(next)) {
+            next = plan.next();
+        }
+        return next;
+    }
+
+    private void observeStartUps() {
+        for (SimNode node : targets) {
+            if (guard != null && node.startUp().isPresent()) {
+                guard.observe(node.name(), node.startUp().get(), clock.now());
+            }
+        }
+    }
+
     private void begin(FaultEvent e) {
+        observeStartUps();
         drawn(e);
         if (e.effect() == 0) {
             strike(e);
@@ -178,12 +212,13 @@ public final class Nemesis {
             case DISK_ERROR -> brokenDisk(chosen(e).get(0), e.strength() / 100.0);
             case CLOCK_JUMP -> chosen(e).get(0).jump(Duration.ofMillis(e.strength()));
             case BANDWIDTH -> network.bandwidth(e.strength() * 1000L, QUEUE);
-            case RESET, RESET_ONE_WAY -> reset(network, e);
+            case RESET, RESET_ONE_WAY -> once(() -> network.reset(chosen(e).get(0), e.kind() == FaultKind.RESET_ONE_WAY));
+            case SILENT_CONNECTION -> once(() -> network.silenceOne(chosen(e).get(0)));
         };
     }
 
-    private Fault reset(NetworkDriver network, FaultEvent e) {
-        network.reset(chosen(e).get(0), e.kind() == FaultKind.RESET_ONE_WAY);
+    private static Fault once(Runnable fault) {
+        fault.run();
         return () -> {
             // it was over at once
         };

@@ -13,6 +13,8 @@ import dev.detsim.core.driver.DiskDriver;
 import dev.detsim.core.driver.Host;
 import dev.detsim.core.driver.InstalledDrivers;
 import dev.detsim.core.process.Settings;
+import dev.detsim.core.process.SimProcess;
+import dev.detsim.core.process.StartUp;
 import dev.detsim.core.time.Clock;
 import dev.detsim.core.time.NodeClock;
 import dev.detsim.core.time.Span;
@@ -277,5 +279,10 @@ public final class SimNode implements Node {
     @Override
     public <T> T call(Callable<T> function) throws Exception {
         return supervisor.call(function);
+    }
+
+    /** Returns the start-up of its running process. */
+    public Optional<StartUp> startUp() {
+        return supervisor().process().filter(SimProcess::alive).map(SimProcess::startUp);
     }
 }

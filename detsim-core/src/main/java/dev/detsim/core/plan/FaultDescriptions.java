@@ -40,6 +40,7 @@ final class FaultDescriptions {
             case DISK_ERROR -> strength + "% of disk reads, writes and fsyncs on " + names + " fail" + lasts;
             case RESET -> "all connections of " + names + " are reset";
             case RESET_ONE_WAY -> "all connections of " + names + " are reset, but only its peers are notified";
+            case SILENT_CONNECTION -> "one connection of " + names + " goes silent for good";
         };
     }
 

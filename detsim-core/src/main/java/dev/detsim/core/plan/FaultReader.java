@@ -93,7 +93,7 @@ final class FaultReader {
             case LOSS, REORDERING, CORRUPTION, DISK_ERROR -> Strength.SHARE;
             case BANDWIDTH -> Strength.RATE;
             case KILL, PAUSE, PARTITION, PARTITION_ONE_WAY, HOLD, BRIDGE, MAJORITIES_RING, POWER_OFF, DISK_STALL,
-                    RESET, RESET_ONE_WAY ->
+                    RESET, RESET_ONE_WAY, SILENT_CONNECTION ->
                 Strength.NONE;
         };
     }
@@ -102,7 +102,7 @@ final class FaultReader {
         switch (kind) {
             case LOSS, REORDERING, CORRUPTION, BANDWIDTH ->
                 check(kind, targets, 0, 0, "no node, because this fault affects all packets");
-            case PAUSE, HOLD, CLOCK_JUMP, DISK_STALL, DISK_ERROR, RESET, RESET_ONE_WAY ->
+            case PAUSE, HOLD, CLOCK_JUMP, DISK_STALL, DISK_ERROR, RESET, RESET_ONE_WAY, SILENT_CONNECTION ->
                 check(kind, targets, 1, 1, "one node");
             case SLOW_LINK -> check(kind, targets, 1, 2, "the sender, or sender and receiver as in n1,n2");
             case KILL, POWER_OFF, PARTITION, PARTITION_ONE_WAY ->

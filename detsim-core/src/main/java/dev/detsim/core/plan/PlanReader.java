@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -27,7 +28,7 @@ final class PlanReader {
             Pattern.compile("disks cached (\\d{1,12})ns forced (\\d{1,12})ns doublings (\\d{1,2})");
     private static final String DISKS_FORM = "disks random, or disks cached 1000ns forced 100000ns doublings 10";
     private static final Pattern SWITCHES =
-            Pattern.compile("switches accesses (\\d{1,9}) starts (\\d{1,2}) others (\\d{1,2})( with plain memory)?");
+            Pattern.compile("switches accesses (\\d{1,9}) starts (\\d{1,2}) others (\\d{1,2})( with plain memory( and libraries)?)?");
     private static final String SWITCHES_FORM = "switches random, or switches accesses 8 starts 4 others 16";
     private static final Pattern PROCESSORS = Pattern.compile("processors (random|[1-9]\\d{0,3})");
     private static final String PROCESSORS_FORM = "processors random, or processors 4";
@@ -49,6 +50,7 @@ final class PlanReader {
     private final Listing<Turn> turns = new Listing<>("schedule", "random, listed or calm");
     private final List<NodeSpeed> speeds = new ArrayList<>();
     private boolean isCalm;
+    private int variant;
     private Optional<Delays> often = Optional.empty();
     private Optional<SwitchRates> switches = Optional.empty();
     private RunPlan plan = RunPlan.of(0).onProcessors(RunPlan.USUAL_PROCESSORS).with(new PlanSettings(1, Map.of()));
@@ -101,7 +103,7 @@ final class PlanReader {
         holdUps.items.sort(Comparator.comparingLong(HoldUp::point));
         RunPlan read =
                 plan.scheduled(new ThreadPlan(switches, List.copyOf(speeds), often.orElse(Delays.RANDOM), holdUps.get(),
-                        turns.get(), isCalm));
+                        turns.get(), isCalm, variant));
         RunPlan whole = operations.get().map(read::doing).orElse(read);
         return faults.get().map(whole::struck).orElse(whole);
     }
@@ -170,12 +172,17 @@ final class PlanReader {
         often = Stream.of(Delays.values()).filter(level -> line.equals("delays " + PlanText.name(level)))
                 .findFirst();
         if (often.isEmpty()) {
-            holdUps.begin(match(line, Pattern.compile("delays listed"),
-                    "delays listed, delays random, delays none or delays always").group());
+            Matcher listed = match(line, Pattern.compile("(delays listed)(?: from (none|always))?"),
+                    "delays listed, delays random, delays none or delays always");
+            holdUps.begin(listed.group(1));
+            often = Optional.ofNullable(listed.group(2)).map(level -> Delays.valueOf(level.toUpperCase(Locale.ROOT)));
         }
     }
 
-    private void schedule(String line) {
+    private void schedule(String whole) {
+        Matcher parts = match(whole, Pattern.compile("(.*?)(?: variant (\\d{1,9}))?"), "a schedule");
+        String line = parts.group(1);
+        variant = parts.group(2) == null ? 0 : Integer.parseInt(parts.group(2));
         isCalm = line.equals(PlanText.CALM);
         if (!isCalm) {
             turns.begin(line);
@@ -196,7 +203,7 @@ final class PlanReader {
 
     private static SwitchRates rates(Matcher m) {
         return new SwitchRates(Integer.parseInt(m.group(1)), Integer.parseInt(m.group(2)),
-                Integer.parseInt(m.group(3)), m.group(4) != null);
+                Integer.parseInt(m.group(3)), m.group(4) != null, m.group(5) != null);
     }
 
     private static NodeSpeed speed(Matcher m) {

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The settings that shape a run and are not chosen from its seed. In a plan of format 2, an option that is not listed has its default
+ * The settings that shape a run and are not chosen from its seed. In a plan of format 2 or later, an option that is not listed has its default
  * value. A plan of format 1 was written without options, so it takes those that it does not list from the JVM that runs it.
  *
  * @param format  the format of the plan, which also selects the set of scheduling points that the plan counts
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 public record PlanSettings(int format, Map<Option, String> options) {
     /** The format that this release writes. */
-    public static final int FORMAT = 2;
+    public static final int FORMAT = 3;
     /** The current format with default options. */
     public static final PlanSettings DEFAULT = new PlanSettings(FORMAT, Map.of());
 
@@ -39,6 +39,8 @@ public record PlanSettings(int format, Map<Option, String> options) {
         STRICT("true"),
         /** The classes whose {@code assert} statements run. Without this option, the JVM decides. */
         ASSERTIONS("on or off, perhaps with exceptions, such as on,-com.example..."),
+        /** {@code detsim.faultRate}. */
+        FAULTRATE("a factor from 0.001 to 99, such as 0.25"),
         /** The shrunk input of a jqwik property, as a {@link Sample}. */
         SAMPLE(Sample.EXPECTED);
 
@@ -53,6 +55,7 @@ public record PlanSettings(int format, Map<Option, String> options) {
                 case RACES -> RaceRules.parse(value).filter(rules -> rules.mode() == RaceRules.Mode.STALE).isPresent();
                 case MEMORY, SHARE -> !value.contains(" ");
                 case POINTS, STATICS, STRICT -> value.equals(expected);
+                case FAULTRATE -> isFaultRate(value);
                 case SAMPLE -> Sample.parse(value).isPresent();
                 case ASSERTIONS -> value.matches("(on|off)(,[^, ]+)*");
             };
@@ -74,6 +77,21 @@ public record PlanSettings(int format, Map<Option, String> options) {
         return format == 1;
     }
 
+    /** Returns whether the plan has the points, faults and timing that format 3 has added. An older plan runs as it was written. */
+    public boolean hasFormat3() {
+        return format >= 3;
+    }
+
+    /** Returns the factor by which randomly chosen faults are more frequent than the test asks for. */
+    public double faultRate() {
+        return get(Option.FAULTRATE).map(Double::parseDouble).orElse(1.0);
+    }
+
+    /** Returns whether a text is a value for {@link #faultRate}. */
+    public static boolean isFaultRate(String text) {
+        return text.matches("\\d{1,2}(\\.\\d{1,3})?") && Double.parseDouble(text) > 0;
+    }
+
     /** Returns the value of an option, or empty if it is not listed. */
     public Optional<String> get(Option option) {
         return Optional.ofNullable(options.get(option));
@@ -90,8 +108,8 @@ public record PlanSettings(int format, Map<Option, String> options) {
     /** Returns a copy that has also read a line that begins with {@code format} or {@code option}. */
     PlanSettings read(String line) {
         if (line.startsWith("format")) {
-            return new PlanSettings(Integer.parseInt(PlanReader.match(line, Pattern.compile("format ([12])"),
-                    "format 1 or format 2; a plan of a later format needs a later release of detsim").group(1)),
+            return new PlanSettings(Integer.parseInt(PlanReader.match(line, Pattern.compile("format ([123])"),
+                    "format 1, 2 or 3; a plan of a later format needs a later release of detsim").group(1)),
                     options);
         }
         String[] words = line.split(" ", 3);

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * A plan as text that people read and edit, one thing a line:
  *
  * <pre>
- * format 2
+ * format 3
  * option races stale
  * seed 42
  * test com.example.CacheTest.evicts
@@ -39,6 +39,7 @@ import java.util.stream.Collectors;
  * delay at 1207 for 25000ns
  * delay n1 before access 2 in com.example.Desk.take for 25000ns
  * delay test.1/2 at 12 for test.1/3
+ * delay n1 at site 3fa2c1d0 visit 2 for 25000ns
  * schedule listed
  * turn test.1/0 65ns 4
  * </pre>
@@ -51,7 +52,8 @@ import java.util.stream.Collectors;
  * The second kill strikes when n2 is about to do that for the third time; see {@link Place}.
  * A thread of n1 takes 4 to 8 µs to go on after it has waited. The first delay applies to the thread that reaches scheduling point 1207, counted
  * from 0 over all threads. The second applies to the second such access on n1. The third preempts thread 2 at its 12th point and runs thread 3.
- * With {@code schedule calm}, threads run until they block, unless they are delayed.
+ * The fourth applies to a {@link Visit}. With {@code schedule calm}, threads run until they block, unless they are delayed.
+ * {@code schedule random variant 2} has the same workload and faults, but other thread choices and timer jitter.
  * {@code random} in place of {@code listed} leaves the faults, the delays or the schedule to the seed; delays may also be
  * {@code none} or {@code always} there. {@code switches accesses 8 starts 4 others 16 with plain memory} has points before accesses to
  * plain memory, too. {@code disks random}, {@code processors random} and {@code switches random} also leave the choice to the seed; see
@@ -107,10 +109,17 @@ public final class PlanText {
     private static void append(ThreadPlan threads, StringBuilder text) {
         text.append("switches ").append(threads.switches().map(PlanText::words).orElse(RANDOM)).append('\n');
         threads.speeds().forEach(s -> text.append(line(s)).append('\n'));
-        text.append("delays ").append(threads.holdUps().isPresent() ? LISTED : name(threads.often())).append('\n');
+        text.append("delays ").append(delays(threads)).append('\n');
         threads.holdUps().ifPresent(all -> all.forEach(h -> text.append(line(h)).append('\n')));
-        text.append(threads.isCalm() ? CALM : "schedule " + source(threads.turns())).append('\n');
+        text.append(threads.isCalm() ? CALM : "schedule " + source(threads.turns()))
+                .append(threads.variant() == 0 ? "" : " variant " + threads.variant()).append('\n');
         threads.turns().ifPresent(all -> all.forEach(t -> text.append(line(t)).append('\n')));
+    }
+
+    /** A list keeps the level that it was chosen under, because spurious wakeups and the speed of busy threads depend on it, too. */
+    private static String delays(ThreadPlan threads) {
+        return threads.holdUps().isEmpty() ? name(threads.often())
+                : LISTED + (threads.often() == Delays.RANDOM ? "" : " from " + name(threads.often()));
     }
 
     /**
@@ -144,7 +153,7 @@ public final class PlanText {
 
     private static String words(SwitchRates r) {
         return "accesses " + r.accesses() + " starts " + r.starts() + " others " + r.others()
-                + (r.plain() ? " with plain memory" : "");
+                + (r.plain() ? " with plain memory" : "") + (r.libraries() ? " and libraries" : "");
     }
 
     static String line(NodeSpeed s) {
@@ -154,7 +163,7 @@ public final class PlanText {
     /** The line of a delay. */
     public static String line(HoldUp h) {
         return "delay " + (h.isOfAnybody() ? "" : h.who() + " ")
-                + h.place().map(Place::toString).orElseGet(() -> "at " + h.point()) + " for "
+                + h.place().map(Place::toString).or(() -> h.visit().map(Visit::toString)).orElseGet(() -> "at " + h.point()) + " for "
                 + h.next().orElseGet(() -> h.nanos() + "ns" + (h.withProcess() ? " with its process" : ""));
     }
 
@@ -170,7 +179,7 @@ public final class PlanText {
             case LOSS, REORDERING, CORRUPTION, DISK_ERROR -> " of " + e.strength() + "%";
             case BANDWIDTH -> " to " + e.strength() + "kB/s";
             case KILL, PAUSE, PARTITION, PARTITION_ONE_WAY, HOLD, BRIDGE, MAJORITIES_RING, POWER_OFF, DISK_STALL,
-                    RESET, RESET_ONE_WAY ->
+                    RESET, RESET_ONE_WAY, SILENT_CONNECTION ->
                 "";
         };
         String moment = e.place().map(Place::toString)

@@ -7,10 +7,16 @@ package dev.detsim.core.plan;
  * @param starts   of 64 starts of a thread, how many switch; if none does, all threads have started before the first goes on
  * @param others   the same for points that are neither accesses nor starts, nor for a device
  * @param plain    whether accesses to plain memory in the project's own classes count, too
+ * @param libraries whether those in libraries count as well; only with {@code plain}
  */
-public record SwitchRates(int accesses, int starts, int others, boolean plain) {
+public record SwitchRates(int accesses, int starts, int others, boolean plain, boolean libraries) {
     /** The shares are of so many points. */
     public static final int OF = 64;
+
+    /** Without plain memory in libraries. */
+    public SwitchRates(int accesses, int starts, int others, boolean plain) {
+        this(accesses, starts, others, plain, false);
+    }
 
     /** Without plain memory. */
     public SwitchRates(int accesses, int starts, int others) {

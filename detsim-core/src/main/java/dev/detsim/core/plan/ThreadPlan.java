@@ -13,9 +13,10 @@ import java.util.Optional;
  * @param holdUps  when threads are held up
  * @param turns    who runs when; when these are over, or where the named thread cannot run, the seed draws
  * @param isCalm   whether the seed draws nothing of that: threads go on until they wait, unless they are held up
+ * @param variant  selects one of the seed's schedules; 0 for that of a sweep. Shrinking tries others
  */
 public record ThreadPlan(Optional<SwitchRates> switches, List<NodeSpeed> speeds, Delays often,
-        Optional<List<HoldUp>> holdUps, Optional<List<Turn>> turns, boolean isCalm) {
+        Optional<List<HoldUp>> holdUps, Optional<List<Turn>> turns, boolean isCalm, int variant) {
     /** All is drawn. */
     public static final ThreadPlan DRAWN =
             new ThreadPlan(Optional.empty(), List.of(), Delays.RANDOM, Optional.empty(), Optional.empty());
@@ -26,8 +27,24 @@ public record ThreadPlan(Optional<SwitchRates> switches, List<NodeSpeed> speeds,
         this(switches, speeds, often, holdUps, turns, false);
     }
 
+    /** One with the seed's first schedule. */
+    public ThreadPlan(Optional<SwitchRates> switches, List<NodeSpeed> speeds, Delays often,
+            Optional<List<HoldUp>> holdUps, Optional<List<Turn>> turns, boolean isCalm) {
+        this(switches, speeds, often, holdUps, turns, isCalm, 0);
+    }
+
     /** The same with threads that are held up as often as this says. */
     public ThreadPlan heldUp(Delays often) {
-        return new ThreadPlan(switches, speeds, often, holdUps, turns, isCalm);
+        return new ThreadPlan(switches, speeds, often, holdUps, turns, isCalm, variant);
+    }
+
+    /** Returns a copy with these delays; with none listed, the seed chooses them. */
+    public ThreadPlan delayed(Optional<List<HoldUp>> delays) {
+        return new ThreadPlan(switches, speeds, often, delays, turns, isCalm, variant);
+    }
+
+    /** Returns a copy that lists no turns, and leaves them to this variant of the seed's schedule. */
+    public ThreadPlan withVariant(int number) {
+        return new ThreadPlan(switches, speeds, often, holdUps, Optional.empty(), isCalm, number);
     }
 }

@@ -34,6 +34,7 @@ public final class SimProcess extends DetsimProcess implements Owner {
     private final NodeClock clock;
     private final StartDate date;
     private final long started;
+    private final StartUp startUp;
     private final FileTable files;
     private final LastWords lastWords = new LastWords();
 
@@ -52,6 +53,7 @@ public final class SimProcess extends DetsimProcess implements Owner {
         clock = birth.clock;
         date = birth.date;
         started = clock.at(birth.now);
+        startUp = new StartUp(birth.now);
         files = birth.files;
         fields = new Statics(new FirstValues(this, settings.copy()));
     }
@@ -204,5 +206,10 @@ public final class SimProcess extends DetsimProcess implements Owner {
     /** Sets the common pool. */
     public void pool(ForkJoinPool common) {
         pool = common;
+    }
+
+    /** Returns how far it has come with its start-up. */
+    public StartUp startUp() {
+        return startUp;
     }
 }

@@ -22,7 +22,7 @@ public final class AccessRate {
 
     /** How many accesses a loop has made from one point to the next, if {@code granted} lay between them. */
     public int weight(int granted) {
-        return rates.accesses() == 0 ? 1 : granted;
+        return rates.accesses() == 0 ? Math.max(1, granted) : granted;
     }
 
     /**

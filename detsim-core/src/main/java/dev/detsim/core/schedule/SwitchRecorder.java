@@ -27,7 +27,7 @@ public final class SwitchRecorder extends WatchedSchedule {
 
     /** The thread is held up at its last point. */
     public void heldUp(ThreadState thread, HoldUp holdUp) {
-        add(holdUp.at(thread.id(), thread.position()));
+        add(holdUp.visit().isPresent() ? holdUp : holdUp.at(thread.id(), thread.position()));
     }
 
     private void add(HoldUp holdUp) {

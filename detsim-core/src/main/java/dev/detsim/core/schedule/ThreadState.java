@@ -40,6 +40,10 @@ public class ThreadState {
     /** How many accesses to memory it has made in steps with many of them, since it last waited. */
     long computed;
 
+    /** How many accesses it has made while the test slept, since it last waited. */
+    long spun;
+    /** How often it was preempted since it last waited or woke another thread. */
+    long preemptions;
     /** Whether its current wait is an injected delay, after which a spin loop is still one. */
     private boolean isOnlyDelayed;
     private int points;
@@ -138,6 +142,11 @@ public class ThreadState {
         isOnlyDelayed = isDelayed;
     }
 
+    /** Returns whether its current wait is an injected delay. */
+    final boolean isOnlyDelayed() {
+        return isOnlyDelayed;
+    }
+
     /** It has done something that others could see: it is in no loop that only waits. */
     public final void progressed() {
         idleTurns = 0;
@@ -161,9 +170,7 @@ public class ThreadState {
 
     /** It goes on after it has waited: what it did before was no loop. */
     final void hasWaited() {
-        if (isOnlyDelayed) {
-            return;
-        }
+        spun = 0;
         idleTurns = 0;
         vainCalls = 0;
         computed = 0;

@@ -23,6 +23,7 @@ public final class Turns {
     private final BooleanSupplier freed;
     private final ReadySet ready = new ReadySet();
     private final WaitingLoops loops;
+    private final BusyThreads busy;
     private int atMonitor;
     /** The thread that has the next turn, or null if none was chosen yet. */
     private @Nullable ThreadState chosen;
@@ -47,6 +48,7 @@ public final class Turns {
     public Turns(Schedule schedule, Clock clock, Trace trace, BooleanSupplier freed) {
         strategy = schedule.strategy();
         pace = schedule.pace();
+        busy = schedule.busy();
         this.clock = clock;
         this.trace = trace;
         this.freed = freed;
@@ -56,6 +58,17 @@ public final class Turns {
     /** The loops that only wait. */
     public WaitingLoops loops() {
         return loops;
+    }
+
+    /** Returns whether a thread other than the running one could run. */
+    public boolean isAnyReady() {
+        return ready.size() > 0 || isAnyFreed();
+    }
+
+    /** Notes that a running thread has done something that other threads could see. */
+    public void progressed(ThreadState t) {
+        t.progressed();
+        busy.progressed(t);
     }
 
     /** How many turns there were. */
@@ -83,8 +96,11 @@ public final class Turns {
     private ThreadState choose() {
         ThreadState t = strategy.next(ready, null);
         ready.remove(t);
-        if (t.at == Point.GO_ON) {
+        if (t.at != Point.GO_ON) {
+            busy.resumed(t, clock);
+        } else if (!t.isOnlyDelayed()) {
             t.hasWaited();
+            busy.progressed(t);
         }
         clock.step(pace.stepTime(t));
         trace.fold(Kind.STEP, t.number, clock.now());
@@ -226,6 +242,7 @@ public final class Turns {
         t.process.held.remove(t);
         stepEnded(t, false);
         strategy.ended(t);
+        busy.progressed(t);
         if (t.isAlive) {
             t.isAlive = false;
             t.process.remove(t);

@@ -58,6 +58,11 @@ public final class Clock {
         return timers.size() > 0;
     }
 
+    /** Returns the nanoseconds until the next timer, which must exist. */
+    public long untilTimer() {
+        return Math.max(0, timers.next() - now);
+    }
+
     /** Whether a timer is due now. */
     public boolean isTimerDue() {
         return timers.next() <= now;

@@ -14,6 +14,12 @@ public interface Course {
     /** Nothing is ready and no timer is pending. */
     void stalled();
 
+    /** A thread was created. */
+    void created(SimThread t);
+
+    /** A running thread may be delayed at its current site, which is no scheduling point for the strategy. */
+    void visits(SimThread t);
+
     /** A running thread has come to a scheduling point, and may be held up there. */
     void passes(SimThread t);
 

@@ -3,6 +3,7 @@ package dev.detsim.core.vm;
 import dev.detsim.core.process.Initializer;
 import dev.detsim.core.process.SimProcess;
 import dev.detsim.core.random.Draws;
+import dev.detsim.core.schedule.SiteVisits;
 import dev.detsim.core.schedule.ThreadState;
 import dev.detsim.core.time.TimerEntry;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,8 @@ public final class SimThread extends DetsimContinuation {
     long granted;
     /** Number of grants before {@link Accesses#restart}, which do not count towards its age. */
     long earlierGrants;
+    /** Its visits to sites; null if the run does not count them. */
+    public @Nullable SiteVisits visits;
     /** Neighbours in the world's list of live threads. */
     public @Nullable SimThread previous;
     public @Nullable SimThread next;
@@ -68,6 +71,12 @@ public final class SimThread extends DetsimContinuation {
         public long position() {
             return super.position() + thread.granted - thread.accesses;
         }
+    }
+
+    /** Only the first world of a JVM runs an initialiser that all processes share, so visits in there must not count. */
+    @Override
+    protected boolean visit(int site) {
+        return initializer == null && !dead && visits.atAccess(site);
     }
 
     /** The thread that a schedule has chosen. */

@@ -49,7 +49,7 @@ public final class Stepper {
         this.clock = clock;
         this.plain = plain;
         turns = new Turns(schedule, clock, trace, inbox::hasArrived);
-        accesses = new Accesses(this, schedule.accesses());
+        accesses = new Accesses(this, schedule.accesses(), schedule.busy());
         baton = new Baton(this, threads);
         deep = new DeepCarriers(baton, this);
         unwinder = new Unwinder(this, threads);
@@ -194,7 +194,8 @@ public final class Stepper {
 
     /** A thread was made; it is not ready yet. */
     public void created(SimThread t) {
-        accesses.grant(t);
+        course.created(t);
+        accesses.created(t);
         turns.created(t.state);
         if (t.dead) {
             unwinder.created(t);
@@ -231,10 +232,13 @@ public final class Stepper {
     /** Lets others run if the strategy says so, and holds the thread up if it is time for that. */
     public void point(SimThread t, Point at) {
         if (at.isProgress()) {
-            t.state.progressed();
+            turns.progressed(t.state);
         }
         if (at != Point.ACCESS) {
             t.state.comesToPoint();
+            if (t.visits != null && t.initializer() == null) {
+                t.visits.at(at);
+            }
         }
         if (t.makesRoom() && !t.dead) {
             course.passes(t);
@@ -243,6 +247,13 @@ public final class Stepper {
             makeRoom(t);
             t.state.goesOn();
             mayStop(t);
+        }
+    }
+
+    /** Delays the thread if its current visit to a site has a delay. */
+    void visit(SimThread t) {
+        if (t.makesRoom()) {
+            course.visits(t);
         }
     }
 

@@ -17,6 +17,7 @@ final class Waits extends DetsimWaits {
     /** What lies between the code that waits and this class. */
     private static final Pattern BELOW = Pattern.compile(
             "java\\.lang\\.(Object|VirtualThread|System\\$1|Detsim.*)|java\\.util\\.concurrent\\.locks\\.LockSupport|"
+                    + "java\\.util\\.concurrent\\.locks\\.\\w+\\$ConditionObject|"
                     + Waits.class.getName());
     private static final Pattern OURS = Pattern.compile("dev\\.detsim\\.(core|fs|net|natives|runner|junit)\\..*");
     private final Threads threads;
@@ -24,8 +25,8 @@ final class Waits extends DetsimWaits {
     private final EventLog events;
     private final WakeUps wakeUps;
 
-    Waits(Threads threads, Turns turns, EventLog events, WakeUps wakeUps) {
-        super(wakeUps.any());
+    Waits(Threads threads, Turns turns, EventLog events, WakeUps wakeUps, boolean includesConditions) {
+        super(wakeUps.any(), includesConditions);
         this.threads = threads;
         this.turns = turns;
         this.events = events;

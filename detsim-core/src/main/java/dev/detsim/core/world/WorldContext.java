@@ -10,6 +10,7 @@ import dev.detsim.core.plan.EveryLoss;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.process.ProcessKilled;
+import dev.detsim.core.process.StartUp;
 import dev.detsim.core.random.Draws;
 import dev.detsim.core.time.TimerEntry;
 import dev.detsim.core.trace.Kind;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -166,7 +168,20 @@ final class WorldContext implements DriverContext {
     @Override
     public void point(Point at, Supplier<String> what) {
         effects.next(what);
+        noteStart(StartUp::usesDevice);
         points.beforeEffect(at);
+    }
+
+    @Override
+    public void listens() {
+        noteStart(StartUp::listens);
+    }
+
+    private void noteStart(ObjLongConsumer<StartUp> milestone) {
+        SimThread t = threads.running();
+        if (t != null) {
+            milestone.accept(t.process.startUp(), now());
+        }
     }
 
     @Override

@@ -6,16 +6,19 @@ import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.world.diagnostics.RunLog;
 import dev.detsim.core.world.injection.HeldThreads;
 import dev.detsim.core.world.lifecycle.Lifecycle;
+import dev.detsim.core.world.lifecycle.Livelock;
 
 /** What the loop of the threads asks their world, and tells it. */
 final class WorldCourse implements Course {
     private final Lifecycle lifecycle;
     private final HeldThreads heldThreads;
+    private final Livelock livelock;
     private final RunLog log;
 
-    WorldCourse(Lifecycle lifecycle, HeldThreads heldThreads, RunLog log) {
+    WorldCourse(Lifecycle lifecycle, HeldThreads heldThreads, Livelock livelock, RunLog log) {
         this.lifecycle = lifecycle;
         this.heldThreads = heldThreads;
+        this.livelock = livelock;
         this.log = log;
     }
 
@@ -40,7 +43,18 @@ final class WorldCourse implements Course {
     }
 
     @Override
+    public void created(SimThread t) {
+        heldThreads.created(t);
+    }
+
+    @Override
+    public void visits(SimThread t) {
+        heldThreads.visit(t);
+    }
+
+    @Override
     public void passes(SimThread t) {
+        livelock.sample(t);
         heldThreads.pass(t);
     }
 

@@ -205,6 +205,18 @@ public final class OpenSockets {
         return ends.size();
     }
 
+    /** Notes that the calling process, which runs on {@code host}, listens on a port. */
+    void listens(Host host, int port) {
+        context.listens();
+        servers.listen(host, port);
+    }
+
+    /** Returns the ends of the working connections that carry {@code picked} packets. */
+    public List<Endpoint> carrying(Predicate<Journey> picked) {
+        return inOrder().flatMap(each -> each.getValue().stream()).flatMap(OpenSocket::connections)
+                .filter(end -> end.carries(now(), picked)).toList();
+    }
+
     private Stream<Map.Entry<Owner, Set<OpenSocket>>> inOrder() {
         return open.entrySet().stream().sorted(Comparator.comparing(each -> each.getKey().host().number()));
     }

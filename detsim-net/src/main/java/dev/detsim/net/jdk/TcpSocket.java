@@ -68,7 +68,7 @@ final class TcpSocket implements InetSocket, StreamSocket {
         Binding port = Check.present(binding, "only a bound socket listens");
         listener = Listener.open(port, backlog, options.settings());
         listener.watch(watcher);
-        sockets.servers().listen(process.host(), port.address().getPort());
+        sockets.listens(process.host(), port.address().getPort());
     }
 
     /** The oldest connection that waits, as a socket of the calling process; null if there is none. */

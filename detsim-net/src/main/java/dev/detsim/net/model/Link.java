@@ -39,6 +39,7 @@ public final class Link {
     private final Draws draws;
     private final Tap tap;
     private final EventQueue queue;
+    private boolean isDropped;
 
     Link(Network network, Way way) {
         this.network = network;
@@ -173,11 +174,21 @@ public final class Link {
 
     /** The same way for a kernel that has started anew. */
     public Link renewed() {
-        return isForgotten() ? new Link(network, way) : this;
+        return isForgotten() && !isDropped ? new Link(network, way) : this;
     }
 
     private boolean isSilent() {
-        return way.to == null || way.to.isOff();
+        return isDropped || way.to == null || way.to.isOff();
+    }
+
+    /** Drops all packets from now on, including those on their way. */
+    public void drop() {
+        isDropped = true;
+    }
+
+    /** Returns whether {@link #drop} was called. */
+    public boolean isDropped() {
+        return isDropped;
     }
 
     /** Whether it begins and ends at the same host. */

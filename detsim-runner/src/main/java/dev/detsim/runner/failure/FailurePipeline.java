@@ -17,28 +17,44 @@ import java.util.Optional;
 /** Takes the failures of a sweep through their stages: {@link FoundFailure}, {@link ReplayedFailure}, {@link ShrunkFailure} and {@link ReportedFailure}. */
 public final class FailurePipeline {
     private final Trial trial;
-    private final Replayer replayer;
-    private final Shrinker shrinker;
+    private final Budget budget;
+    private final RunFiles files;
 
     /** Creates a pipeline whose runs count against {@code budget}. */
     public FailurePipeline(Trial trial, Budget budget, RunFiles files) {
         this.trial = trial;
-        this.shrinker = new Shrinker(trial, budget, files);
-        this.replayer = new Replayer(trial.with(budget), budget, files);
+        this.budget = budget;
+        this.files = files;
     }
 
-    /** Returns the reports by test name. The report on the subject itself has the name {@link Again#WHOLE}. */
+    /**
+     * Returns the reports by test name. The report on the subject itself has the name {@link Again#WHOLE}. If the subject has failed in
+     * several ways, that report is on the first, and the others are printed and have the names {@link #otherName}.
+     */
     public Map<String, ReportedFailure> process(SweepResult sweep) {
         var reports = new LinkedHashMap<String, ReportedFailure>();
         for (var found : FoundFailure.in(sweep)) {
-            saveOutput(found.run());
-            ShrunkFailure shrunk;
-            try (var replayed = replayer.replay(found)) {
-                shrunk = shrinker.shrink(replayed);
-            }
-            reports.putAll(report(shrunk, sweep));
+            reports.putAll(report(shrunk(found, files), sweep));
+        }
+        for (var found : FoundFailure.others(sweep)) {
+            var failure = failure(trial, found.run(), shrunk(found, files.onlyOutput()).evidence(), List.of());
+            var report = new ReportedFailure(failure, trial.reportWriter().error(failure, Again.WHOLE));
+            trial.print("detsim: %s: another failure:%n%s".formatted(trial.subject().spoken(), report.error()));
+            reports.put(otherName(found.run()), report);
         }
         return reports;
+    }
+
+    /** Returns the name of the report on a seed that is the first to fail in another way. */
+    public static String otherName(RunResult run) {
+        return "seed " + run.seed();
+    }
+
+    private ShrunkFailure shrunk(FoundFailure found, RunFiles targets) {
+        saveOutput(found.run());
+        try (var replayed = new Replayer(trial.with(budget), budget, targets).replay(found)) {
+            return new Shrinker(trial, budget, targets).shrink(replayed);
+        }
     }
 
     /** Describes a failing seed that gets no report of its own, and was therefore not replayed. */
@@ -51,7 +67,7 @@ public final class FailurePipeline {
         var console = trial.around().console();
         var printed = run.recording().printed();
         if (!printed.isEmpty() && !FailureFiles.of(trial.around().replays(), trial.subject(), run.seed(), Again.WHOLE)
-                .map(files -> files.saveOutput(printed)).orElse(false)) {
+                .map(own -> own.saveOutput(printed)).orElse(false)) {
             printed.forEach(piece -> piece.to(console.out(), console.err()));
         }
     }

@@ -1,6 +1,7 @@
 package dev.detsim.runner.failure;
 
 import dev.detsim.RunResult;
+import dev.detsim.runner.report.FailureGroup;
 import dev.detsim.runner.sweep.SweepResult;
 import dev.detsim.runner.sweep.Tally;
 import java.util.LinkedHashMap;
@@ -28,5 +29,11 @@ record FoundFailure(RunResult run, Set<String> tests) {
         return seeds.values().stream().map(run -> new FoundFailure(run, failedTests.entrySet().stream()
                 .filter(test -> test.getValue().seed() == run.seed()).map(Map.Entry::getKey)
                 .collect(Collectors.toCollection(LinkedHashSet::new)))).toList();
+    }
+
+    /** Returns the first seed of each further way in which a single test has failed. */
+    static List<FoundFailure> others(SweepResult sweep) {
+        return !sweep.tally().tests().isEmpty() ? List.of() : FailureGroup.of(sweep.all().failed()).stream().skip(1)
+                .map(group -> new FoundFailure(group.first(), Set.of())).toList();
     }
 }

@@ -18,18 +18,12 @@ import java.util.Map;
 
 /** Shrinks a replayed failure to its minimal trigger, and then records the reads and writes of the smallest run. */
 record Shrinker(Trial trial, Budget budget, RunFiles files) {
-    /** CPU time for shrinking one seed, in nanoseconds. The user is waiting for the report. */
-    private static final long CPU_NANOS = 20_000_000_000L;
-    /** The plan of a longer run is too large to keep. */
-    private static final long MOST_STEPS = 1_000_000;
-
     /** Returns {@link Shrinking#ATTEMPTED} if a failing run is to be shrunk, and otherwise the reason why not. */
     static Shrinking feasibility(Trial trial, RunResult run) {
         if (LostSeed.is(run) || FailureKind.STUCK.ended(run)) {
             return Shrinking.UNSAFE;
         }
-        return run.steps() > MOST_STEPS ? Shrinking.TOO_LONG
-                : trial.isSingleSeed() ? Shrinking.SINGLE_SEED : Shrinking.ATTEMPTED;
+        return trial.isSingleSeed() ? Shrinking.SINGLE_SEED : Shrinking.ATTEMPTED;
     }
 
     /** Shrinks a failure that was reproduced, and replaces the plan that the options ask for by the minimal one. */
@@ -43,7 +37,7 @@ record Shrinker(Trial trial, Budget budget, RunFiles files) {
     private Again analyze(ReplayedFailure replayed, Reproduction reproduction) {
         var found = replayed.found();
         var status = feasibility(trial, found.run());
-        if (status == Shrinking.UNSAFE || status == Shrinking.TOO_LONG) {
+        if (status == Shrinking.UNSAFE) {
             return replayed.replay().taking(Map.of(), new Analysis(status, Map.of()));
         }
         Map<String, Reduction> minimal = Map.of();
@@ -64,13 +58,22 @@ record Shrinker(Trial trial, Budget budget, RunFiles files) {
 
     private Map<String, Reduction> minimize(FoundFailure found, Reproduction reproduction) {
         var jvm = reproduction.jvm();
-        long deadline = jvm.cpuNanos() + CPU_NANOS;
-        var reductions = new Reductions(trial, trial.plan().options(found.run().seed()),
-                (subject, options) -> Replayer.run(jvm, subject, watching(options, reproduction.watch())),
-                () -> budget.isSpent() || jvm.cpuNanos() > deadline);
+        // This JVM has just run the sweep, so its code is compiled. Only the other one can record fields.
+        var warm = isWarm(found) ? budget.count(() -> new InProcessJvm(trial)) : jvm;
+        var time = new ShrinkingTime(trial, budget, () -> jvm.cpuNanos() + (warm == jvm ? 0 : warm.cpuNanos()));
+        var reductions = new Reductions(trial, trial.plan().options(found.run().seed()), (subject, options) -> {
+            time.countRun();
+            return Replayer.run(options.recording().isPresent() ? jvm : warm, subject, watching(options, reproduction.watch()));
+        }, time::isOver);
         return !found.run().tests().isEmpty() ? reductions.of(found.tests())
                 : reductions.of(trial.subject(), found.run(), reproduction.plan())
                         .map(reduction -> Map.of(Again.WHOLE, reduction)).orElse(Map.of());
+    }
+
+    /** Returns whether this JVM has run the sweep, and can run the failing test alone. */
+    private boolean isWarm(FoundFailure found) {
+        return found.run().tests().isEmpty() && !found.run().tainted() && !budget.isSpent() && !trial.needsOtherJvm()
+                && trial.settings().execution().forks().isEmpty() && trial.subject().whyNotForkable().isEmpty();
     }
 
     /** In this JVM, the output of the many runs would reach the console. */

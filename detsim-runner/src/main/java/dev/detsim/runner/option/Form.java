@@ -1,5 +1,6 @@
 package dev.detsim.runner.option;
 
+import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.plan.Sample;
 import dev.detsim.core.plan.StopAt;
 import dev.detsim.core.race.RaceRules;
@@ -20,6 +21,10 @@ public enum Form {
     BASE("a 64-bit integer or random", "1000000", text -> text.equals(Knobs.RANDOM) || SEED.accepts(text)),
     /** How many of something. */
     COUNT("a positive 32-bit integer", "1000", text -> isWithin(text, 1, Integer.MAX_VALUE)),
+    /** How many at most. */
+    LIMIT("a positive 32-bit integer or all", "all", text -> text.equals("all") || COUNT.accepts(text)),
+    /** A multiplier. */
+    FACTOR("a number from 0.001 to 99", "0.25", PlanSettings::isFaultRate),
     /** How many worlds at once: with more of them for a processor, a sweep gets on ever more slowly, or not at all. */
     WORLDS("an integer from 1 to 100 per processor", "2", text -> isWithin(text, 1, mostWorlds())),
     /** How many processes: each takes memory. */

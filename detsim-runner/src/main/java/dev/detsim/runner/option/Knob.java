@@ -46,6 +46,9 @@ public enum Knob {
     /** How often delays are injected. */
     DELAYS("detsim.delays", Form.DELAYS, "from the annotation", true,
             "How often threads get injected delays; random lets the seed decide"),
+    /** How often faults are injected. */
+    FAULT_RATE("detsim.faultRate", Form.FACTOR, "1", true,
+            "Makes random faults this many times as frequent"),
     /** What a data race does. */
     RACES("detsim.races", Form.RACES, "from the annotation", true,
             "Effect of a data race: a warning, a failure, stale reads, or none"),
@@ -74,11 +77,11 @@ public enum Knob {
     CHECK("detsim.check", Form.SHARE, "off", false,
             "Fraction of the seeds to replay in forked JVMs, to check determinism"),
     /** How long failing seeds are looked at. */
-    EXPLAIN("detsim.explain", Form.PERIOD, "60s", false,
+    EXPLAIN("detsim.explain", Form.PERIOD, "5m", false,
             "Total CPU time for replaying and shrinking failing seeds in one test run"),
     /** How many failing seeds end a sweep. */
-    FAILURES("detsim.failures", Form.COUNT, "1", false,
-            "Number of failing seeds after which a sweep stops"),
+    FAILURES("detsim.failures", Form.LIMIT, "1", false,
+            "Number of failing seeds after which a sweep stops; each distinct failure gets one report"),
     /** How often a progress line. */
     PROGRESS("detsim.progress", Form.PERIOD, "10s", false,
             "Real time between progress lines"),

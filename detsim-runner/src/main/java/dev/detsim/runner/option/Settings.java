@@ -24,7 +24,7 @@ public record Settings(Mode mode, Overrides overrides, Execution execution, Outp
     /** Values that replace those of the test; each is empty if the test decides. */
     public record Overrides(OptionalInt seeds, OptionalLong base, OptionalInt failures, Optional<Duration> timeLimit,
             Optional<StartTime> date, OptionalInt processors, Optional<Delays> delays, Optional<RaceRules> races,
-            Optional<Sample> sample) {
+            Optional<Sample> sample, Optional<String> faultRate) {
     }
 
     /**
@@ -33,9 +33,10 @@ public record Settings(Mode mode, Overrides overrides, Execution execution, Outp
      * @param parallel the number of seeds at a time in each JVM; empty to use all processors
      * @param forks    the number of forked JVMs; empty to run seeds in this JVM
      * @param explain  the CPU time for replaying and shrinking, for all tests together
+     * @param isExplainSet whether the user has set that time
      * @param check    the fraction of the seeds that the determinism check replays
      */
-    public record Execution(OptionalInt parallel, OptionalInt forks, Duration watchdog, Duration explain, double check,
+    public record Execution(OptionalInt parallel, OptionalInt forks, Duration watchdog, Duration explain, boolean isExplainSet, double check,
             Optional<StopAt> stopAt) {
     }
 

@@ -9,12 +9,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /** Turns valid options into {@link Settings}. */
 record SettingsParser(Knobs given) {
     private static final Duration WATCHDOG = Duration.ofSeconds(10);
-    private static final Duration EXPLAIN = Duration.ofSeconds(60);
+    private static final Duration EXPLAIN = Duration.ofMinutes(5);
     private static final Duration PROGRESS = Duration.ofSeconds(10);
 
     Settings parse() {
@@ -42,15 +43,20 @@ record SettingsParser(Knobs given) {
 
     private Settings.Overrides overrides() {
         return new Settings.Overrides(given.count(Knob.SEEDS),
-                given.randomBase() ? OptionalLong.empty() : given.number(Knob.BASE), given.count(Knob.FAILURES),
+                given.randomBase() ? OptionalLong.empty() : given.number(Knob.BASE), failures(),
                 given.duration(Knob.TIME_LIMIT), given.text(Knob.DATE).flatMap(StartTime::parse),
                 given.count(Knob.PROCESSORS), constant(Knob.DELAYS).map(Delays::valueOf),
-                given.text(Knob.RACES).flatMap(RaceRules::parse), given.text(Knob.SAMPLE).flatMap(Sample::parse));
+                given.text(Knob.RACES).flatMap(RaceRules::parse), given.text(Knob.SAMPLE).flatMap(Sample::parse), given.text(Knob.FAULT_RATE));
+    }
+
+    private OptionalInt failures() {
+        return given.text(Knob.FAILURES).filter("all"::equals).isPresent() ? OptionalInt.of(Integer.MAX_VALUE)
+                : given.count(Knob.FAILURES);
     }
 
     private Settings.Execution execution() {
         return new Settings.Execution(given.count(Knob.PARALLEL), given.count(Knob.FORKS),
-                given.duration(Knob.WATCHDOG).orElse(WATCHDOG), given.duration(Knob.EXPLAIN).orElse(EXPLAIN),
+                given.duration(Knob.WATCHDOG).orElse(WATCHDOG), given.duration(Knob.EXPLAIN).orElse(EXPLAIN), given.text(Knob.EXPLAIN).isPresent(),
                 given.share(Knob.CHECK).orElse(0), given.text(Knob.STOP_AT).flatMap(StopAt::parse));
     }
 

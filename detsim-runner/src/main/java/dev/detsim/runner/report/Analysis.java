@@ -23,8 +23,6 @@ public record Analysis(Shrinking shrinking, Map<String, DetailedRun> runs) {
         OUT_OF_TIME,
         /** Only one seed was to be run. */
         SINGLE_SEED,
-        /** The run has too many steps. */
-        TOO_LONG,
         /** The run hangs, or ends its JVM. */
         UNSAFE,
         /** Shrinking threw an exception. */

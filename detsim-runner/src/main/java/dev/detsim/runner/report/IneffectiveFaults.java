@@ -34,6 +34,7 @@ public final class IneffectiveFaults {
     private static final Set<String> ALONE = Set.of("kill", "pause", "power-off", "clock-jump");
     private static final String DISK = "disk-";
     private static final String RESET = "reset";
+    private static final String SILENT = "silent-connection";
 
     private IneffectiveFaults() {
     }
@@ -68,10 +69,10 @@ public final class IneffectiveFaults {
         return kind -> tally.seeds() >= LEAST && total(tally, DRAWN + kind) >= LEAST && hasWork(tally, kind);
     }
 
-    /** Where nothing is written or sent, nothing can go wrong with disks or the network; and only connections are reset. */
+    /** Where nothing is written or sent, nothing can go wrong with disks or the network; and only connections are reset or silenced. */
     private static boolean hasWork(Tally tally, String kind) {
         String work = kind.startsWith(DISK) ? CounterNames.DISK_WRITES
-                : kind.startsWith(RESET) ? CounterNames.CONNECTIONS : CounterNames.PACKETS;
+                : kind.startsWith(RESET) || kind.equals(SILENT) ? CounterNames.CONNECTIONS : CounterNames.PACKETS;
         return ALONE.contains(kind) || total(tally, work) > 0;
     }
 

@@ -5,6 +5,7 @@ import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.TraceEvent;
 import dev.detsim.runner.shrink.NeededFault;
 import dev.detsim.runner.shrink.Reduction;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,7 +32,6 @@ final class MinimalTrigger {
                 "not computed for a single seed; to shrink it, run with -Ddetsim.base=%d -Ddetsim.seeds=2"
                         .formatted(failure.first().seed());
             case OUT_OF_TIME -> "not computed, because the CPU time for shrinking ran out; raise detsim.explain";
-            case TOO_LONG -> "not computed, because the run has too many steps to shrink";
             case UNSAFE -> "not computed, because the run hangs or ends its JVM";
             case FAILED -> "not computed, because shrinking failed; see the warning before this report";
             case NOT_REPLAYED -> "not computed, because " + failure.again().remark()
@@ -49,7 +49,7 @@ final class MinimalTrigger {
         return (needed.isEmpty() ? "no injected fault or delay; the seed also fails without them"
                 : needed + (isShrunk && minimal.all() + minimal.allOperations() > 1 ? " (shrunk from " + original + ")"
                         : ""))
-                + (minimal.isDone() ? "" : "; shrinking ran out of time, so a smaller trigger may exist");
+                + (minimal.isDone() ? "" : "; shrinking ran out of time, so a smaller trigger may exist (raise detsim.explain)");
     }
 
     /** One line of a plan can preempt a thread more than once. */
@@ -69,13 +69,25 @@ final class MinimalTrigger {
 
     private static String items(Reduction minimal, int most) {
         var delays = minimal.holdUps().stream()
-                .map(event -> "thread " + Plain.name(event.place()) + " " + event.payload().text());
+                .collect(Collectors.groupingBy(MinimalTrigger::origin, LinkedHashMap::new, Collectors.toList())).values()
+                .stream().map(MinimalTrigger::delay);
         var operations = minimal.operations().isEmpty() ? Stream.<String>empty()
                 : Stream.of((minimal.operations().size() == 1 ? "operation " : "operations ")
                         + Plain.line(String.join(", ", minimal.operations())));
         List<String> all = Stream.of(minimal.faults().stream().map(MinimalTrigger::fault), delays, operations)
                 .flatMap(items -> items).toList();
         return Plain.first(all, most).stream().map(item -> "\n  " + item).collect(Collectors.joining());
+    }
+
+    /** One line of a plan can delay every visit to a site. Such delays share a line in the report, too. */
+    private static Object origin(TraceEvent event) {
+        return event.payload() instanceof Payload.Delay delay ? List.of(event.node(), delay) : event;
+    }
+
+    private static String delay(List<TraceEvent> same) {
+        var first = same.getFirst();
+        return "thread " + Plain.name(first.place()) + " " + first.payload().text()
+                + (same.size() == 1 ? "" : " (%s times at this line)".formatted(Figures.count(same.size())));
     }
 
     private static String fault(NeededFault fault) {

@@ -126,8 +126,10 @@ final class ReportText {
     }
 
     private List<String> others() {
-        return failure.others().stream().map(other -> "Also %s: seed %d: %s"
-                .formatted(LostSeed.is(other) ? "lost" : "failed", other.seed(), Failure.headline(other))).toList();
+        var failed = FailureGroup.of(failure.others().stream().filter(other -> !LostSeed.is(other)).toList());
+        var lost = failure.others().stream().filter(LostSeed::is);
+        return Stream.concat(failed.stream().map(group -> "Also failed: " + group.line()),
+                lost.map(other -> "Also lost: seed %d: %s".formatted(other.seed(), Failure.headline(other)))).toList();
     }
 
     private static Optional<String> section(String label, List<String> lines) {

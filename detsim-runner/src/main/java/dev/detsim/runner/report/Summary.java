@@ -5,6 +5,7 @@ import dev.detsim.runner.sweep.HeapUse;
 import dev.detsim.runner.sweep.Seeds;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.sweep.SweepResult;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,13 +16,15 @@ public final class Summary {
     }
 
     /**
-     * Returns the summary of a sweep of more than one seed, without a final line break: at most three lines, followed by the warnings. With
+     * Returns the summary of a sweep of more than one seed, without a final line break: its outcome, its speed, and what it has explored or found, followed by the warnings. With
      * {@code showsCounters}, it also has the heap use and the counter table.
      */
     public static String of(Subject test, Seeds seeds, SweepResult result, boolean showsCounters) {
         var text = new StringJoiner("\n");
         text.add("detsim: %s: %s".formatted(test.spoken(), outcome(test, seeds, result)));
         text.add(pace(result));
+        exploration(result).ifPresent(text::add);
+        FailureGroup.table(result.all().failed()).forEach(text::add);
         Novelty.line(result.tally()).ifPresent(text::add);
         if (showsCounters) {
             result.cost().heap().map(Summary::heap).ifPresent(text::add);
@@ -67,6 +70,13 @@ public final class Summary {
                 Figures.perSecond(tally.seeds(), result.cost().wallNanos()),
                 Figures.count(tally.steps(), "step"), Figures.seconds(tally.nanos()),
                 Figures.perSecond(tally.nanos() / 1e9, result.cost().cpuNanos()));
+    }
+
+    private static Optional<String> exploration(SweepResult result) {
+        var tally = result.tally();
+        return Optional.of("  reached %s in the code, and delayed a thread at %s of them".formatted(
+                Figures.count(tally.reachedSites(), "scheduling point"), Figures.count(tally.delayedSites())))
+                .filter(_ -> result.passed() && tally.reachedSites() > 0);
     }
 
     private static String heap(HeapUse heap) {

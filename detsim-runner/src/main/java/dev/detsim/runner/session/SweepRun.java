@@ -13,6 +13,7 @@ import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings.NodeOutput;
 import dev.detsim.runner.report.CheckReport;
 import dev.detsim.runner.report.Failure;
+import dev.detsim.runner.report.FailureGroup;
 import dev.detsim.runner.report.NeverHeld;
 import dev.detsim.runner.report.Summary;
 import dev.detsim.runner.shard.MergedUnits;
@@ -26,14 +27,16 @@ import dev.detsim.runner.verdict.TestOutcome;
 import dev.detsim.runner.verdict.Verdicts;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** One sweep from start to end: runs the seeds, reports their failures, computes the verdicts, and saves the results. */
 final class SweepRun {
-    /** Number of failing seeds that a flaky-test search names for each class; it may find thousands. */
-    private static final int NAMED_IN_SEARCH = 10;
+    /** Number of failing seeds that a sweep names, apart from those that fail in a new way; it may find thousands. */
+    private static final int MOST_NAMED = 10;
 
     /** Replaced once the input of a failed property has been shrunk. */
     private Trial trial;
@@ -42,6 +45,7 @@ final class SweepRun {
     private final RunFiles files;
     private final Instant began = Instant.now();
     private final Map<String, ReportedFailure> reports = new HashMap<>();
+    private final Set<String> signatures = new HashSet<>();
     private int named;
 
     /** The verdicts, and the sweep that they are based on. */
@@ -103,7 +107,8 @@ final class SweepRun {
 
     /** A single seed prints its own result. */
     private void announce(RunResult failed) {
-        if (!trial.isSingleSeed() && (!trial.isFlakySearch() || named++ < NAMED_IN_SEARCH)) {
+        boolean isNew = !trial.isFlakySearch() && signatures.add(FailureGroup.signature(failed));
+        if (!trial.isSingleSeed() && (named++ < MOST_NAMED || isNew)) {
             trial.print("detsim: " + Failure.inBrief(trial.subject(), failed));
         }
     }

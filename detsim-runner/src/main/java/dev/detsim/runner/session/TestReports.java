@@ -88,14 +88,15 @@ record TestReports(Trial trial, Instant began, Map<String, ReportedFailure> repo
                 .failing(runs.size(), failures);
     }
 
-    /** Describes the reported failure of a test in full, and its other failing seeds briefly. */
+    /** Describes the reported failure of a test in full, and its other failing seeds briefly unless they fail in another way. */
     private List<SeedReport> failures(String test, List<RunResult> runs) {
         var writer = trial.reportWriter();
         var first = Optional.ofNullable(reported.get(test)).map(ReportedFailure::failure);
         var others = runs.stream().limit(MOST_FAILURES)
                 .filter(run -> first.filter(failure -> failure.first().seed() == run.seed()).isEmpty());
         return Stream.concat(first.map(writer::data).stream(),
-                others.map(run -> writer.brief(FailurePipeline.notReplayed(trial, run)))).toList();
+                others.map(run -> Optional.ofNullable(reported.get(FailurePipeline.otherName(run)))
+ .map(other -> writer.data(other.failure())).orElseGet(() -> writer.brief(FailurePipeline.notReplayed(trial, run))))).toList();
     }
 
     private static boolean hasFailed(RunResult run, String test) {

@@ -3,7 +3,6 @@ package dev.detsim.runner.shrink;
 import dev.detsim.core.plan.FaultEvent;
 import dev.detsim.core.plan.HoldUp;
 import dev.detsim.core.plan.RunPlan;
-import dev.detsim.core.plan.ThreadPlan;
 import dev.detsim.core.trace.Disturbance;
 import java.util.Comparator;
 import java.util.List;
@@ -41,8 +40,7 @@ sealed interface Part {
         var threads = plan.threads();
         // The scheduler expects delays in the order of their scheduling points, which is also how a plan file is read.
         var delays = injected(parts, HoldUp.class).sorted(Comparator.comparingLong(HoldUp::point)).toList();
-        var delayed = plan.scheduled(new ThreadPlan(threads.switches(), threads.speeds(), threads.often(),
-                threads.holdUps().map(_ -> delays), threads.turns(), threads.isCalm()));
+        var delayed = plan.scheduled(threads.delayed(threads.holdUps().map(_ -> delays)));
         var faulty = plan.faults().isEmpty() ? delayed : delayed.struck(injected(parts, FaultEvent.class).toList());
         return plan.operations().isEmpty() ? faulty : faulty.doing(operations(parts));
     }

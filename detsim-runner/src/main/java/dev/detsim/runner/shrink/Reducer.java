@@ -5,25 +5,25 @@ import dev.detsim.core.plan.FaultEvent;
 import dev.detsim.core.plan.HoldUp;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.RunPlan;
-import dev.detsim.core.plan.ThreadPlan;
 import dev.detsim.core.trace.Disturbance;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.RecordingPlan;
 import dev.detsim.core.trace.Strike;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Takes operations, faults, hold-ups and switches of threads out of the plan of a failing run, and looks whether it still fails alike, as a person would do
  * by hand. First the seed still draws who runs when; then threads go on until they wait, but for the switches that the failure takes.
  */
 public final class Reducer {
+    /** A trigger with more delays and preemptions than this does not point at a bug. */
+    private static final int FEW = 5;
+
     private final Runner runner;
     private final Function<Throwable, String> symptom;
     private final BooleanSupplier isOver;
@@ -38,13 +38,19 @@ public final class Reducer {
     /**
      * A smaller run that fails alike.
      *
-     * @param plan   the plan that the parts belong to
-     * @param needed the parts that are left
-     * @param listed the same with their duplicates, as the plan of the run lists them
-     * @param run    the run with these, recorded
+     * @param run    the run of the trigger, recorded
      * @param isDone whether all was tried
      */
-    private record Smaller(RunPlan plan, List<Part> needed, List<Part> listed, RunResult run, boolean isDone) {
+    private record Smaller(Trigger trigger, RunResult run, boolean isDone) {
+        List<Part> needed() {
+            return trigger.parts().stream().distinct().toList();
+        }
+
+        /** Returns whether a few delays, or nothing but faults and operations, account for how the threads interleave. */
+        boolean explainsInterleaving() {
+            return trigger.plan().threads().isCalm() ? trigger.delays().size() <= FEW
+                    : trigger.hasFaults() && trigger.delays().isEmpty();
+        }
     }
 
     /** One that knows failures again by their {@code symptom}, and tries until the time for it is over. */
@@ -60,7 +66,7 @@ public final class Reducer {
             return false;
         }
         var plan = PlanText.parseWithFirstTurns(planText);
-        return !Part.allOf(plan).isEmpty() || plan.threads().turns().filter(first -> first.size() > 1).isPresent();
+        return !Part.allOf(plan).isEmpty() || plan.threads().turns().map(first -> first.size() > 1).orElse(true);
     }
 
     /**
@@ -68,47 +74,40 @@ public final class Reducer {
      * otherwise now.
      */
     public Optional<Reduction> of(RunResult failed, String planText) {
-        var plan = withoutSchedule(PlanText.parseWithFirstTurns(planText));
-        var all = Part.allOf(plan);
-        return smaller(failed, plan, all).map(drawn -> drawn.isDone() ? calm(failed, drawn).orElse(drawn) : drawn)
-                .map(found -> reduction(failed, all, found)).filter(found -> !all.isEmpty() || found.switches() > 0);
-    }
-
-    /** Leaves the schedule to the seed, because the recorded turns no longer fit once a part is removed. */
-    private static RunPlan withoutSchedule(RunPlan plan) {
-        var threads = plan.threads();
-        return plan.scheduled(new ThreadPlan(threads.switches(), threads.speeds(), threads.often(), threads.holdUps(),
-                Optional.empty()));
-    }
-
-    private Optional<Smaller> smaller(RunResult failed, RunPlan plan, List<Part> parts) {
-        if (!isAlike(failed, runner.run(Part.planWith(plan, parts), Optional.empty()))) {
+        var plan = PlanText.parseWithFirstTurns(planText);
+        // The recorded turns no longer fit once a part is removed, so the schedule is left to the seed.
+        var original = new Trigger(plan.scheduled(plan.threads().withVariant(plan.threads().variant())), Part.allOf(plan));
+        if (!isAlike(failed, runner.run(original.toPlan(), Optional.empty()))) {
             return Optional.empty();
         }
-        var needed = FewestParts.of(parts, some -> !isOver.getAsBoolean()
-                && isAlike(failed, runner.run(Part.planWith(plan, withDuplicates(some, parts)), Optional.empty())));
-        var isDone = !isOver.getAsBoolean();
-        var listed = withDuplicates(needed, parts);
-        var last = runner.run(Part.planWith(plan, listed), Optional.of(RecordingPlan.WHOLE.withSwitches()));
-        return Optional.of(new Smaller(plan, needed, listed, last, isDone)).filter(_ -> isAlike(failed, last));
+        var attempts = new Attempts(runner, run -> isAlike(failed, run), isOver);
+        var search = new TriggerSearch(attempts);
+        return recorded(failed, search.minimize(original)).map(drawn -> calm(failed, drawn, attempts).orElse(drawn))
+                .map(found -> found.explainsInterleaving() || !plan.settings().hasFormat3() ? found
+                        : search.explain(original, found.trigger()).flatMap(better -> recorded(failed, better))
+                                .filter(better -> better.explainsInterleaving() || better.needed().size() < found.needed().size())
+                                .orElse(found))
+                .map(found -> reduction(failed, original.parts(), found))
+                .filter(found -> !original.parts().isEmpty() || found.isLess() || found.needed() > 0);
     }
 
-    /** A recorded run may have the same preemption more than once. Equal parts are kept or removed together. */
-    private static List<Part> withDuplicates(List<Part> some, List<Part> all) {
-        var kept = new HashSet<>(some);
-        return all.stream().filter(kept::contains).toList();
+    private Optional<Smaller> recorded(RunResult failed, Trigger trigger) {
+        var isDone = !isOver.getAsBoolean();
+        var run = runner.run(trigger.toPlan(), Optional.of(RecordingPlan.WHOLE.withSwitches()));
+        return Optional.of(new Smaller(trigger, run, isDone)).filter(_ -> isAlike(failed, run));
     }
 
     /**
      * The same with threads that go on until they wait, if it fails alike and there is time to find that out. Switches of threads are only added
      * where nothing else says why it fails.
      */
-    private Optional<Smaller> calm(RunResult failed, Smaller drawn) {
+    private Optional<Smaller> calm(RunResult failed, Smaller drawn, Attempts attempts) {
         var isDisturbed = drawn.needed().stream().anyMatch(Part.Injected.class::isInstance);
-        var kept = drawn.listed().stream().filter(part -> !(part instanceof Part.Injected(HoldUp _)));
-        var delays = drawn.run().recording().switches().stream().<Part>map(Part.Injected::new)
-                .filter(delay -> !isDisturbed || !delay.isPreemption());
-        return smaller(failed, CalmPlan.of(drawn.plan()), Stream.concat(kept, delays).toList()).filter(Smaller::isDone);
+        var delays = Part.injected(drawn.run().recording().switches().stream().<Part>map(Part.Injected::new)
+                .filter(delay -> !isDisturbed || !delay.isPreemption()).toList(), HoldUp.class).toList();
+        return Optional.of(drawn.trigger().delayedBy(delays).calm())
+                .filter(calm -> !drawn.trigger().plan().threads().isCalm() && attempts.fails(calm))
+                .flatMap(calm -> recorded(failed, new TriggerSearch(attempts).fewest(calm, 1))).filter(Smaller::isDone);
     }
 
     private Reduction reduction(RunResult failed, List<Part> all, Smaller found) {
@@ -135,14 +134,14 @@ public final class Reducer {
                 .collect(Collectors.toMap(strike -> new Part.Injected(strike.listed()),
                         strike -> new Part.Injected(strike.byPlace()), (one, _) -> one));
         if (!places.isEmpty() && !isOver.getAsBoolean()) {
-            var placed = Part.planWith(found.plan(),
-                    found.listed().stream().map(part -> places.getOrDefault(part, part)).toList());
+            var placed = found.trigger()
+                    .with(found.trigger().parts().stream().map(part -> places.getOrDefault(part, part)).toList()).toPlan();
             var run = runner.run(placed, Optional.empty());
             if (isAlike(failed, run)) {
                 return PlanText.of(placed, run.hash());
             }
         }
-        return PlanText.of(Part.planWith(found.plan(), found.listed()), found.run().hash());
+        return PlanText.of(found.trigger().toPlan(), found.run().hash());
     }
 
     private boolean isAlike(RunResult failed, RunResult other) {

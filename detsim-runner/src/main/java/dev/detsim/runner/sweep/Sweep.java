@@ -2,6 +2,7 @@ package dev.detsim.runner.sweep;
 
 import dev.detsim.RunResult;
 import dev.detsim.SimBody;
+import dev.detsim.core.trace.Recording;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,8 @@ import java.util.function.Predicate;
 public final class Sweep {
     /** A seed that ends its JVM does not end the sweep; so many show that something is wrong with all. */
     private static final int MOST_LOST = 10;
+    /** Further failures do not keep their events and output, which would fill the heap of a sweep that goes on. */
+    private static final int MOST_RECORDED = 100;
 
     private final SweepPlan plan;
     private final RealClocks clocks;
@@ -81,11 +84,18 @@ public final class Sweep {
         tally.add(result);
         listener.ran(result);
         if (result.tainted() || Tally.hasFailed(result)) {
-            failures.add(result);
+            failures.add(failures.size() < MOST_RECORDED ? result : withoutEvents(result));
         }
         if (tally.seeds() == HeapUse.WARM && measuresHeap()) {
             warmHeap = clocks.settledHeap();
         }
+    }
+
+    /** A report gets the events from the replay of its seed. */
+    private static RunResult withoutEvents(RunResult run) {
+        var kept = Recording.NONE.dated(run.recording().dated()).withInput(run.recording().input());
+        return new RunResult(run.seed(), run.failure(), run.steps(), run.nanos(), run.hash(), kept, run.counters(),
+                run.leftovers(), run.races(), run.tests(), run.missingServers());
     }
 
     private boolean measuresHeap() {

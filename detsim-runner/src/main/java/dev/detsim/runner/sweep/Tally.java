@@ -3,9 +3,11 @@ package dev.detsim.runner.sweep;
 import dev.detsim.RunResult;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.opentest4j.TestAbortedException;
@@ -15,6 +17,8 @@ public final class Tally {
     private final SortedMap<String, Spread> counters = new TreeMap<>();
     private final Map<String, RunResult> tests = new LinkedHashMap<>();
     private final Map<String, Integer> failures = new HashMap<>();
+    private final Set<Integer> reachedSites = new HashSet<>();
+    private final Set<Integer> delayedSites = new HashSet<>();
     private long seeds;
     private long aborted;
     private Optional<Throwable> assumption = Optional.empty();
@@ -24,6 +28,8 @@ public final class Tally {
     void add(RunResult result) {
         result.counters().forEach(this::count);
         result.tests().keySet().forEach(test -> add(test, result.of(test)));
+        reachedSites.addAll(result.recording().sites().reached());
+        delayedSites.addAll(result.recording().sites().delayed());
         seeds++;
         if (isAborted(result)) {
             aborted++;
@@ -91,6 +97,16 @@ public final class Tally {
     /** Virtual time of all seeds, in nanoseconds. */
     public long nanos() {
         return nanos;
+    }
+
+    /** Returns the number of scheduling points in the code that the seeds with delays by site have reached. */
+    public int reachedSites() {
+        return reachedSites.size();
+    }
+
+    /** Returns the number of those at which a thread was ever delayed. */
+    public int delayedSites() {
+        return delayedSites.size();
     }
 
     /** The counters, by name. */

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 
 /** Starts the JVMs that run failing seeds again, as long as all of them together have not used up the processor time for that. */
 public final class Budget implements SeedProcesses {
-    private static final Duration USUAL = Duration.ofSeconds(60);
+    private static final Duration USUAL = Duration.ofMinutes(5);
     private static final String SPENT =
             "the CPU time budget for replaying failed seeds is used up (raise it with -Ddetsim.explain=%ds)";
     private static final String OFF = "detsim.explain is 0, which turns off replays in a fresh JVM";

@@ -119,6 +119,11 @@ public record RunFiles(Optional<String> events, Optional<String> plan, Optional<
         return new RunFiles(events, plan, Optional.empty(), output, watch);
     }
 
+    /** Returns a copy for a further failure, which must not overwrite the files of the first. */
+    public RunFiles onlyOutput() {
+        return new RunFiles(Optional.empty(), Optional.empty(), Optional.empty(), output, watch);
+    }
+
     /** The plan is replaced by that of a shorter run. */
     public void replacePlan(String shorter) {
         plan.ifPresent(file -> write(Knob.PLAN_TO, file, shorter));

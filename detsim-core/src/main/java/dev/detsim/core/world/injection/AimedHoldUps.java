@@ -18,20 +18,25 @@ import org.jspecify.annotations.Nullable;
 
 /** The hold-ups of a plan that name a thread or a place in the code, and in a recorded run the places of all that are listed. */
 public final class AimedHoldUps {
+    /** Naming a delay by its place walks the stack at every point before it. Longer runs and lists keep their other names. */
+    private static final int MOST_WALKS = 20_000;
+    private static final int MOST_PLACED = 100;
+
     private final Map<String, Deque<HoldUp>> ofThreads = new TreeMap<>();
     private final List<HoldUp> placed;
     private final Moments moments;
     private final List<Strike> strikes = new ArrayList<>();
     /** How many of a recorded run are still to be placed. */
     private int unplaced;
+    private int walks;
     private @Nullable Moment last;
 
     AimedHoldUps(RunOptions options, StackFinder stacks) {
         List<HoldUp> listed = options.plan().threads().holdUps().orElse(List.of());
         placed = new ArrayList<>(listed.stream().filter(holdUp -> holdUp.place().isPresent()).toList());
-        listed.stream().filter(holdUp -> !holdUp.isOfAnybody() && holdUp.place().isEmpty())
+        listed.stream().filter(holdUp -> !holdUp.isOfAnybody() && holdUp.place().isEmpty() && holdUp.visit().isEmpty())
                 .forEach(holdUp -> ofThreads.computeIfAbsent(holdUp.who(), _ -> new ArrayDeque<>()).add(holdUp));
-        unplaced = options.recording().isPresent() ? listed.size() : 0;
+        unplaced = options.recording().isPresent() && listed.size() <= MOST_PLACED ? listed.size() : 0;
         moments = new Moments(stacks, placed.stream().map(Moments.Aim::of), unplaced > 0);
     }
 
@@ -40,7 +45,10 @@ public final class AimedHoldUps {
         if (ofThreads.isEmpty() && moments.isOver() && unplaced == 0) {
             return List.of();
         }
-        last = moments.next(t, called -> called.isEmpty() ? "access" : called);
+        if (++walks > MOST_WALKS) {
+            unplaced = 0;
+        }
+        last = unplaced == 0 && moments.isOver() ? null : moments.next(t, called -> called.isEmpty() ? "access" : called);
         List<HoldUp> due = new ArrayList<>();
         Deque<HoldUp> own = ofThreads.getOrDefault(t.state.id(), new ArrayDeque<>());
         while (!own.isEmpty() && own.peek().point() <= t.state.position()) {

@@ -5,6 +5,7 @@ import dev.detsim.core.plan.HoldUp;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.plan.ThreadPlan;
+import dev.detsim.core.plan.Turn;
 import dev.detsim.core.schedule.BuggifySites;
 import dev.detsim.core.schedule.Processors;
 import dev.detsim.core.schedule.Schedule;
@@ -26,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The schedule of a run, and a record of all choices if its options ask for the plan; else nothing is kept. */
 public final class Choices {
+    /** The turns of a longer run would fill megabytes. Its plan leaves them to the seed, which chooses the same ones again. */
+    private static final int MOST_TURNS = 20_000;
+
     private final RunPlan plan;
     private final RunLog log;
     private final Schedule schedule;
@@ -46,13 +50,15 @@ public final class Choices {
         Schedule first = Schedule.of(plan);
         switches = options.recording().filter(RecordingPlan::switches).isPresent() ? new SwitchRecorder(first) : null;
         Schedule chosen = switches == null ? first : first.by(switches, switches);
-        turns = options.planFile().isPresent() ? new TurnRecorder(chosen) : null;
+        turns = options.planFile().isPresent() ? new TurnRecorder(chosen, plan.threads().turns().isPresent() ? Integer.MAX_VALUE : MOST_TURNS) : null;
         schedule = turns == null ? chosen : chosen.by(turns, turns);
     }
 
     /** Tells the hooks which kinds of scheduling points this run has. */
     public void enablePoints(DetsimWorld hooks) {
         hooks.hasPlainPoints = schedule.switches().plain();
+        hooks.hasLibraryPoints = schedule.switches().libraries();
+        hooks.hasInitializerPoints = plan.settings().hasFormat3();
         hooks.hasCallPoints = !plan.settings().isFormat1();
     }
 
@@ -109,10 +115,12 @@ public final class Choices {
         if (turns == null) {
             return plan;
         }
+        Optional<List<Turn>> listed = turns.turns();
         RunPlan asRun = plan.onProcessors(processors).struck(List.copyOf(faults)).scheduled(new ThreadPlan(
                 Optional.of(schedule.switches()), schedule.speeds().all(), plan.threads().often(),
                 Optional.of(List.copyOf(holdUps)),
-                Optional.of(turns.turns())));
+                listed,
+ listed.isEmpty() && plan.threads().isCalm(), plan.threads().variant()));
         return operations.isEmpty() && plan.operations().isEmpty() ? asRun : asRun.doing(List.copyOf(operations));
     }
 }

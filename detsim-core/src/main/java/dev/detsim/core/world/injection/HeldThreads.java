@@ -4,6 +4,8 @@ import dev.detsim.core.plan.HoldUp;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.process.SimProcess;
 import dev.detsim.core.schedule.HoldUpCounter;
+import dev.detsim.core.schedule.SiteDelays;
+import dev.detsim.core.schedule.SiteVisits;
 import dev.detsim.core.time.Clock;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Location;
@@ -28,7 +30,11 @@ public final class HeldThreads {
     private final Choices choices;
     private final AimedHoldUps aimedHoldUps;
     private final boolean isFormat1;
+    private final boolean isListed;
     private final HoldUpCounter holdUps;
+    private final SiteDelays sites;
+    /** Whether visits are counted: for delays by site, or to name the other delays in the plan of the run. */
+    private final boolean countsVisits;
     private final StackFinder witness;
     private final long placesFrom;
 
@@ -43,20 +49,65 @@ public final class HeldThreads {
         aimedHoldUps = effects.holdUps;
         isFormat1 = options.plan().settings().isFormat1();
         holdUps = choices.schedule().holdUps();
+        sites = choices.schedule().sites();
+        countsVisits = sites.areAny() || options.planFile().isPresent() && options.plan().settings().hasFormat3();
+        isListed = options.plan().threads().holdUps().isPresent();
         witness = new StackFinder(threads);
         placesFrom = options.recording().map(plan -> plan.watch().traced().isPresent() ? 0 : plan.placesFrom())
                 .orElse(Long.MAX_VALUE);
+    }
+
+    /** Prepares a new thread. */
+    public void created(SimThread t) {
+        if (countsVisits) {
+            t.visits = sites.visitsOf(t.state);
+            t.countsVisits = true;
+        }
     }
 
     /** The thread has come to a scheduling point, from which it could go on; most do at once. */
     public void pass(SimThread t) {
         List<HoldUp> aimed = aimedHoldUps.at(t);
         if (holdUps.isDue(clock.now())) {
-            hold(t, holdUps.take(clock.now()));
+            HoldUp due = holdUps.take(clock.now());
+            hold(t, isListed ? due : byVisit(t, due));
         }
         for (HoldUp holdUp : aimed) {
             hold(t, holdUp);
         }
+        visit(t);
+    }
+
+    /** Injects the delays that the plan lists or the seed chooses for the current visit of a thread. */
+    public void visit(SimThread t) {
+        SiteVisits visits = t.visits;
+        if (visits == null) {
+            return;
+        }
+        for (HoldUp listed : sites.listedAt(t.process.host().name(), visits)) {
+            holdIfAlive(t, listed);
+        }
+        long nanos = sites.chosen(visits, clock, stepper.turns::isAnyReady);
+        long next = nanos;
+        for (int timers = 0; next > 0; timers++) {
+            holdIfAlive(t, new HoldUp(0, next));
+            next = sites.extension(visits, clock, nanos, timers);
+        }
+    }
+
+    private void holdIfAlive(SimThread t, HoldUp holdUp) {
+        if (!t.dead) {
+            hold(t, byVisit(t, holdUp));
+        }
+    }
+
+    /** Names a delay by the thread's current visit, if visits are counted. */
+    private static HoldUp byVisit(SimThread t, HoldUp holdUp) {
+        if (t.visits == null) {
+            return holdUp;
+        }
+        t.visits.delayed();
+        return holdUp.at(t.process.host().name(), t.visits.current());
     }
 
     private void hold(SimThread t, HoldUp holdUp) {

@@ -18,15 +18,17 @@ public final class ProgressChecks {
     private final Clock clock;
     private final Threads threads;
     private final InstalledDrivers drivers;
+    private final Livelock livelock;
     private final Supplier<Optional<String>> missedPlace;
 
     /** Creates the checks. {@code missedPlace} describes a planned fault or delay whose place the run has not reached. */
     public ProgressChecks(Duration limit, Clock clock, Threads threads, InstalledDrivers drivers,
-            Supplier<Optional<String>> missedPlace) {
+            Livelock livelock, Supplier<Optional<String>> missedPlace) {
         limitNanos = limit.toNanos();
         this.clock = clock;
         this.threads = threads;
         this.drivers = drivers;
+        this.livelock = livelock;
         this.missedPlace = missedPlace;
     }
 
@@ -35,7 +37,7 @@ public final class ProgressChecks {
     }
 
     TimeLimitError timeLimitError() {
-        return new TimeLimitError(Duration.ofNanos(limitNanos), threadDump());
+        return new TimeLimitError(Duration.ofNanos(limitNanos), livelock.describe() + threadDump());
     }
 
     DeadlockError deadlockError() {

@@ -1,6 +1,7 @@
 package dev.detsim.net.model.tcp;
 
 import dev.detsim.net.model.Binding;
+import dev.detsim.net.model.Check;
 import dev.detsim.net.model.Errno;
 import dev.detsim.net.model.ErrnoException;
 import dev.detsim.net.model.HostStack;
@@ -157,6 +158,20 @@ public final class Endpoint implements Pollable {
     public boolean gets(long now, Predicate<Journey> picked) {
         Flow in = block.incoming();
         return in != null && isEstablished() && in.there.carries(now, picked);
+    }
+
+    /** Returns whether it is connected, not yet silent, and {@code picked} says so of what it or its peer sends. */
+    public boolean carries(long now, Predicate<Journey> picked) {
+        Flow in = block.incoming();
+        return in != null && isEstablished() && !in.there.isDropped()
+                && (in.there.carries(now, picked) || in.back.carries(now, picked));
+    }
+
+    /** Drops all packets of its connection from now on, in both directions. */
+    public void silence() {
+        Flow in = Check.present(block.incoming(), "only a connection can go silent");
+        in.there.drop();
+        in.back.drop();
     }
 
     /** RST arrives, whoever has sent it. */

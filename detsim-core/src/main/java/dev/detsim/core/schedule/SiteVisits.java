@@ -1,0 +1,75 @@
+package dev.detsim.core.schedule;
+
+import dev.detsim.core.plan.Visit;
+import dev.detsim.core.trace.Point;
+
+/** Follows one thread from site to site, and tells whether the plan or the seed has a delay for its current visit. */
+public final class SiteVisits {
+    private final SiteDelays delays;
+    final SiteTable table;
+    private final long nodeKey;
+    private final boolean isSpared;
+    private int previous;
+    private int point;
+    private int site;
+    private int number;
+    private boolean isListed;
+    private boolean isChosen;
+
+    /** The delay that the thread may still get, in nanoseconds, and the virtual time at which that was computed. */
+    long allowance;
+    long allowanceAt;
+
+    SiteVisits(SiteDelays delays, SiteTable table, long nodeKey, boolean isSpared) {
+        this.delays = delays;
+        this.table = table;
+        this.nodeKey = nodeKey;
+        this.isSpared = isSpared;
+    }
+
+    /** Counts a visit to the point before an instruction, and returns whether the thread may be delayed there. */
+    public boolean atAccess(int instruction) {
+        boolean isDue = visit(instruction, instruction);
+        previous = instruction;
+        return isDue;
+    }
+
+    /** Counts a visit to a point inside the JDK, which is known by its kind and by the last instruction before it. */
+    public void at(Point kind) {
+        visit(kind.ordinal(), 0);
+    }
+
+    private boolean visit(int id, int instruction) {
+        int mixed = (previous * 31 + id) * 0x9E3779B1;
+        site = mixed ^ mixed >>> 15;
+        point = instruction;
+        int slot = table.slot(site, point);
+        number = table.visit(slot);
+        isListed = table.has(slot, SiteTable.LISTED);
+        isChosen = !isSpared && delays.chooses(key(), number);
+        return isListed || isChosen;
+    }
+
+    /** Returns the current visit. */
+    public Visit current() {
+        return new Visit(site, number);
+    }
+
+    /** Notes that the thread is delayed at its current visit. */
+    public void delayed() {
+        table.set(table.slot(site, point), SiteTable.DELAYED);
+    }
+
+    /** Returns the key of the random choices for the current visit. They do not depend on any other visit. */
+    long key() {
+        return nodeKey + ((long) site << 32 | number);
+    }
+
+    boolean isListed() {
+        return isListed;
+    }
+
+    boolean isChosen() {
+        return isChosen;
+    }
+}

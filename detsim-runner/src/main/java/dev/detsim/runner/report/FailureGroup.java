@@ -1,0 +1,40 @@
+package dev.detsim.runner.report;
+
+import dev.detsim.RunResult;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * The seeds of a sweep that fail in the same way: with the same type of exception, thrown at the same line.
+ *
+ * @param runs at least one run, in the order of the sweep
+ */
+public record FailureGroup(List<RunResult> runs) {
+    /** Groups failing runs, in the order of each group's first seed. */
+    public static List<FailureGroup> of(List<RunResult> failed) {
+        return failed.stream().collect(Collectors.groupingBy(FailureGroup::signature, LinkedHashMap::new, Collectors.toList()))
+                .values().stream().map(FailureGroup::new).toList();
+    }
+
+    /** Returns a text that is the same for all runs of a group. */
+    public static String signature(RunResult run) {
+        return run.failure().map(Failure::symptom).orElse("");
+    }
+
+    /** Returns the lines of a sweep's summary that count each failure; none if only one seed has failed. */
+    static List<String> table(List<RunResult> failed) {
+        return failed.size() < 2 ? List.of() : of(failed).stream().map(group -> "  " + group.line()).toList();
+    }
+
+    /** Returns the run that gets the group's report. */
+    public RunResult first() {
+        return runs.getFirst();
+    }
+
+    /** Returns its size, its first seed and that seed's failure. */
+    String line() {
+        return "%s: %s".formatted(runs.size() == 1 ? "seed " + first().seed()
+                : "%s, from seed %d".formatted(Figures.count(runs.size(), "seed"), first().seed()), Failure.headline(first()));
+    }
+}

@@ -1,0 +1,71 @@
+package dev.detsim.runner.shrink;
+
+import dev.detsim.core.trace.Disturbance;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** Searches for a small trigger of a failure. The result always fails, though perhaps under another variant of the seed's schedule. */
+final class TriggerSearch {
+    /** With more delays than this, isolating one is faster than removing the others. */
+    private static final int MANY_DELAYS = 12;
+    /** A trigger of this size is not worth retries. */
+    private static final int SMALL = 2;
+    private static final int FIRST_SUSPECTS = 8;
+    private static final int ALL_SUSPECTS = 100;
+    private static final int NEW_SEARCHES = 500;
+    /** Removing a part changes all that follows, so a smaller trigger may fail only under other schedules. These many are tried. */
+    private static final List<Integer> RETRIES = List.of(3, 8, 24);
+
+    private final Attempts attempts;
+    private final DelayIsolator isolator;
+
+    TriggerSearch(Attempts attempts) {
+        this.attempts = attempts;
+        isolator = new DelayIsolator(attempts);
+    }
+
+    /** Returns a trigger from which no single part can be removed, unless the time has run out. */
+    Trigger minimize(Trigger failing) {
+        var start = failing.delays().size() > MANY_DELAYS ? withFewDelays(failing) : failing;
+        var smallest = fewest(start, 1);
+        for (int schedules : RETRIES) {
+            if (Part.injected(smallest.parts(), Disturbance.class).count() > SMALL
+                    && failing.plan().settings().hasFormat3()) {
+                smallest = fewest(smallest, schedules);
+            }
+        }
+        return smallest;
+    }
+
+    private Trigger withFewDelays(Trigger failing) {
+        var early = isolator.withoutLateDelays(failing);
+        if (early.delays().isEmpty()) {
+            return early;
+        }
+        return Optional.of(early.delayedBy(List.of())).filter(Trigger::hasFaults)
+                .flatMap(faults -> attempts.failingVariant(faults.variant(1), RETRIES.getFirst()))
+                .or(() -> isolator.isolate(early, FIRST_SUSPECTS)).orElse(early);
+    }
+
+    /** Returns a trigger whose delays alone make the threads interleave, for a failure that so far needs random preemptions. */
+    Optional<Trigger> explain(Trigger original, Trigger smallest) {
+        return isolator.isolate(smallest, FIRST_SUSPECTS)
+                .or(() -> isolator.searchAgain(smallest, NEW_SEARCHES).map(this::minimize))
+                .or(() -> isolator.isolate(smallest.delayedBy(original.delays()), ALL_SUSPECTS));
+    }
+
+    /** Removes parts, and tries each candidate under so many schedules. Equal parts are kept or removed together. */
+    Trigger fewest(Trigger failing, int schedules) {
+        var smallest = new AtomicReference<>(failing);
+        FewestParts.of(failing.parts().stream().distinct().toList(), some -> {
+            var kept = new HashSet<>(some);
+            var found = attempts.failingVariant(
+                    smallest.get().with(failing.parts().stream().filter(kept::contains).toList()), schedules);
+            found.ifPresent(smallest::set);
+            return found.isPresent();
+        });
+        return smallest.get();
+    }
+}
