@@ -29,6 +29,6 @@ public interface Network extends Traffic {
     /** The mailbox of the calling process, for messages without sockets. */
     Mailbox mailbox();
 
-    /** Ends all faults of the network at once. */
+    /** Ends all faults of the network at once. Connections that were reset or silenced stay so. */
     void heal();
 }

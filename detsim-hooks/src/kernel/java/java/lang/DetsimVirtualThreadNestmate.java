@@ -237,6 +237,19 @@ final class DetsimVirtualThreadNestmate extends DetsimVirtualThreads {
     }
 
     @Override
+    boolean isParked(DetsimContinuation c) {
+        int s = c.vehicle.state;
+        return s == VirtualThread.PARKED || s == VirtualThread.TIMED_PARKED
+                || (s == VirtualThread.PINNED || s == VirtualThread.TIMED_PINNED)
+                        && c.vehicle.carrierThread instanceof DetsimCarrier carrier && carrier.real == 0;
+    }
+
+    @Override
+    boolean hasPermit(DetsimContinuation c) {
+        return c.vehicle.parkPermit;
+    }
+
+    @Override
     public boolean awaitsInitializer(DetsimContinuation c) {
         return VM.awaitsInitializer(c.vehicle);
     }

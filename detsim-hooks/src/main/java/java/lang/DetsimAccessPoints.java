@@ -137,7 +137,7 @@ public final class DetsimAccessPoints {
      */
     static void beforeInitializing(Class<?> type) {
         if (DetsimMode.active != 0 && Thread.currentCarrierThread() instanceof DetsimCarrier c && c.inside != null
-                && c.inside.hasInitializerPoints && c.current != null && c.current.pins > 0) {
+                && c.inside.hasFormat3Points && c.current != null && c.current.pins > 0) {
             access(type.getName().hashCode());
         }
     }

@@ -1,5 +1,6 @@
 package java.lang;
 
+import java.util.Map;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import java.util.concurrent.locks.AbstractQueuedSynchronizer;
 import jdk.internal.misc.Unsafe;
@@ -8,6 +9,10 @@ import jdk.internal.misc.Unsafe;
  * Locks of java.util.concurrent that all worlds of the JVM share, above all the JDK's own. If a thread outside the
  * world holds one, the world waits for it in real time, within the step: what other worlds do must not change the order
  * of this one.
+ *
+ * <p>
+ * Such a wait polls, and leaves the thread's parking permit as it was. A lock can unpark a waiter that has already acquired it, and that
+ * permit would end the program's next {@code LockSupport.park} at a moment that no seed decides.
  */
 final class DetsimForeignLocks {
     private static final Unsafe U = Unsafe.getUnsafe();
@@ -22,6 +27,10 @@ final class DetsimForeignLocks {
     private static final long STATE = U.objectFieldOffset(AbstractQueuedSynchronizer.class, "state");
     private static final long PARK_BLOCKER = U.objectFieldOffset(Thread.class, "parkBlocker");
 
+    private static final Class<?> TREE_BIN = DetsimMembers.type("java.util.concurrent.ConcurrentHashMap$TreeBin");
+    private static final long FIRST_IN_BIN = DetsimMembers.offset("java.util.concurrent.ConcurrentHashMap$TreeBin", "first");
+    private static final long POLL_NANOS = 50_000;
+
     private DetsimForeignLocks() {
     }
 
@@ -31,6 +40,9 @@ final class DetsimForeignLocks {
      */
     static boolean await(VirtualThread vehicle) {
         DetsimCarrier carrier = DetsimCarrier.current();
+        if (carrier.inside != null && isTreeOfJdkKeys(U.getReference(vehicle, PARK_BLOCKER))) {
+            return poll(carrier.current, 0);
+        }
         if (carrier.inside == null
                 || !(U.getReference(vehicle, PARK_BLOCKER) instanceof AbstractQueuedSynchronizer lock)) {
             return false;
@@ -43,15 +55,70 @@ final class DetsimForeignLocks {
         if (isOf(me.world, owner)) {
             return false;
         }
-        awaitPermit(vehicle, me);
+        boolean hadPermit = DetsimVirtualThreads.get().hasPermit(me);
+        carrier.awaitsLock = true;
+        for (int spins = 0; U.getReferenceVolatile(lock, EXCLUSIVE_OWNER) == owner; spins++) {
+            DetsimPatience.pause(spins);
+        }
+        carrier.awaitsLock = false;
+        restorePermit(me, hadPermit);
         return true;
     }
 
-    private static boolean isOf(DetsimWorld world, Thread thread) {
-        DetsimContinuation c = DetsimThreads.of(thread);
-        if (c == null) {
-            c = DetsimVirtualThreads.get().continuationOf(thread);
+    /**
+     * Waits briefly if a thread in real mode is about to park for a lock or a condition, and returns whether it has. The JDK then tries
+     * again. A {@code nanos} of 0 means no timeout.
+     */
+    static boolean pollInRealMode(Thread vehicle, DetsimContinuation me, long nanos) {
+        return isSynchronizer(U.getReference(vehicle, PARK_BLOCKER)) && poll(me, nanos);
+    }
+
+    /**
+     * Returns whether a thread waits for the readers of a tree bin of a {@code ConcurrentHashMap} such as the JDK's table of method types.
+     * Its keys run no application code, so no reader of the same world can have been preempted in it.
+     */
+    private static boolean isTreeOfJdkKeys(Object blocker) {
+        return TREE_BIN.isInstance(blocker) && U.getReferenceVolatile(blocker, FIRST_IN_BIN) instanceof Map.Entry<?, ?> first
+                && (first.getKey() instanceof String || first.getKey() instanceof Class
+                        || first.getKey().getClass().getPackageName().equals("jdk.internal.util"));
+    }
+
+    private static boolean poll(DetsimContinuation me, long nanos) {
+        boolean hadPermit = DetsimVirtualThreads.get().hasPermit(me);
+        U.park(false, nanos == 0 ? POLL_NANOS : Math.min(nanos, POLL_NANOS));
+        restorePermit(me, hadPermit);
+        return true;
+    }
+
+    /** No other thread of the world has run during the wait, so a new permit has come from outside. */
+    private static void restorePermit(DetsimContinuation me, boolean hadPermit) {
+        if (!hadPermit) {
+            DetsimVirtualThreads.get().takePermit(me);
         }
+    }
+
+    /** Returns whether the release of a lock must not unpark its next waiter, because that one is of another world and polls. */
+    static boolean polls(Thread waiter) {
+        if (DetsimMode.active == 0 || waiter == null || !(Thread.currentCarrierThread() instanceof DetsimCarrier carrier)) {
+            return false;
+        }
+        DetsimContinuation c = continuationOf(waiter);
+        return c != null && c.world != carrier.home && !(DetsimVirtualThreads.get().isParked(c)
+                && isSynchronizer(U.getReference(c.vehicle, PARK_BLOCKER)));
+    }
+
+    private static boolean isSynchronizer(Object blocker) {
+        return blocker instanceof AbstractQueuedSynchronizer
+                || blocker instanceof AbstractQueuedSynchronizer.ConditionObject || TREE_BIN.isInstance(blocker);
+    }
+
+    private static DetsimContinuation continuationOf(Thread thread) {
+        DetsimContinuation c = DetsimThreads.of(thread);
+        return c != null ? c : DetsimVirtualThreads.get().continuationOf(thread);
+    }
+
+    private static boolean isOf(DetsimWorld world, Thread thread) {
+        DetsimContinuation c = continuationOf(thread);
         return c != null && c.world == world;
     }
 
@@ -71,18 +138,5 @@ final class DetsimForeignLocks {
         }
         Thread first = lock.getFirstQueuedThread();
         return first == me.visible() || first != null && !isOf(me.world, first);
-    }
-
-    /**
-     * Waits for the parking permit. The state stays that of a running thread, so that unparking it only leaves the
-     * permit.
-     */
-    private static void awaitPermit(VirtualThread vehicle, DetsimContinuation me) {
-        DetsimCarrier carrier = DetsimCarrier.current();
-        carrier.awaitsLock = true;
-        for (int spins = 0; !DetsimVirtualThreads.get().takePermit(me); spins++) {
-            DetsimPatience.pause(spins);
-        }
-        carrier.awaitsLock = false;
     }
 }

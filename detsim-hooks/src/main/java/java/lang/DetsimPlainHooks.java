@@ -22,6 +22,13 @@ public final class DetsimPlainHooks {
         }
     }
 
+    /** {@code Matcher.replaceAll} has found a match, and is about to replace it. */
+    public static void replaces(Object matcher, Object text, String replacement) {
+        if (DetsimAccessPoints.plainWorlds != 0 && DetsimWorld.current() instanceof DetsimWorld w && w.hasFormat3Points) {
+            DetsimAccessPoints.within(matcher);
+        }
+    }
+
     /** {@code SimpleDateFormat.format} has set its calendar, and is about to write a field of it. */
     public static void formats(Object format, int field, int count, Object delegate, Object text, boolean symbols) {
         if (DetsimAccessPoints.plainWorlds != 0) {

@@ -129,4 +129,10 @@ public abstract class DetsimVirtualThreads {
 
     /** Cancels the timer of a timed park or wait. */
     public abstract void cancelTimer(DetsimContinuation thread);
+
+    /** Returns whether a thread is parked in virtual time. May be called from any thread. */
+    abstract boolean isParked(DetsimContinuation c);
+
+    /** Returns whether a thread has its parking permit. */
+    abstract boolean hasPermit(DetsimContinuation c);
 }

@@ -23,6 +23,7 @@ final class VirtualThread extends BaseVirtualThread {
     static final int PARKED = 4;
     static final int PINNED = 5;
     static final int TIMED_PARKED = 7;
+    static final int TIMED_PINNED = 8;
     static final int UNPARKED = 9;
     static final int YIELDING = 10;
     static final int YIELDED = 11;

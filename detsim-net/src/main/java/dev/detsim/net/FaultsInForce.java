@@ -11,6 +11,7 @@ import dev.detsim.core.trace.Payload.FaultChange;
 import dev.detsim.core.trace.Payload.FaultChange.Cut;
 import dev.detsim.net.jdk.OpenSockets;
 import dev.detsim.net.model.Network;
+import dev.detsim.net.model.Shapes;
 import dev.detsim.net.model.rule.Hold;
 import dev.detsim.net.model.rule.Journey;
 import dev.detsim.net.model.rule.Rule;
@@ -77,11 +78,9 @@ final class FaultsInForce {
     int silence(Predicate<Journey> picked, int most) {
         context.fold(Kind.FAULT, SILENT.hashCode());
         int silenced = 0;
-        List<Endpoint> ends = new ArrayList<>(sockets.carrying(picked));
-        while (silenced < most && !ends.isEmpty()) {
-            Endpoint end = ends.remove(victims.below(ends.size()));
+        for (Endpoint end : Shapes.shuffled(sockets.carrying(picked), victims)) {
             // The other end of the same connection may have come first.
-            if (end.carries(context.now(), picked)) {
+            if (silenced < most && end.carries(context.now(), picked)) {
                 end.silence();
                 silenced++;
                 context.effective(SILENT);

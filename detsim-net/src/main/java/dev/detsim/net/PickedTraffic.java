@@ -99,7 +99,11 @@ class PickedTraffic implements Traffic {
 
     @Override
     public Fault reordering(double rate, Duration most) {
-        return install(new Rule.Reordering(checked("reordering", rate), between(Duration.ZERO, most)),
+        return reordering(rate, between(Duration.ZERO, most));
+    }
+
+    final Fault reordering(double rate, Latency more) {
+        return install(new Rule.Reordering(checked("reordering", rate), more),
                 "reordering of " + percent(rate) + " of");
     }
 

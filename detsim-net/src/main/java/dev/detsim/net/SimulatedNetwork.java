@@ -20,6 +20,7 @@ import dev.detsim.net.jdk.SimSocketImpl;
 import dev.detsim.net.jdk.SocketCalls;
 import dev.detsim.net.model.Network;
 import dev.detsim.net.model.Shapes;
+import dev.detsim.net.model.rule.Latency;
 import dev.detsim.net.model.rule.LinkRules;
 import dev.detsim.net.model.rule.Rule;
 import java.net.InetAddress;
@@ -157,6 +158,11 @@ public final class SimulatedNetwork extends PickedTraffic implements NetworkDriv
             faults.reset("reset", packet -> packet.from() == number || packet.to() == number,
                     "packets from or to " + node.name());
         }
+    }
+
+    @Override
+    public Fault reordering(double rate, Duration median, Duration rarely) {
+        return reordering(rate, new Latency.LongTail(median.toNanos(), rarely.toNanos()));
     }
 
     @Override

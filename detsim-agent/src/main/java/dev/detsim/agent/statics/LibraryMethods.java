@@ -18,16 +18,20 @@ final class LibraryMethods {
     private static final List<String> CONCURRENT = List.of("java/util/concurrent/atomic/",
             "java/util/concurrent/locks/", "java/util/concurrent/Concurrent");
 
-    private final boolean isForThreads;
+    /** Types that look like stateless helpers, so that programmers keep them in fields and share them by mistake. */
+    private static final Set<String> UNSAFE_HELPERS = Set.of("Ljava/text/DateFormat;", "Ljava/text/SimpleDateFormat;",
+            "Ljava/text/NumberFormat;", "Ljava/text/DecimalFormat;", "Ljava/util/Calendar;", "Ljava/util/regex/Matcher;");
+
+    private final boolean isSuspect;
 
     LibraryMethods(ClassNode type) {
-        isForThreads = type.fields.stream().anyMatch(field -> (field.access & Opcodes.ACC_VOLATILE) != 0)
+        isSuspect = type.fields.stream().anyMatch(field -> (field.access & Opcodes.ACC_VOLATILE) != 0 || UNSAFE_HELPERS.contains(field.desc))
                 || type.methods.stream().anyMatch(LibraryMethods::synchronizes);
     }
 
-    /** Returns whether the method's class is written for several threads, or the method initializes a field lazily. */
+    /** Returns whether the method's class synchronizes or keeps an unsafe helper, or the method initializes a field lazily. */
     boolean isLikelyShared(MethodNode method) {
-        return isForThreads || initializesLazily(method);
+        return isSuspect || initializesLazily(method);
     }
 
     /** Returns whether a method uses a monitor, a lock, an atomic variable or a concurrent collection. */

@@ -4,6 +4,7 @@ import dev.detsim.Fault;
 import dev.detsim.Network;
 import dev.detsim.Node;
 import dev.detsim.Partition;
+import java.time.Duration;
 import java.util.List;
 
 /** The network of one world: what the code under test reaches through the hooks, and the verbs that a test has for it. */
@@ -25,6 +26,9 @@ public interface NetworkDriver extends DetsimNetwork, Network {
 
     /** Resets all connections of a node: those who are connected with it hear of that, and so does it, but for {@code oneWay}. */
     void reset(Node node, boolean oneWay);
+
+    /** Delays a share of all packets, with a long tail: half of them by more than {@code median}, one in 100 by more than {@code rarely}. */
+    Fault reordering(double rate, Duration median, Duration rarely);
 
     /** Makes one connection of a node silent for good, if it has any. */
     void silenceOne(Node node);

@@ -35,8 +35,12 @@ import org.jspecify.annotations.Nullable;
 /** Carries faults out, drawn or listed in the plan of the run: each strikes at its time or just before an effect, and ends at its time,
  * between two steps of the loop. */
 public final class Nemesis {
-    /** By how much a packet may be late that others overtake. */
+    /** By how much a packet may be late that others overtake, before plan format 3. */
     private static final Duration OVERTAKEN = Duration.ofMillis(50);
+    /** Half of the overtaken packets are later than this. */
+    private static final Duration USUALLY_LATE = Duration.ofMillis(30);
+    /** One in a hundred is later than this, so that a single message can arrive after a timeout or an election. */
+    private static final Duration VERY_LATE = Duration.ofSeconds(2);
     /** What a drawn link holds of what does not fit through it. */
     private static final Duration QUEUE = Duration.ofMillis(500);
     private final Clock clock;
@@ -49,6 +53,7 @@ public final class Nemesis {
     private List<FaultEvent> placed = List.of();
     /** Null unless the faults are chosen from the seed. */
     private @Nullable StartUpGuard guard;
+    private boolean hasFormat3;
     private final SimNodes nodes;
     private final List<SimNode> targets;
     private final List<String> names;
@@ -69,12 +74,11 @@ public final class Nemesis {
     }
 
     private Iterator<FaultEvent> drawn(RunPlan run, Faults wishes) {
-        boolean isCurrent = run.settings().hasFormat3();
-        Faults allowed = isCurrent || wishes.kinds().size() < 2 ? wishes : wishes.without(FaultKind.SILENT_CONNECTION);
+        Faults allowed = hasFormat3 || wishes.kinds().size() < 2 ? wishes : wishes.without(FaultKind.SILENT_CONNECTION);
         DrawnFaults drawn = new DrawnFaults(new Draws(run.key(), "faults"), scaled(allowed, run.settings().faultRate()),
                 names, clock.now());
         drawn.impossible().ifPresent(kinds -> log.count(kinds, 1));
-        guard = isCurrent ? new StartUpGuard() : null;
+        guard = hasFormat3 ? new StartUpGuard() : null;
         return drawn;
     }
 
@@ -104,6 +108,7 @@ public final class Nemesis {
 
     /** The first fault will strike: one that the plan lists, or else one of the wishes. */
     public void start(RunPlan run, Faults wishes) {
+        hasFormat3 = run.settings().hasFormat3();
         plan = run.faults().map(this::listed).orElseGet(() -> drawn(run, wishes));
         placed.forEach(e -> effects.before(e, () -> {
             drawn(e);
@@ -206,7 +211,8 @@ public final class Nemesis {
             case BRIDGE -> network.arrange(ordered(e), Partition.BRIDGE);
             case MAJORITIES_RING -> network.arrange(ordered(e), Partition.MAJORITIES_RING);
             case HOLD -> network.from(chosen(e).get(0)).hold();
-            case REORDERING -> network.reordering(e.strength() / 100.0, OVERTAKEN);
+            case REORDERING -> hasFormat3 ? network.reordering(e.strength() / 100.0, USUALLY_LATE, VERY_LATE)
+ : network.reordering(e.strength() / 100.0, OVERTAKEN);
             case CORRUPTION -> network.corruption(e.strength() / 100.0);
             case DISK_STALL -> chosen(e).get(0).fail(DiskError.STALL, 1);
             case DISK_ERROR -> brokenDisk(chosen(e).get(0), e.strength() / 100.0);

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Injects delays by code site, so that a line that runs once is searched as well as a line that runs all the time. The n-th visit to a site
@@ -36,7 +37,7 @@ public final class SiteDelays {
      * The total delay of a thread, in nanoseconds, after which its delays become short until it has had as much time to run. Otherwise, a
      * server with thousands of sites in its start-up code would take minutes to start.
      */
-    private static final long ALLOWANCE = 100_000_000;
+    private static final long ALLOWANCE = 40_000_000;
     private static final long LONG_ALLOWANCE = 2_000_000_000;
 
     private final long key;
@@ -46,6 +47,8 @@ public final class SiteDelays {
     private final Victims victims;
     private final Map<String, SiteTable> tables = new TreeMap<>();
     private final Map<String, Map<Integer, List<HoldUp>>> listed = new TreeMap<>();
+    /** The process of the test body, which has the first thread. */
+    private @Nullable ProcessState test;
 
     /** Which threads a seed delays. A race shows when one thread stands still and another does not, so delays can cancel each other out. */
     private enum Victims {
@@ -92,14 +95,19 @@ public final class SiteDelays {
 
     /** Returns the tracker for a new thread. */
     public SiteVisits visitsOf(ThreadState thread) {
+        if (test == null) {
+            test = thread.process;
+        }
         String node = thread.process.host;
         SiteVisits visits = new SiteVisits(this, table(node), Draws.key(key, node), victims == Victims.NOT_THE_TEST && thread.number == 0);
-        visits.allowance = fullAllowance();
+        // Nodes are spared, because cluster tests often sleep for a moment to let one start.
+        visits.outlastsTimers = outlastsTimers && thread.process == test;
+        visits.allowance = fullAllowance(visits);
         return visits;
     }
 
-    private long fullAllowance() {
-        return outlastsTimers ? LONG_ALLOWANCE : ALLOWANCE;
+    private static long fullAllowance(SiteVisits visits) {
+        return visits.outlastsTimers ? LONG_ALLOWANCE : ALLOWANCE;
     }
 
     boolean chooses(long visitKey, int number) {
@@ -126,7 +134,7 @@ public final class SiteDelays {
         }
         Draws draws = new Draws(visits.key() ^ key);
         long least = SHORTEST << draws.below(DOUBLINGS);
-        long nanos = Math.clamp(allowance(visits, clock) / 4, SHORTEST, draws.between(least, 2 * least));
+        long nanos = Math.clamp(allowance(visits, clock) / 2, SHORTEST, draws.between(least, 2 * least));
         boolean matters = isAnotherReady.getAsBoolean() || clock.isTimerDueWithin(isLong(visits) ? LONGEST_POLL : nanos);
         return matters ? spend(visits, clock, nanos) : 0;
     }
@@ -138,12 +146,12 @@ public final class SiteDelays {
                 ? spend(visits, clock, clock.untilTimer() + nanos) : 0;
     }
 
-    private boolean isLong(SiteVisits visits) {
-        return outlastsTimers && (Draws.mix(visits.key()) & 1) == 0;
+    private static boolean isLong(SiteVisits visits) {
+        return visits.outlastsTimers && (Draws.mix(visits.key()) & 1) == 0;
     }
 
     private long allowance(SiteVisits visits, Clock clock) {
-        return Math.min(fullAllowance(), visits.allowance + Math.max(0, clock.now() - visits.allowanceAt));
+        return Math.min(fullAllowance(visits), visits.allowance + Math.max(0, clock.now() - visits.allowanceAt));
     }
 
     private long spend(SiteVisits visits, Clock clock, long nanos) {

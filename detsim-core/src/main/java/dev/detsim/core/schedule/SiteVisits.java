@@ -16,6 +16,8 @@ public final class SiteVisits {
     private boolean isListed;
     private boolean isChosen;
 
+    /** Whether its delays can outlast timers. */
+    boolean outlastsTimers;
     /** The delay that the thread may still get, in nanoseconds, and the virtual time at which that was computed. */
     long allowance;
     long allowanceAt;

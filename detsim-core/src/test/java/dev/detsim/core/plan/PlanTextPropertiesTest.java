@@ -103,7 +103,7 @@ class PlanTextPropertiesTest {
         HoldUp drawn = new HoldUp(i * 7L, random.nextLong(1L << 50), random.nextBoolean());
         String thread = NODES.get(random.nextInt(6)) + ".1/" + i;
         return switch (i == 0 ? 0 : random.nextInt(1, 4)) {
-            case 0 -> drawn.before("n1", new Place("Socket.connect", "com.example.Store.save", 1 + random.nextInt(9)));
+            case 0 -> random.nextBoolean() ? drawn.at("n1", new Visit(random.nextInt(), random.nextInt(3))) : drawn.before("n1", new Place("Socket.connect", "com.example.Store.save", 1 + random.nextInt(9)));
             case 1 -> drawn.at(thread, drawn.point());
             case 2 -> HoldUp.of(thread, drawn.point(), thread);
             default -> drawn;
@@ -116,12 +116,12 @@ class PlanTextPropertiesTest {
         Optional<List<Turn>> turns = Optional.of(IntStream.range(0, random.nextInt(9))
                 .mapToObj(i -> new Turn(NODES.get(i % 6) + ".1/" + i, random.nextInt(1_000_000), i)).toList());
         Delays often = Delays.values()[random.nextInt(Delays.values().length)];
+        boolean isPlain = random.nextBoolean();
         return new ThreadPlan(
                 Optional.of(new SwitchRates(random.nextInt(64), random.nextInt(65), random.nextInt(65),
-                        random.nextBoolean())).filter(_ -> random.nextBoolean()),
+                        isPlain, isPlain && random.nextBoolean())).filter(_ -> random.nextBoolean()),
                 NODES.stream().filter(_ -> random.nextBoolean()).map(n -> new NodeSpeed(n, random.nextInt(100_000)))
                         .toList(),
-                random.nextBoolean() ? often : Delays.RANDOM, holdUps.filter(_ -> often == Delays.RANDOM),
-                turns.filter(_ -> random.nextBoolean()));
+                often, holdUps.filter(_ -> random.nextBoolean()), turns.filter(_ -> random.nextBoolean()), false, random.nextInt(3));
     }
 }

@@ -40,7 +40,7 @@ class PlanTextTest {
     @Test
     void isWhatAPersonCanEdit() {
         assertThat(PlanText.of(PLAN)).isEqualTo("""
-                format 2
+                format 3
                 seed -7
                 test a test
                 date 2028-02-29T23:59:50.250Z
@@ -180,7 +180,7 @@ class PlanTextTest {
             switches often                        | expected switches random, or switches accesses 8 starts 4 others 16
             switches accesses 8 starts 80 others 1 | the switch rates are [8, 80, 1]: expected 0 or more for accesses
             speed n1 fast                         | expected speed NODE 4000ns
-            delays listed;delay at 1s for 1ns | expected delay at POINT for 25000ns, or delay NODE before access 2 in
+            delays listed;delay at 1s for 1ns | expected delay at POINT for 25000ns, delay NODE at site
             delays listed;delay n1 at 7 for 1ns | expected delay at POINT
             delays listed;delay n1 before access 0 in C.d for 1ns | expected delay at POINT
             delays listed;delay at 7 for n1   | expected delay at POINT

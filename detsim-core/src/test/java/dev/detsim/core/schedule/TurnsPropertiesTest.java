@@ -40,11 +40,11 @@ class TurnsPropertiesTest {
     void aRunIsReplayedFromItsTurns(@ForAll long seed, @ForAll("threads") List<List<Act>> threads) {
         RunPlan plan = RunPlan.of(seed);
         Schedule drawn = Schedule.of(plan);
-        TurnRecorder turns = new TurnRecorder(drawn);
+        TurnRecorder turns = new TurnRecorder(drawn, Integer.MAX_VALUE);
         Play first = play(drawn.by(turns, turns), threads, Way.SHORT_CUT);
         Schedule listed =
                 Schedule.of(plan.seeded(seed + 1).scheduled(new ThreadPlan(Optional.empty(), List.of(), Delays.NONE,
-                        Optional.empty(), Optional.of(turns.turns()))));
+                        Optional.empty(), turns.turns())));
         assertThat(play(listed, threads, Way.SHORT_CUT).done).isEqualTo(first.done);
     }
 

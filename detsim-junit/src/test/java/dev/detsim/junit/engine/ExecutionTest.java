@@ -122,7 +122,7 @@ class ExecutionTest {
                 second -> assertThat(second)
                         .contains(
                                 "\nReplay: verified in the same JVM, because the CPU time budget for replaying failed "
-                                        + "seeds is used up (raise it with -Ddetsim.explain=60s) (step "));
+                                        + "seeds is used up (raise it with -Ddetsim.explain=300s) (step "));
         assertThat(bench.jvms.started).hasSize(1);
     }
 
@@ -139,8 +139,7 @@ class ExecutionTest {
     void severalFailingSeedsAreCollectedOnRequest() {
         bench.parameters.put("detsim.failures", "3");
         assertThat(failure("failsFromSevenOn").toString()).startsWith("seed 7 failed")
-                .contains("Also failed: seed 8: ")
-                .contains("Also failed: seed 9: ").doesNotContain("seed 10:");
+                .contains("Also failed: 2 seeds, from seed 8: ");
     }
 
     @Test

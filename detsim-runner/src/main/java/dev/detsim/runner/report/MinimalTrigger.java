@@ -8,6 +8,7 @@ import dev.detsim.runner.shrink.Reduction;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The section of a failure report that lists what remained after shrinking, or says why the failure was not shrunk. */
@@ -68,9 +69,10 @@ final class MinimalTrigger {
     }
 
     private static String items(Reduction minimal, int most) {
-        var delays = minimal.holdUps().stream()
-                .collect(Collectors.groupingBy(MinimalTrigger::origin, LinkedHashMap::new, Collectors.toList())).values()
-                .stream().map(MinimalTrigger::delay);
+        var events = minimal.holdUps();
+        var delays = IntStream.range(0, events.size()).boxed().collect(Collectors.groupingBy(i -> origin(events, i),
+                LinkedHashMap::new, Collectors.mapping(events::get, Collectors.toList()))).values().stream()
+                .map(MinimalTrigger::delay);
         var operations = minimal.operations().isEmpty() ? Stream.<String>empty()
                 : Stream.of((minimal.operations().size() == 1 ? "operation " : "operations ")
                         + Plain.line(String.join(", ", minimal.operations())));
@@ -80,8 +82,8 @@ final class MinimalTrigger {
     }
 
     /** One line of a plan can delay every visit to a site. Such delays share a line in the report, too. */
-    private static Object origin(TraceEvent event) {
-        return event.payload() instanceof Payload.Delay delay ? List.of(event.node(), delay) : event;
+    private static Object origin(List<TraceEvent> events, int index) {
+        return events.get(index).payload() instanceof Payload.Delay delay ? List.of(events.get(index).node(), delay) : index;
     }
 
     private static String delay(List<TraceEvent> same) {

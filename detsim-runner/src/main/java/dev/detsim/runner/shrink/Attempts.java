@@ -4,6 +4,7 @@ import dev.detsim.RunResult;
 import dev.detsim.core.plan.HoldUp;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.trace.RecordingPlan;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -11,10 +12,23 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Runs candidates, and tells whether they fail like the original run. Once the time is over, it runs none and answers no. */
-record Attempts(Reducer.Runner runner, Predicate<RunResult> isAlike, BooleanSupplier isOver) {
+/**
+ * Runs candidates, and tells whether they fail like the original run. Once the time is over, it runs none and answers no.
+ *
+ * @param failedAfter the virtual time of the original run
+ */
+record Attempts(Reducer.Runner runner, Predicate<RunResult> isAlike, Duration failedAfter, BooleanSupplier isOver) {
+    private static final int PATIENCE = 10;
+
     boolean fails(Trigger trigger) {
-        return !isOver.getAsBoolean() && isAlike.test(runner.run(trigger.toPlan(), Optional.empty()));
+        return fails(trigger.toPlan());
+    }
+
+    /** A candidate that hangs would use up the CPU time, so it is cut off long before the test's own time limit. */
+    boolean fails(RunPlan plan) {
+        var limit = failedAfter.plusSeconds(1).multipliedBy(PATIENCE);
+        return !isOver.getAsBoolean() && isAlike
+                .test(runner.run(limit.compareTo(plan.timeLimit()) < 0 ? plan.limited(limit) : plan, Optional.empty()));
     }
 
     /** Returns the trigger under the first of so many schedules that makes it fail, beginning with its own. */

@@ -72,11 +72,11 @@ record DelayIsolator(Attempts attempts) {
      * in the original run, where no delay points at it.
      */
     Optional<Trigger> searchAgain(Trigger failing, int runs) {
-        for (int variant = 1; variant <= runs && !attempts.isOver().getAsBoolean(); variant++) {
+        for (int variant = 1; variant <= runs; variant++) {
             var calm = failing.delayedBy(List.of()).calm().variant(variant);
             var listed = calm.toPlan();
             var unlisted = listed.scheduled(listed.threads().delayed(Optional.empty()));
-            if (attempts.isAlike().test(attempts.runner().run(unlisted, Optional.empty()))) {
+            if (attempts.fails(unlisted)) {
                 return Optional.of(calm.delayedBy(attempts.delaysOf(unlisted))).filter(attempts::fails)
                         .map(this::withoutLateDelays);
             }

@@ -9,6 +9,7 @@ import dev.detsim.core.trace.Disturbance;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.RecordingPlan;
 import dev.detsim.core.trace.Strike;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -80,7 +81,7 @@ public final class Reducer {
         if (!isAlike(failed, runner.run(original.toPlan(), Optional.empty()))) {
             return Optional.empty();
         }
-        var attempts = new Attempts(runner, run -> isAlike(failed, run), isOver);
+        var attempts = new Attempts(runner, run -> isAlike(failed, run), Duration.ofNanos(failed.nanos()), isOver);
         var search = new TriggerSearch(attempts);
         return recorded(failed, search.minimize(original)).map(drawn -> calm(failed, drawn, attempts).orElse(drawn))
                 .map(found -> found.explainsInterleaving() || !plan.settings().hasFormat3() ? found

@@ -40,7 +40,7 @@ class KnobPropertiesTest {
             case DURATION, PERIOD -> knobs.duration(knob).toString();
             case SHARE -> knobs.share(knob).toString();
             case FLAG -> Boolean.toString(knobs.isOn(knob));
-            case OUTPUT, DELAYS, RACES, DATE, STOP, SHARD, TEXT -> knobs.text(knob).toString();
+            case OUTPUT, DELAYS, RACES, DATE, STOP, SHARD, TEXT, LIMIT, FACTOR -> knobs.text(knob).toString();
         };
     }
 

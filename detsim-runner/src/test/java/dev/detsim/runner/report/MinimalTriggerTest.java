@@ -80,7 +80,7 @@ class MinimalTriggerTest {
     void saysThatShrinkingDidNotFinish() {
         assertThat(section(new Reduction(9, 2, 0, 0, List.of(), List.of(), List.of(), RUN, "", false), 4))
                 .isEqualTo("Minimal trigger: 2 injected delays (shrunk from 9 faults and delays); "
-                        + "shrinking ran out of time, so a smaller trigger may exist");
+                        + "shrinking ran out of time, so a smaller trigger may exist (raise detsim.explain)");
     }
 
     @ParameterizedTest
@@ -88,7 +88,6 @@ class MinimalTriggerTest {
             ATTEMPTED    | no injected fault or delay; the seed's interleaving or random values cause the failure
             SINGLE_SEED  | not computed for a single seed; to shrink it, run with -Ddetsim.base=8 -Ddetsim.seeds=2
             OUT_OF_TIME  | not computed, because the CPU time for shrinking ran out; raise detsim.explain
-            TOO_LONG     | not computed, because the run has too many steps to shrink
             UNSAFE       | not computed, because the run hangs or ends its JVM
             NOT_REPLAYED | not computed, because no fresh JVM reproduced the run
             """)

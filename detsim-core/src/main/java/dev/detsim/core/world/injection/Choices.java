@@ -58,7 +58,7 @@ public final class Choices {
     public void enablePoints(DetsimWorld hooks) {
         hooks.hasPlainPoints = schedule.switches().plain();
         hooks.hasLibraryPoints = schedule.switches().libraries();
-        hooks.hasInitializerPoints = plan.settings().hasFormat3();
+        hooks.hasFormat3Points = plan.settings().hasFormat3();
         hooks.hasCallPoints = !plan.settings().isFormat1();
     }
 

@@ -1,5 +1,6 @@
 package dev.detsim.samples.raft.simulation;
 
+import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -7,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** A JVM of its own, started as this one was: same class path, same agent. */
 final class FreshJvm {
@@ -15,12 +17,18 @@ final class FreshJvm {
 
     /** Runs {@link SimulationMain} with these arguments and returns the lines that it printed. */
     static List<String> run(String... simulations) throws IOException, InterruptedException {
+        return run(List.of(), simulations);
+    }
+
+    /** The same, with directories whose classes replace those of the sample. */
+    static List<String> run(List<Path> replacements, String... simulations) throws IOException, InterruptedException {
+        String classPath = replacements.stream().map(directory -> directory + File.pathSeparator)
+                .collect(Collectors.joining("", "", System.getProperty("java.class.path")));
         List<String> command =
                 new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream().filter(arg -> arg.startsWith("-javaagent:"))
                 .forEach(command::add);
-        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp",
-                System.getProperty("java.class.path"), SimulationMain.class.getName()));
+        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", classPath, SimulationMain.class.getName()));
         command.addAll(List.of(simulations));
         return output(new ProcessBuilder(command).redirectErrorStream(true));
     }

@@ -9,7 +9,7 @@ import java.util.stream.LongStream;
 /** Runs worlds in which two tellers pay into one account, while a debugger may stop them. */
 final class Debuggee {
     /** Worlds that run one after the other, and those that then run side by side. */
-    static final List<Long> SEEDS = List.of(1L, 2L);
+    static final List<Long> SEEDS = List.of(2L, 1L);
     static final List<Long> PARALLEL_SEEDS = List.of(3L, 4L, 5L);
     static final Duration WATCHDOG = Duration.ofSeconds(1);
     /** Set by a debugger that was attached to worlds that run until then. */

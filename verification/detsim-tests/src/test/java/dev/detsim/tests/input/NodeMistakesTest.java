@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
@@ -147,7 +148,10 @@ class NodeMistakesTest {
     void nodesThatAreKilledDoNotAnswer() {
         inWorld(sim -> {
             Node node = sim.node("n").main(() -> Thread.sleep(Duration.ofHours(1))).start();
-            Thread.ofPlatform().start(() -> node.kill());
+            Thread.ofPlatform().start(() -> {
+                LockSupport.parkNanos(60_000_000_000L);
+                node.kill();
+            });
             assertRefused(() -> node.call(() -> {
                 Thread.sleep(Duration.ofHours(1));
                 return 1;

@@ -3,6 +3,7 @@ package dev.detsim.tests.monitor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.detsim.Delays;
 import dev.detsim.RunResult;
 import dev.detsim.Sim;
 import dev.detsim.SimBody;
@@ -15,9 +16,11 @@ import dev.detsim.tests.kernel.SharedSection;
 import dev.detsim.tests.kernel.SlowInitializer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Vector;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -26,6 +29,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -251,6 +255,27 @@ class ForeignLockTest {
     }
 
     @Test
+    void waitingForALockHeldOutsideKeepsTheParkingPermit() throws Exception {
+        Future<RunResult> held;
+        try (ExecutorService pool = Executors.newSingleThreadExecutor()) {
+            lock.lock();
+            try {
+                held = pool.submit(() -> Worlds.run(RunOptions.of(7).heldUp(Delays.NONE), _ -> {
+                    LockSupport.unpark(Thread.currentThread());
+                    waiter = Thread.currentThread();
+                    lock.lock();
+                    lock.unlock();
+                    LockSupport.park();
+                }));
+                spinUntil(() -> waiter != null && LockSupport.getBlocker(waiter) != null);
+            } finally {
+                lock.unlock();
+            }
+        }
+        assertThat(held.get().failure()).isEmpty();
+    }
+
+    @Test
     void aLockHeldOutsideLeavesNoTrace() throws Exception {
         RunResult free = Worlds.run(RunOptions.of(7), this::underLock);
         Future<RunResult> held;
@@ -309,6 +334,29 @@ class ForeignLockTest {
         }
     }
 
+    /** Keys with one hash code share a tree bin, whose writers park until its readers have left. */
+    @Test
+    void worldsThatShareATreeBinAreAsIfAlone() throws Exception {
+        var map = new ConcurrentHashMap<String, Integer>();
+        List<String> keys = IntStream.range(0, 64)
+                .mapToObj(i -> Integer.toBinaryString(64 + i).replace("0", "Aa").replace("1", "BB")).toList();
+        keys.subList(0, 32).forEach(key -> map.put(key, 0));
+        SimBody body = _ -> run(() -> {
+            for (int i = 0; i < 2_000; i++) {
+                map.get(keys.get(i % 64));
+                map.put(keys.get(32 + i % 32), i);
+                map.remove(keys.get(32 + i % 32));
+            }
+        });
+        RunResult alone = Worlds.run(RunOptions.of(7), body);
+        try (ExecutorService pool = Executors.newFixedThreadPool(WORLDS)) {
+            Callable<RunResult> world = () -> Worlds.run(RunOptions.of(7), body);
+            for (Future<RunResult> crowded : pool.invokeAll(Collections.nCopies(ROUNDS, world))) {
+                assertSame(alone, crowded.get());
+            }
+        }
+    }
+
     private void shortSections(Sim sim) throws InterruptedException {
         List<Thread> threads = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
@@ -333,6 +381,7 @@ class ForeignLockTest {
                 lock.unlock();
             }
             Thread.yield();
+            LockSupport.parkNanos(1_000); // Returns early if the lock has left a permit.
         }
     }
 
@@ -341,7 +390,10 @@ class ForeignLockTest {
         for (int i = 0; i < 2_000; i++) {
             sum += i ^ System.identityHashCode(this);
         }
-        assertThat(sum).isNotEqualTo(1);
+        // No library is called, because a world that is preempted inside one shared lock could wait for the other.
+        if (sum == 1) {
+            throw new AssertionError(sum);
+        }
     }
 
     @Test

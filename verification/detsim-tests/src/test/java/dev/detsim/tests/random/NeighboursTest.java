@@ -2,6 +2,7 @@ package dev.detsim.tests.random;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.Delays;
 import dev.detsim.Node;
 import dev.detsim.Sim;
 import dev.detsim.SimBody;
@@ -70,7 +71,7 @@ class NeighboursTest {
     }
 
     private static void run(SimBody body) {
-        Worlds.run(RunOptions.of(5), body).failure().ifPresent(e -> {
+        Worlds.run(RunOptions.of(5).heldUp(Delays.NONE), body).failure().ifPresent(e -> {
             throw new AssertionError(e);
         });
     }

@@ -2,6 +2,7 @@ package dev.detsim.tests.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.Delays;
 import dev.detsim.Sim;
 import dev.detsim.junit.Simulation;
 import java.io.IOException;
@@ -19,7 +20,7 @@ import java.util.function.IntConsumer;
 /** Programs that hang: no tests by their name, {@link WhoWaitsTest} runs them and reads the reports. */
 class Hanging {
     /** The hook waits for the thread that has called it. */
-    @Simulation(seeds = 1)
+    @Simulation(seeds = 1, delays = Delays.NONE)
     void exit(Sim sim) throws Exception {
         var service = sim.node("service").main(() -> {
             var worker = Thread.currentThread();
@@ -40,7 +41,7 @@ class Hanging {
     }
 
     /** The callback waits for an answer which the same loop would read. */
-    @Simulation(seeds = 1)
+    @Simulation(seeds = 1, delays = Delays.NONE)
     void loop(Sim sim) throws Exception {
         var server = sim.node("server").main(Hanging::echo).start();
         Thread.sleep(100);
@@ -98,7 +99,7 @@ class Hanging {
     }
 
     /** Each waits for the next one, and much else has nothing to do with it. */
-    @Simulation(seeds = 1)
+    @Simulation(seeds = 1, delays = Delays.NONE)
     void chain(Sim sim) throws Exception {
         var server = sim.node("server").main(Hanging::echo).start();
         Thread.sleep(100);
@@ -122,7 +123,7 @@ class Hanging {
     }
 
     /** A task waits for one that is behind it in the same pool. */
-    @Simulation(seeds = 1)
+    @Simulation(seeds = 1, delays = Delays.NONE)
     void pool(Sim sim) throws Exception {
         var pool = Executors.newSingleThreadExecutor();
         var outer = pool.submit(() -> pool.submit(() -> 1).get());
@@ -131,7 +132,7 @@ class Hanging {
     }
 
     /** Threads wait on, lock and park with thread objects, and none of them joins. */
-    @Simulation(seeds = 1)
+    @Simulation(seeds = 1, delays = Delays.NONE)
     void threadObjects(Sim sim) throws Exception {
         var idle = new Thread(() -> waitOn(Thread.currentThread()), "idle");
         idle.start();
@@ -165,7 +166,7 @@ class Hanging {
     }
 
     /** Nobody waits for anything but work. */
-    @Simulation(seeds = 1)
+    @Simulation(seeds = 1, delays = Delays.NONE)
     void nothing(Sim sim) throws Exception {
         sim.node("server").main(Hanging::echo).start();
         sim.node("idle").main(() -> Thread.sleep(100_000)).start();

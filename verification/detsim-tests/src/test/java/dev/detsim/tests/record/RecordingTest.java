@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,9 +65,12 @@ class RecordingTest {
     void whereALibraryWaitsTheUsersOwnCodeIsNamedToo() {
         RunResult run = recorded(_ -> {
             CompletableFuture<String> answer = new CompletableFuture<>();
-            Thread answers = new Thread(() -> answer.complete("yes"), "answers");
+            Thread answers = new Thread(() -> {
+                LockSupport.parkNanos(5_000_000_000L);
+                answer.complete("yes");
+            }, "answers");
             answers.start();
-            assertThat(answer).succeedsWithin(Duration.ofSeconds(1));
+            assertThat(answer).succeedsWithin(Duration.ofSeconds(60));
             answers.join();
         });
         assertThat(details(run, Kind.STEP)).anySatisfy(event -> assertThat(event)

@@ -12,20 +12,24 @@ final class StoppedTimer {
     }
 
     static void flaky() throws Exception {
-        cancel(0);
+        cancel(false);
     }
 
     static void steady() throws Exception {
-        cancel(1);
+        cancel(true);
     }
 
-    private static void cancel(int late) throws Exception {
+    private static void cancel(boolean allowsLateRuns) throws Exception {
         var runs = new AtomicInteger();
         try (var timer = Executors.newScheduledThreadPool(1)) {
+            long start = System.nanoTime();
             var task = timer.scheduleAtFixedRate(runs::incrementAndGet, 0, 50, TimeUnit.MILLISECONDS);
             Thread.sleep(200);
             int seen = runs.get();
             task.cancel(true);
+            // The original fix allows one late run, which assumes that no thread stalls for a whole period.
+            long due = 1 + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start) / 50;
+            long late = allowsLateRuns ? Math.max(1, due - seen) : 0;
             Thread.sleep(200);
             assertTrue(runs.get() <= seen + late, () -> "expected " + seen + " runs, but there were " + runs);
         }

@@ -1,0 +1,85 @@
+package dev.detsim.tests.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.detsim.Delays;
+import dev.detsim.Simulator;
+import dev.detsim.TimeLimitError;
+import dev.detsim.core.plan.PlanText;
+import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.run.Worlds;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Threads that never wait cost little CPU time, and a livelock is reported with its loop. */
+class BusyThreadsTest {
+    @Test
+    void aThreadThatSpinsWhileTheTestSleepsMakesFewIterations() {
+        for (long seed = 0; seed < 8; seed++) {
+            Simulator.seed(seed).run(_ -> {
+                var isDone = new AtomicBoolean();
+                var iterations = new AtomicLong();
+                var spinner = Thread.ofPlatform().start(() -> {
+                    while (!isDone.get()) {
+                        iterations.incrementAndGet();
+                    }
+                });
+                Thread.sleep(1000);
+                isDone.set(true);
+                spinner.join();
+
+                assertThat(iterations).hasValueLessThan(150_000);
+            });
+        }
+    }
+
+    /** Otherwise, a test that sleeps until a short job must be done would fail. */
+    @Test
+    void aShortComputationTakesNoExtraTime() {
+        for (long seed = 0; seed < 8; seed++) {
+            Simulator.seed(seed).delays(Delays.NONE).run(_ -> {
+                var sum = new AtomicLong();
+                Thread.ofPlatform().start(() -> LongStream.range(0, 20_000).forEach(_ -> sum.incrementAndGet()));
+                Thread.sleep(20);
+
+                assertThat(sum).hasValue(20_000);
+            });
+        }
+    }
+
+    @Tag("slow")
+    @Test
+    void twoThreadsThatRetryForEverAreReportedWithTheirLoop() {
+        var plan = PlanText.parse("format 3\nswitches accesses 2 starts 0 others 1\ndelays none");
+
+        var run = Worlds.run(RunOptions.of(plan), _ -> {
+            var owner = new AtomicInteger(1);
+            Thread.ofPlatform().name("other").start(() -> acquire(owner));
+            acquire(owner);
+        });
+
+        assertThat(run.failure().orElseThrow()).isInstanceOf(TimeLimitError.class).hasMessageContainingAll(
+                "Probable livelock", "test/other loops through BusyThreadsTest.acquire(",
+                "test/main loops through BusyThreadsTest.acquire(");
+        assertThat(run.steps()).isLessThan(15_000_000);
+    }
+
+    @Test
+    void aTestThatOnlySleepsTooLongIsNoLivelock() {
+        var run = Simulator.seed(0).result(_ -> Thread.sleep(Duration.ofHours(1)));
+
+        assertThat(run.failure().orElseThrow()).isInstanceOf(TimeLimitError.class).hasMessageNotContaining("livelock");
+    }
+
+    private static void acquire(AtomicInteger owner) {
+        boolean isAcquired = false;
+        while (!isAcquired) {
+            isAcquired = owner.compareAndSet(0, 1);
+        }
+    }
+}
