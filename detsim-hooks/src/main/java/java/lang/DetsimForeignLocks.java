@@ -28,7 +28,8 @@ final class DetsimForeignLocks {
     private static final long PARK_BLOCKER = U.objectFieldOffset(Thread.class, "parkBlocker");
 
     private static final Class<?> TREE_BIN = DetsimMembers.type("java.util.concurrent.ConcurrentHashMap$TreeBin");
-    private static final long FIRST_IN_BIN = DetsimMembers.offset("java.util.concurrent.ConcurrentHashMap$TreeBin", "first");
+    private static final long FIRST_IN_BIN =
+            DetsimMembers.offset("java.util.concurrent.ConcurrentHashMap$TreeBin", "first");
     private static final long POLL_NANOS = 50_000;
 
     private DetsimForeignLocks() {
@@ -78,7 +79,8 @@ final class DetsimForeignLocks {
      * Its keys run no application code, so no reader of the same world can have been preempted in it.
      */
     private static boolean isTreeOfJdkKeys(Object blocker) {
-        return TREE_BIN.isInstance(blocker) && U.getReferenceVolatile(blocker, FIRST_IN_BIN) instanceof Map.Entry<?, ?> first
+        return TREE_BIN.isInstance(blocker)
+                && U.getReferenceVolatile(blocker, FIRST_IN_BIN) instanceof Map.Entry<?, ?> first
                 && (first.getKey() instanceof String || first.getKey() instanceof Class
                         || first.getKey().getClass().getPackageName().equals("jdk.internal.util"));
     }
@@ -99,7 +101,8 @@ final class DetsimForeignLocks {
 
     /** Returns whether the release of a lock must not unpark its next waiter, because that one is of another world and polls. */
     static boolean polls(Thread waiter) {
-        if (DetsimMode.active == 0 || waiter == null || !(Thread.currentCarrierThread() instanceof DetsimCarrier carrier)) {
+        if (DetsimMode.active == 0 || waiter == null
+                || !(Thread.currentCarrierThread() instanceof DetsimCarrier carrier)) {
             return false;
         }
         DetsimContinuation c = continuationOf(waiter);

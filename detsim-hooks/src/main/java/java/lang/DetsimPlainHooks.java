@@ -24,7 +24,8 @@ public final class DetsimPlainHooks {
 
     /** {@code Matcher.replaceAll} has found a match, and is about to replace it. */
     public static void replaces(Object matcher, Object text, String replacement) {
-        if (DetsimAccessPoints.plainWorlds != 0 && DetsimWorld.current() instanceof DetsimWorld w && w.hasFormat3Points) {
+        if (DetsimAccessPoints.plainWorlds != 0 && DetsimWorld.current() instanceof DetsimWorld w
+                && w.hasFormat3Points) {
             DetsimAccessPoints.within(matcher);
         }
     }

@@ -79,11 +79,13 @@ public final class AccessPoints {
             access(call, SHARED);
         } else if (call.getOpcode() != Opcodes.INVOKESTATIC) {
             code.underArguments(call, false,
-                    new MethodInsnNode(Opcodes.INVOKESTATIC, HOOKS, hook, "(Ljava/lang/Object;I)V", false), sites.next(call));
+                    new MethodInsnNode(Opcodes.INVOKESTATIC, HOOKS, hook, "(Ljava/lang/Object;I)V", false),
+                    sites.next(call));
         }
     }
 
     private void access(AbstractInsnNode place, String hook) {
-        code.before(place, new LdcInsnNode(sites.next(place)), new MethodInsnNode(Opcodes.INVOKESTATIC, HOOKS, hook, "(I)V", false));
+        code.before(place, new LdcInsnNode(sites.next(place)),
+                new MethodInsnNode(Opcodes.INVOKESTATIC, HOOKS, hook, "(I)V", false));
     }
 }

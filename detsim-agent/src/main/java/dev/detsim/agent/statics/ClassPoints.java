@@ -45,7 +45,8 @@ final class ClassPoints {
             return insertAll();
         }
         // Most generated classes are proxies that only forward calls. Those are not worth a line in the summary.
-        if (request.level() != AccessLevel.NONE && site.node().methods.stream().anyMatch(LibraryMethods::synchronizes)) {
+        if (request.level() != AccessLevel.NONE
+                && site.node().methods.stream().anyMatch(LibraryMethods::synchronizes)) {
             gaps.add(Gap.GENERATED.in(site.node().name));
         }
         return insertOrderHooks();
@@ -91,7 +92,8 @@ final class ClassPoints {
 
     private boolean insertAll() {
         LibraryMethods library = new LibraryMethods(site.node());
-        boolean changed = request.fallbacks().allowPoints() && PointInserter.insert(site, method -> assignLevel(method, library));
+        boolean changed =
+                request.fallbacks().allowPoints() && PointInserter.insert(site, method -> assignLevel(method, library));
         if (!request.earlyMonitors().isEmpty()) {
             for (MethodNode method : withPoints) {
                 changed |= EarlyCode.insertPointsBeforeCalls(site.node().name, method, request.earlyMonitors());

@@ -33,7 +33,8 @@ final class LambdaPoints {
         boolean changed = false;
         for (MethodNode method : node.methods) {
             boolean forwards = !method.name.startsWith("<") && !method.name.equals("writeReplace");
-            changed |= forwards && new CallPoints(method, level, new SiteIds(host, method, level), callees::of).insertAll();
+            changed |= forwards
+                    && new CallPoints(method, level, new SiteIds(host, method, level), callees::of).insertAll();
         }
         // A host without a class file was generated at run time. It shares its static state, and so has no points.
         if (!changed || hostEnd > 0 && classes.get(host) == null) {

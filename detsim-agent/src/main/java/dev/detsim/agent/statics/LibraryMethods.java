@@ -20,12 +20,14 @@ final class LibraryMethods {
 
     /** Types that look like stateless helpers, so that programmers keep them in fields and share them by mistake. */
     private static final Set<String> UNSAFE_HELPERS = Set.of("Ljava/text/DateFormat;", "Ljava/text/SimpleDateFormat;",
-            "Ljava/text/NumberFormat;", "Ljava/text/DecimalFormat;", "Ljava/util/Calendar;", "Ljava/util/regex/Matcher;");
+            "Ljava/text/NumberFormat;", "Ljava/text/DecimalFormat;", "Ljava/util/Calendar;",
+            "Ljava/util/regex/Matcher;");
 
     private final boolean isSuspect;
 
     LibraryMethods(ClassNode type) {
-        isSuspect = type.fields.stream().anyMatch(field -> (field.access & Opcodes.ACC_VOLATILE) != 0 || UNSAFE_HELPERS.contains(field.desc))
+        isSuspect = type.fields.stream()
+                .anyMatch(field -> (field.access & Opcodes.ACC_VOLATILE) != 0 || UNSAFE_HELPERS.contains(field.desc))
                 || type.methods.stream().anyMatch(LibraryMethods::synchronizes);
     }
 

@@ -39,9 +39,11 @@ final class PointInserter {
                 SiteIds sites = new SiteIds(site.node().name, method, level);
                 changed |= new AccessPoints(method, level, sites, site::modifiers, isProbe).insert();
                 changed |=
-                        !listsConstants(site, method) && new CallPoints(method, level, sites, callees::of).insertRemaining();
+                        !listsConstants(site, method)
+                                && new CallPoints(method, level, sites, callees::of).insertRemaining();
                 AccessLevel checked = level == AccessLevel.LIBRARY ? AccessLevel.SHARED : level;
-                changed |= RaceHooks.ON && new RaceHooks(site.node(), method, checked, site::modifiers, isProbe).insert();
+                changed |=
+                        RaceHooks.ON && new RaceHooks(site.node(), method, checked, site::modifiers, isProbe).insert();
             }
         }
         return changed;

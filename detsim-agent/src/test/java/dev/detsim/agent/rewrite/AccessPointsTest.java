@@ -74,8 +74,10 @@ class AccessPointsTest {
             throw new IllegalStateException(e);
         }
         MethodNode method = type.methods.stream().filter(m -> m.name.equals(name)).findFirst().orElseThrow();
-        new AccessPoints(method, level, new SiteIds(type.name, method, level), access -> type.fields.stream().filter(f -> f.name.equals(access.name))
-                .findFirst().orElseThrow().access, _ -> false).insert();
+        new AccessPoints(method, level, new SiteIds(type.name, method, level),
+                access -> type.fields.stream().filter(f -> f.name.equals(access.name))
+                        .findFirst().orElseThrow().access,
+                _ -> false).insert();
         List<String> points = new ArrayList<>();
         for (AbstractInsnNode i : method.instructions) {
             if (i instanceof MethodInsnNode call && call.owner.equals("java/lang/DetsimAccessPoints")) {

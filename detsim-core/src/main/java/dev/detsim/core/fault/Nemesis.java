@@ -212,13 +212,14 @@ public final class Nemesis {
             case MAJORITIES_RING -> network.arrange(ordered(e), Partition.MAJORITIES_RING);
             case HOLD -> network.from(chosen(e).get(0)).hold();
             case REORDERING -> hasFormat3 ? network.reordering(e.strength() / 100.0, USUALLY_LATE, VERY_LATE)
- : network.reordering(e.strength() / 100.0, OVERTAKEN);
+                    : network.reordering(e.strength() / 100.0, OVERTAKEN);
             case CORRUPTION -> network.corruption(e.strength() / 100.0);
             case DISK_STALL -> chosen(e).get(0).fail(DiskError.STALL, 1);
             case DISK_ERROR -> brokenDisk(chosen(e).get(0), e.strength() / 100.0);
             case CLOCK_JUMP -> chosen(e).get(0).jump(Duration.ofMillis(e.strength()));
             case BANDWIDTH -> network.bandwidth(e.strength() * 1000L, QUEUE);
-            case RESET, RESET_ONE_WAY -> once(() -> network.reset(chosen(e).get(0), e.kind() == FaultKind.RESET_ONE_WAY));
+            case RESET, RESET_ONE_WAY ->
+                once(() -> network.reset(chosen(e).get(0), e.kind() == FaultKind.RESET_ONE_WAY));
             case SILENT_CONNECTION -> once(() -> network.silenceOne(chosen(e).get(0)));
         };
     }

@@ -73,7 +73,9 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
             case KILL, PAUSE, PARTITION, PARTITION_ONE_WAY, HOLD, BRIDGE, MAJORITIES_RING, POWER_OFF, DISK_STALL,
                     DISK_ERROR ->
                 true;
-            case CLOCK_JUMP, SLOW_LINK, LOSS, REORDERING, CORRUPTION, BANDWIDTH, RESET, RESET_ONE_WAY, SILENT_CONNECTION -> false;
+            case CLOCK_JUMP, SLOW_LINK, LOSS, REORDERING, CORRUPTION, BANDWIDTH, RESET, RESET_ONE_WAY,
+                    SILENT_CONNECTION ->
+                false;
         };
     }
 

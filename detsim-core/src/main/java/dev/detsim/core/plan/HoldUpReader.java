@@ -14,7 +14,7 @@ final class HoldUpReader {
             + " for (?:(?<nanos>\\d{1,18})ns(?<all> with its process)?|(?<next>" + THREAD + "))");
     private static final String EXPECTED =
             "delay at POINT for 25000ns, delay NODE at site 3fa2c1d0 visit 2 for 25000ns,"
- + " or delay NODE before access 2 in CLASS.METHOD for 25000ns."
+                    + " or delay NODE before access 2 in CLASS.METHOD for 25000ns."
                     + " To preempt the thread, replace the duration with the thread that runs next, such as test.1/2";
 
     private HoldUpReader() {

@@ -22,7 +22,8 @@ public final class PlanFit {
                 given.threads().speeds().stream().filter(speed -> !nodes.contains(speed.node())).map(PlanText::line),
                 missing(given.operations(), ran.operations()).map(PlanText.OPERATION::concat),
                 missing(given.faults(), ran.faults()).map(PlanText::line),
-                missing(given.threads().holdUps(), ran.threads().holdUps().map(PlanFit::withEveryVisit)).map(PlanText::line),
+                missing(given.threads().holdUps(), ran.threads().holdUps().map(PlanFit::withEveryVisit))
+                        .map(PlanText::line),
                 otherwise(given.threads().turns().orElse(List.of()), turns).map(PlanText::line))
                 .flatMap(lines -> lines).findFirst();
     }
@@ -30,7 +31,8 @@ public final class PlanFit {
     /** A delay for every visit to a site has come true if one visit was delayed. */
     private static List<HoldUp> withEveryVisit(List<HoldUp> done) {
         return Stream.concat(done.stream(),
-                done.stream().flatMap(delay -> delay.visit().map(visit -> delay.at(delay.who(), visit.every())).stream()))
+                done.stream()
+                        .flatMap(delay -> delay.visit().map(visit -> delay.at(delay.who(), visit.every())).stream()))
                 .toList();
     }
 

@@ -28,7 +28,8 @@ final class PlanReader {
             Pattern.compile("disks cached (\\d{1,12})ns forced (\\d{1,12})ns doublings (\\d{1,2})");
     private static final String DISKS_FORM = "disks random, or disks cached 1000ns forced 100000ns doublings 10";
     private static final Pattern SWITCHES =
-            Pattern.compile("switches accesses (\\d{1,9}) starts (\\d{1,2}) others (\\d{1,2})( with plain memory( and libraries)?)?");
+            Pattern.compile(
+                    "switches accesses (\\d{1,9}) starts (\\d{1,2}) others (\\d{1,2})( with plain memory( and libraries)?)?");
     private static final String SWITCHES_FORM = "switches random, or switches accesses 8 starts 4 others 16";
     private static final Pattern PROCESSORS = Pattern.compile("processors (random|[1-9]\\d{0,3})");
     private static final String PROCESSORS_FORM = "processors random, or processors 4";

@@ -163,7 +163,9 @@ public final class PlanText {
     /** The line of a delay. */
     public static String line(HoldUp h) {
         return "delay " + (h.isOfAnybody() ? "" : h.who() + " ")
-                + h.place().map(Place::toString).or(() -> h.visit().map(Visit::toString)).orElseGet(() -> "at " + h.point()) + " for "
+                + h.place().map(Place::toString).or(() -> h.visit().map(Visit::toString))
+                        .orElseGet(() -> "at " + h.point())
+                + " for "
                 + h.next().orElseGet(() -> h.nanos() + "ns" + (h.withProcess() ? " with its process" : ""));
     }
 

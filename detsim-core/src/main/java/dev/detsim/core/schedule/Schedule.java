@@ -33,7 +33,8 @@ public record Schedule(Strategy strategy, Pace pace, SwitchRates switches, NodeS
                 .orElseGet(() -> DrawnHoldUps.of(key, threads.often())));
         Schedule drawn = new Schedule(new RandomStrategy(switches, draws, new Draws(key, "carriers"), prefersYoung),
                 new DrawnPace(draws, speeds),
-                switches, speeds, new AccessRate(switches, !prefersYoung), holdUps, sites, new BusyThreads(hasFormat3, sites.outlastsTimers()));
+                switches, speeds, new AccessRate(switches, !prefersYoung), holdUps, sites,
+                new BusyThreads(hasFormat3, sites.outlastsTimers()));
         if (threads.isCalm()) {
             CalmStrategy calm = new CalmStrategy(speeds);
             return drawn.by(calm, calm);

@@ -99,7 +99,8 @@ public final class SiteDelays {
             test = thread.process;
         }
         String node = thread.process.host;
-        SiteVisits visits = new SiteVisits(this, table(node), Draws.key(key, node), victims == Victims.NOT_THE_TEST && thread.number == 0);
+        SiteVisits visits = new SiteVisits(this, table(node), Draws.key(key, node),
+                victims == Victims.NOT_THE_TEST && thread.number == 0);
         // Nodes are spared, because cluster tests often sleep for a moment to let one start.
         visits.outlastsTimers = outlastsTimers && thread.process == test;
         visits.allowance = fullAllowance(visits);
@@ -135,7 +136,8 @@ public final class SiteDelays {
         Draws draws = new Draws(visits.key() ^ key);
         long least = SHORTEST << draws.below(DOUBLINGS);
         long nanos = Math.clamp(allowance(visits, clock) / 2, SHORTEST, draws.between(least, 2 * least));
-        boolean matters = isAnotherReady.getAsBoolean() || clock.isTimerDueWithin(isLong(visits) ? LONGEST_POLL : nanos);
+        boolean matters =
+                isAnotherReady.getAsBoolean() || clock.isTimerDueWithin(isLong(visits) ? LONGEST_POLL : nanos);
         return matters ? spend(visits, clock, nanos) : 0;
     }
 

@@ -15,6 +15,8 @@ final class SiteTable {
     private static final int POINT = 3;
     private static final int WIDTH = 4;
     private static final int USED = 4;
+    /** The largest number that a plan can name. */
+    private static final int MOST_VISITS = 999_999_999;
 
     /** The virtual time at which the node's latest delay by site ends. */
     long delayedUntil;
@@ -54,9 +56,11 @@ final class SiteTable {
         return slot;
     }
 
-    /** Counts a visit, and returns its number from 1. The count stops at the largest number that a plan can name. */
+    /** Counts a visit, and returns its number from 1. */
     int visit(int slot) {
-        return slots[slot + VISITS] = Math.min(slots[slot + VISITS] + 1, 999_999_999);
+        int number = Math.min(slots[slot + VISITS] + 1, MOST_VISITS);
+        slots[slot + VISITS] = number;
+        return number;
     }
 
     boolean has(int slot, int flag) {

@@ -37,6 +37,7 @@ public final class SiteVisits {
     }
 
     /** Counts a visit to a point inside the JDK, which is known by its kind and by the last instruction before it. */
+    @SuppressWarnings("EnumOrdinal") // Hashing the name would cost more, and Point says that its order is fixed.
     public void at(Point kind) {
         visit(kind.ordinal(), 0);
     }

@@ -1,6 +1,6 @@
 package dev.detsim.core.trace;
 
-/** What a thread is about to do when others may run first. */
+/** What a thread is about to do when others may run first. The order is fixed, because the sites in saved plans depend on it. */
 public enum Point {
     /** To go on after it has waited, or to begin. */
     GO_ON(Kind.STEP),

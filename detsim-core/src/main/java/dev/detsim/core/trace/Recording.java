@@ -54,7 +54,8 @@ public record Recording(List<TraceEvent> events, long count, Folds folds, List<P
 
     /** Returns a copy with this input. */
     public Recording withInput(Optional<Input> generated) {
-        return new Recording(events, count, folds, printed, waiting, dated, strikes, switches, writes, generated, sites);
+        return new Recording(events, count, folds, printed, waiting, dated, strikes, switches, writes, generated,
+                sites);
     }
 
     /** A record of a run that has printed nothing, or shown it at once. */

@@ -35,7 +35,8 @@ public final class Accesses {
      * does.
      */
     private void grant(SimThread t) {
-        int next = busy.grant(t.state, rate.next(t.drawn(DetsimRandom.ACCESSES) - t.earlierGrants, t.draw(DetsimRandom.ACCESSES)));
+        int next = busy.grant(t.state,
+                rate.next(t.drawn(DetsimRandom.ACCESSES) - t.earlierGrants, t.draw(DetsimRandom.ACCESSES)));
         t.granted += next - t.accesses;
         t.accesses = next;
     }

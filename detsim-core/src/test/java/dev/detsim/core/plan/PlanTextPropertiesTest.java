@@ -103,7 +103,8 @@ class PlanTextPropertiesTest {
         HoldUp drawn = new HoldUp(i * 7L, random.nextLong(1L << 50), random.nextBoolean());
         String thread = NODES.get(random.nextInt(6)) + ".1/" + i;
         return switch (i == 0 ? 0 : random.nextInt(1, 4)) {
-            case 0 -> random.nextBoolean() ? drawn.at("n1", new Visit(random.nextInt(), random.nextInt(3))) : drawn.before("n1", new Place("Socket.connect", "com.example.Store.save", 1 + random.nextInt(9)));
+            case 0 -> random.nextBoolean() ? drawn.at("n1", new Visit(random.nextInt(), random.nextInt(3)))
+                    : drawn.before("n1", new Place("Socket.connect", "com.example.Store.save", 1 + random.nextInt(9)));
             case 1 -> drawn.at(thread, drawn.point());
             case 2 -> HoldUp.of(thread, drawn.point(), thread);
             default -> drawn;
@@ -122,6 +123,7 @@ class PlanTextPropertiesTest {
                         isPlain, isPlain && random.nextBoolean())).filter(_ -> random.nextBoolean()),
                 NODES.stream().filter(_ -> random.nextBoolean()).map(n -> new NodeSpeed(n, random.nextInt(100_000)))
                         .toList(),
-                often, holdUps.filter(_ -> random.nextBoolean()), turns.filter(_ -> random.nextBoolean()), false, random.nextInt(3));
+                often, holdUps.filter(_ -> random.nextBoolean()), turns.filter(_ -> random.nextBoolean()), false,
+                random.nextInt(3));
     }
 }

@@ -63,7 +63,8 @@ record Shrinker(Trial trial, Budget budget, RunFiles files) {
         var time = new ShrinkingTime(trial, budget, () -> jvm.cpuNanos() + (warm == jvm ? 0 : warm.cpuNanos()));
         var reductions = new Reductions(trial, trial.plan().options(found.run().seed()), (subject, options) -> {
             time.countRun();
-            return Replayer.run(options.recording().isPresent() ? jvm : warm, subject, watching(options, reproduction.watch()));
+            return Replayer.run(options.recording().isPresent() ? jvm : warm, subject,
+                    watching(options, reproduction.watch()));
         }, time::isOver);
         return !found.run().tests().isEmpty() ? reductions.of(found.tests())
                 : reductions.of(trial.subject(), found.run(), reproduction.plan())

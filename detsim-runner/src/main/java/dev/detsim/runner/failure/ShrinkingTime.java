@@ -33,7 +33,8 @@ final class ShrinkingTime {
         var period = trial.settings().output().progress();
         if (period.isPositive() && now - printedAt >= period.toNanos()) {
             printedAt = now;
-            trial.print("detsim: %s: still shrinking, after %d runs and %d s of CPU time".formatted(trial.subject().spoken(),
+            trial.print("detsim: %s: still shrinking, after %d runs and %d s of CPU time".formatted(
+                    trial.subject().spoken(),
                     runs, spent().toSeconds()));
         }
     }

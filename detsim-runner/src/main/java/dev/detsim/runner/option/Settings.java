@@ -36,7 +36,8 @@ public record Settings(Mode mode, Overrides overrides, Execution execution, Outp
      * @param isExplainSet whether the user has set that time
      * @param check    the fraction of the seeds that the determinism check replays
      */
-    public record Execution(OptionalInt parallel, OptionalInt forks, Duration watchdog, Duration explain, boolean isExplainSet, double check,
+    public record Execution(OptionalInt parallel, OptionalInt forks, Duration watchdog, Duration explain,
+            boolean isExplainSet, double check,
             Optional<StopAt> stopAt) {
     }
 

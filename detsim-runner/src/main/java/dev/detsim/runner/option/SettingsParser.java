@@ -46,7 +46,8 @@ record SettingsParser(Knobs given) {
                 given.randomBase() ? OptionalLong.empty() : given.number(Knob.BASE), failures(),
                 given.duration(Knob.TIME_LIMIT), given.text(Knob.DATE).flatMap(StartTime::parse),
                 given.count(Knob.PROCESSORS), constant(Knob.DELAYS).map(Delays::valueOf),
-                given.text(Knob.RACES).flatMap(RaceRules::parse), given.text(Knob.SAMPLE).flatMap(Sample::parse), given.text(Knob.FAULT_RATE));
+                given.text(Knob.RACES).flatMap(RaceRules::parse), given.text(Knob.SAMPLE).flatMap(Sample::parse),
+                given.text(Knob.FAULT_RATE));
     }
 
     private OptionalInt failures() {
@@ -56,7 +57,8 @@ record SettingsParser(Knobs given) {
 
     private Settings.Execution execution() {
         return new Settings.Execution(given.count(Knob.PARALLEL), given.count(Knob.FORKS),
-                given.duration(Knob.WATCHDOG).orElse(WATCHDOG), given.duration(Knob.EXPLAIN).orElse(EXPLAIN), given.text(Knob.EXPLAIN).isPresent(),
+                given.duration(Knob.WATCHDOG).orElse(WATCHDOG), given.duration(Knob.EXPLAIN).orElse(EXPLAIN),
+                given.text(Knob.EXPLAIN).isPresent(),
                 given.share(Knob.CHECK).orElse(0), given.text(Knob.STOP_AT).flatMap(StopAt::parse));
     }
 

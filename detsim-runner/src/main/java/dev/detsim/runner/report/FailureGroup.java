@@ -13,7 +13,8 @@ import java.util.stream.Collectors;
 public record FailureGroup(List<RunResult> runs) {
     /** Groups failing runs, in the order of each group's first seed. */
     public static List<FailureGroup> of(List<RunResult> failed) {
-        return failed.stream().collect(Collectors.groupingBy(FailureGroup::signature, LinkedHashMap::new, Collectors.toList()))
+        return failed.stream()
+                .collect(Collectors.groupingBy(FailureGroup::signature, LinkedHashMap::new, Collectors.toList()))
                 .values().stream().map(FailureGroup::new).toList();
     }
 
@@ -35,6 +36,7 @@ public record FailureGroup(List<RunResult> runs) {
     /** Returns its size, its first seed and that seed's failure. */
     String line() {
         return "%s: %s".formatted(runs.size() == 1 ? "seed " + first().seed()
-                : "%s, from seed %d".formatted(Figures.count(runs.size(), "seed"), first().seed()), Failure.headline(first()));
+                : "%s, from seed %d".formatted(Figures.count(runs.size(), "seed"), first().seed()),
+                Failure.headline(first()));
     }
 }

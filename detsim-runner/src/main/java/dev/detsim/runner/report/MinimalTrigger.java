@@ -50,7 +50,8 @@ final class MinimalTrigger {
         return (needed.isEmpty() ? "no injected fault or delay; the seed also fails without them"
                 : needed + (isShrunk && minimal.all() + minimal.allOperations() > 1 ? " (shrunk from " + original + ")"
                         : ""))
-                + (minimal.isDone() ? "" : "; shrinking ran out of time, so a smaller trigger may exist (raise detsim.explain)");
+                + (minimal.isDone() ? ""
+                        : "; shrinking ran out of time, so a smaller trigger may exist (raise detsim.explain)");
     }
 
     /** One line of a plan can preempt a thread more than once. */
@@ -83,7 +84,8 @@ final class MinimalTrigger {
 
     /** One line of a plan can delay every visit to a site. Such delays share a line in the report, too. */
     private static Object origin(List<TraceEvent> events, int index) {
-        return events.get(index).payload() instanceof Payload.Delay delay ? List.of(events.get(index).node(), delay) : index;
+        return events.get(index).payload() instanceof Payload.Delay delay ? List.of(events.get(index).node(), delay)
+                : index;
     }
 
     private static String delay(List<TraceEvent> same) {

@@ -96,7 +96,9 @@ record TestReports(Trial trial, Instant began, Map<String, ReportedFailure> repo
                 .filter(run -> first.filter(failure -> failure.first().seed() == run.seed()).isEmpty());
         return Stream.concat(first.map(writer::data).stream(),
                 others.map(run -> Optional.ofNullable(reported.get(FailurePipeline.otherName(run)))
- .map(other -> writer.data(other.failure())).orElseGet(() -> writer.brief(FailurePipeline.notReplayed(trial, run))))).toList();
+                        .map(other -> writer.data(other.failure()))
+                        .orElseGet(() -> writer.brief(FailurePipeline.notReplayed(trial, run)))))
+                .toList();
     }
 
     private static boolean hasFailed(RunResult run, String test) {

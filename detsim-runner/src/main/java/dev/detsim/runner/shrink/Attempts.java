@@ -41,7 +41,8 @@ record Attempts(Reducer.Runner runner, Predicate<RunResult> isAlike, Duration fa
     List<HoldUp> delaysOf(RunPlan plan) {
         var run = runner.run(plan, Optional.of(new RecordingPlan(Long.MAX_VALUE, Optional.empty()).withSwitches()));
         return run.recording().switches().stream().filter(_ -> isAlike.test(run))
-                .flatMap(each -> each instanceof HoldUp delay && delay.visit().isPresent() ? Stream.of(delay) : Stream.empty())
+                .flatMap(each -> each instanceof HoldUp delay && delay.visit().isPresent() ? Stream.of(delay)
+                        : Stream.empty())
                 .toList();
     }
 }

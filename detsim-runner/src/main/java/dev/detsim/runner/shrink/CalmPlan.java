@@ -13,7 +13,8 @@ final class CalmPlan {
     /** Returns a calm copy. Every access becomes a scheduling point, so that the number of a point does not depend on the seed. */
     static RunPlan of(RunPlan plan) {
         var threads = plan.threads();
-        return plan.scheduled(new ThreadPlan(threads.switches().map(rates -> new SwitchRates(0, 0, 0, rates.plain(), rates.libraries())),
+        return plan.scheduled(new ThreadPlan(
+                threads.switches().map(rates -> new SwitchRates(0, 0, 0, rates.plain(), rates.libraries())),
                 threads.speeds(), threads.often(), threads.holdUps(), Optional.empty(), true, threads.variant()));
     }
 }

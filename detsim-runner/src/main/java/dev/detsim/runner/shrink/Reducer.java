@@ -77,7 +77,8 @@ public final class Reducer {
     public Optional<Reduction> of(RunResult failed, String planText) {
         var plan = PlanText.parseWithFirstTurns(planText);
         // The recorded turns no longer fit once a part is removed, so the schedule is left to the seed.
-        var original = new Trigger(plan.scheduled(plan.threads().withVariant(plan.threads().variant())), Part.allOf(plan));
+        var original =
+                new Trigger(plan.scheduled(plan.threads().withVariant(plan.threads().variant())), Part.allOf(plan));
         if (!isAlike(failed, runner.run(original.toPlan(), Optional.empty()))) {
             return Optional.empty();
         }
@@ -86,7 +87,8 @@ public final class Reducer {
         return recorded(failed, search.minimize(original)).map(drawn -> calm(failed, drawn, attempts).orElse(drawn))
                 .map(found -> found.explainsInterleaving() || !plan.settings().hasFormat3() ? found
                         : search.explain(original, found.trigger()).flatMap(better -> recorded(failed, better))
-                                .filter(better -> better.explainsInterleaving() || better.needed().size() < found.needed().size())
+                                .filter(better -> better.explainsInterleaving()
+                                        || better.needed().size() < found.needed().size())
                                 .orElse(found))
                 .map(found -> reduction(failed, original.parts(), found))
                 .filter(found -> !original.parts().isEmpty() || found.isLess() || found.needed() > 0);
@@ -136,7 +138,8 @@ public final class Reducer {
                         strike -> new Part.Injected(strike.byPlace()), (one, _) -> one));
         if (!places.isEmpty() && !isOver.getAsBoolean()) {
             var placed = found.trigger()
-                    .with(found.trigger().parts().stream().map(part -> places.getOrDefault(part, part)).toList()).toPlan();
+                    .with(found.trigger().parts().stream().map(part -> places.getOrDefault(part, part)).toList())
+                    .toPlan();
             var run = runner.run(placed, Optional.empty());
             if (isAlike(failed, run)) {
                 return PlanText.of(placed, run.hash());

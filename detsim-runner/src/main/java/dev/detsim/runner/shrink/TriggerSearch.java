@@ -1,10 +1,10 @@
 package dev.detsim.runner.shrink;
 
 import dev.detsim.core.trace.Disturbance;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 
 /** Searches for a small trigger of a failure. The result always fails, though perhaps under another variant of the seed's schedule. */
 final class TriggerSearch {
@@ -58,14 +58,12 @@ final class TriggerSearch {
 
     /** Removes parts, and tries each candidate under so many schedules. Equal parts are kept or removed together. */
     Trigger fewest(Trigger failing, int schedules) {
-        var smallest = new AtomicReference<>(failing);
+        var found = new ArrayList<>(List.of(failing));
         FewestParts.of(failing.parts().stream().distinct().toList(), some -> {
             var kept = new HashSet<>(some);
-            var found = attempts.failingVariant(
-                    smallest.get().with(failing.parts().stream().filter(kept::contains).toList()), schedules);
-            found.ifPresent(smallest::set);
-            return found.isPresent();
+            var candidate = found.getLast().with(failing.parts().stream().filter(kept::contains).toList());
+            return attempts.failingVariant(candidate, schedules).map(found::add).isPresent();
         });
-        return smallest.get();
+        return found.getLast();
     }
 }

@@ -48,7 +48,8 @@ public final class AimedHoldUps {
         if (++walks > MOST_WALKS) {
             unplaced = 0;
         }
-        last = unplaced == 0 && moments.isOver() ? null : moments.next(t, called -> called.isEmpty() ? "access" : called);
+        last = unplaced == 0 && moments.isOver() ? null
+                : moments.next(t, called -> called.isEmpty() ? "access" : called);
         List<HoldUp> due = new ArrayList<>();
         Deque<HoldUp> own = ofThreads.getOrDefault(t.state.id(), new ArrayDeque<>());
         while (!own.isEmpty() && own.peek().point() <= t.state.position()) {

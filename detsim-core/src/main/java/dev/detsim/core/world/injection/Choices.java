@@ -50,7 +50,8 @@ public final class Choices {
         Schedule first = Schedule.of(plan);
         switches = options.recording().filter(RecordingPlan::switches).isPresent() ? new SwitchRecorder(first) : null;
         Schedule chosen = switches == null ? first : first.by(switches, switches);
-        turns = options.planFile().isPresent() ? new TurnRecorder(chosen, plan.threads().turns().isPresent() ? Integer.MAX_VALUE : MOST_TURNS) : null;
+        turns = options.planFile().isPresent()
+                ? new TurnRecorder(chosen, plan.threads().turns().isPresent() ? Integer.MAX_VALUE : MOST_TURNS) : null;
         schedule = turns == null ? chosen : chosen.by(turns, turns);
     }
 
@@ -120,7 +121,7 @@ public final class Choices {
                 Optional.of(schedule.switches()), schedule.speeds().all(), plan.threads().often(),
                 Optional.of(List.copyOf(holdUps)),
                 listed,
- listed.isEmpty() && plan.threads().isCalm(), plan.threads().variant()));
+                listed.isEmpty() && plan.threads().isCalm(), plan.threads().variant()));
         return operations.isEmpty() && plan.operations().isEmpty() ? asRun : asRun.doing(List.copyOf(operations));
     }
 }

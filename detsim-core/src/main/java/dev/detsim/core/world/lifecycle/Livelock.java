@@ -45,7 +45,8 @@ public final class Livelock {
 
     /** Returns a paragraph with the loop of each busy thread, or an empty text if there is none. */
     String describe() {
-        var busy = loops.entrySet().stream().filter(loop -> loop.getKey().linked && BusyThreads.isBusy(loop.getKey().state))
+        var busy = loops.entrySet().stream()
+                .filter(loop -> loop.getKey().linked && BusyThreads.isBusy(loop.getKey().state))
                 .limit(SHOWN_THREADS)
                 .map(loop -> "  " + ThreadReport.name(loop.getKey()) + " loops through " + loop.getValue().stream()
                         .limit(SHOWN_LINES).collect(Collectors.joining(", ")) + "\n")

@@ -27,6 +27,7 @@ final class SimulatedCluster {
     private final SortedMap<Integer, Endpoint> endpoints = new TreeMap<>();
     private final SafetyProperties safety = new SafetyProperties();
     private final Votes votes;
+    private final LeaderRules leaderRules;
     private final Storages storages;
     private final RaftServer[] servers;
     private final List<Node> nodes;
@@ -40,6 +41,7 @@ final class SimulatedCluster {
         this.storages = storages;
         servers = new RaftServer[size + 1];
         votes = new Votes(size);
+        leaderRules = new LeaderRules(size);
         nodes = sim.nodes("n", size);
         for (int id = 1; id <= size; id++) {
             endpoints.put(id, new Endpoint("n" + id, PORT));
@@ -52,6 +54,7 @@ final class SimulatedCluster {
         cluster.startNodes();
         sim.always("persistent state", cluster.safety::persistentState);
         sim.always("election safety", cluster.safety::electionSafety);
+        sim.always("leader rules", cluster::leadersFollowRules);
         sim.always("state machine safety", cluster.safety::stateMachineSafety);
         sim.always("one vote per term", 8, cluster::oneVotePerTerm);
         sim.always("leader completeness", 16, cluster::leaderCompleteness);
@@ -154,5 +157,14 @@ final class SimulatedCluster {
     /** The highest index that any server knows to be committed. */
     long committed() {
         return statuses().mapToLong(RaftStatus::commitIndex).max().orElse(0);
+    }
+
+    private boolean leadersFollowRules() {
+        for (RaftServer s : servers) {
+            if (s != null && !leaderRules.holdFor(s.status())) {
+                return false;
+            }
+        }
+        return true;
     }
 }

@@ -69,7 +69,8 @@ class DelaysBySiteTest {
         for (long seed = 0; seed < 16; seed++) {
             var run = Worlds.run(RunOptions.of(seed).heldUp(level).planWrittenTo(file.toString()), body);
 
-            assertThat(Worlds.run(RunOptions.of(PlanText.parse(Files.readString(file))), body).hash()).isEqualTo(run.hash());
+            assertThat(Worlds.run(RunOptions.of(PlanText.parse(Files.readString(file))), body).hash())
+                    .isEqualTo(run.hash());
         }
     }
 
@@ -85,13 +86,15 @@ class DelaysBySiteTest {
         var run = Worlds.run(RunOptions.of(0).planWrittenTo(file.toString()), body);
 
         assertThat(Files.size(file)).isLessThan(10_000);
-        assertThat(Worlds.run(RunOptions.of(PlanText.parse(Files.readString(file))), body).hash()).isEqualTo(run.hash());
+        assertThat(Worlds.run(RunOptions.of(PlanText.parse(Files.readString(file))), body).hash())
+                .isEqualTo(run.hash());
     }
 
     @Test
     void noSiteIsDelayedIfDelaysAreOff() {
         assertThat(LongStream.range(0, 20).mapToObj(
-                seed -> Worlds.run(RunOptions.of(seed).heldUp(Delays.NONE).recorded(), _ -> LongRun.SHUTDOWN.run(true))))
+                seed -> Worlds.run(RunOptions.of(seed).heldUp(Delays.NONE).recorded(),
+                        _ -> LongRun.SHUTDOWN.run(true))))
                 .allSatisfy(run -> assertThat(run.events()).noneMatch(TraceEvent::isDisturbance));
     }
 

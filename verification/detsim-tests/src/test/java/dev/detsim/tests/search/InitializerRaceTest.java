@@ -20,7 +20,8 @@ class InitializerRaceTest {
 
     @Test
     void aSuperclassThatCreatesItsSubclassDeadlocks() {
-        assertThat(failures(() -> Initializers.Shape.EMPTY.touch(), () -> new Initializers.Circle().touch())).isNotEmpty()
+        assertThat(failures(() -> Initializers.Shape.EMPTY.touch(), () -> new Initializers.Circle().touch()))
+                .isNotEmpty()
                 .allMatch(DeadlockError.class::isInstance);
     }
 

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Some seeds preempt threads at the plain memory of libraries. */
 class LibraryPointsTest {
     private static long failures(Class<?> library, int format) {
-        return LongStream.range(0, 500).mapToObj(seed -> RunOptions.of(PlanText.parse("format " + format + "\nseed " + seed)))
+        return LongStream.range(0, 500)
+                .mapToObj(seed -> RunOptions.of(PlanText.parse("format " + format + "\nseed " + seed)))
                 .map(options -> Worlds.run(options, _ -> {
                     var shared = (IntSupplier) library.getConstructor().newInstance();
                     Runnable use = () -> assertThat(shared.getAsInt()).isOne();

@@ -53,7 +53,7 @@ class SilentConnectionTest {
     void existingConnectionsStaySilentAfterHealingAndNewOnesWork() {
         Simulator.seed(0).run(sim -> {
             Node server = startEchoServer(sim);
-            try (var old = new Socket("server", 7)) {
+            try (var old = new Socket(server.address(), 7)) {
                 assertThat(answers(old)).isTrue();
 
                 assertThat(sim.network().to(server).port(8).silence()).isZero();
@@ -61,7 +61,7 @@ class SilentConnectionTest {
                 sim.heal();
 
                 assertThat(answers(old)).isFalse();
-                try (var fresh = new Socket("server", 7)) {
+                try (var fresh = new Socket(server.address(), 7)) {
                     assertThat(answers(fresh)).isTrue();
                 }
             }
@@ -73,8 +73,9 @@ class SilentConnectionTest {
         var plan = PlanText.parse("format 3\nfaults listed\nfault silent-connection server at 3s for 0.1s");
 
         var run = Worlds.run(RunOptions.of(plan), sim -> {
-            sim.faults(Faults.swarm(), List.of(startEchoServer(sim)));
-            try (var one = new Socket("server", 7); var other = new Socket("server", 7)) {
+            Node server = startEchoServer(sim);
+            sim.faults(Faults.swarm(), List.of(server));
+            try (var one = new Socket(server.address(), 7); var other = new Socket(server.address(), 7)) {
                 Thread.sleep(5000);
 
                 assertThat(List.of(answers(one), answers(other))).containsExactlyInAnyOrder(true, false);

@@ -41,8 +41,10 @@ class SweepSummaryTest {
         System.setErr(new PrintStream(text, true, StandardCharsets.UTF_8));
         try {
             EngineTestKit.engine("detsim").selectors(DiscoverySelectors.selectMethod(Sweeps.class, test, Sim.class))
-                    .configurationParameters(Map.of("detsim.failures", "all", "detsim.explain", "0")).execute().testEvents()
-                    .failed().stream().flatMap(event -> event.getRequiredPayload(TestExecutionResult.class).getThrowable().stream())
+                    .configurationParameters(Map.of("detsim.failures", "all", "detsim.explain", "0")).execute()
+                    .testEvents()
+                    .failed().stream()
+                    .flatMap(event -> event.getRequiredPayload(TestExecutionResult.class).getThrowable().stream())
                     .forEach(System.err::println);
         } finally {
             System.setErr(usual);
@@ -52,8 +54,9 @@ class SweepSummaryTest {
 
     @Test
     void aPassingSweepCountsTheReachedAndTheDelayedPoints() {
-        var summary = Pattern.compile("reached (\\d+) scheduling points in the code, and delayed a thread at (\\d+) of them")
-                .matcher(output("passes"));
+        var summary =
+                Pattern.compile("reached (\\d+) scheduling points in the code, and delayed a thread at (\\d+) of them")
+                        .matcher(output("passes"));
 
         assertThat(summary.find()).isTrue();
         assertThat(Integer.parseInt(summary.group(2))).isBetween(3, Integer.parseInt(summary.group(1)));
