@@ -3,11 +3,13 @@ package dev.detsim.runner.shrink;
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.HoldUp;
 import dev.detsim.core.plan.RunPlan;
+import dev.detsim.core.trace.Recording;
 import dev.detsim.core.trace.RecordingPlan;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -37,10 +39,33 @@ record Attempts(Reducer.Runner runner, Predicate<RunResult> isAlike, Duration fa
         return IntStream.range(own, own + schedules).mapToObj(trigger::variant).filter(this::fails).findFirst();
     }
 
+    /** Returns the shortest beginning of a list that still fails. Removing the end is safe, because it has not changed anything before it. */
+    <T> List<T> shortestPrefix(List<T> all, Function<List<T>, Trigger> triggerWith) {
+        int tooFew = -1;
+        int enough = all.size();
+        while (enough - tooFew > 1) {
+            int middle = (tooFew + enough) / 2;
+            if (fails(triggerWith.apply(all.subList(0, middle)))) {
+                enough = middle;
+            } else {
+                tooFew = middle;
+            }
+        }
+        return all.subList(0, enough);
+    }
+
+    /** Returns the recording of a plan's run, without source locations; empty if the run does not fail. */
+    Optional<Recording> recording(RunPlan plan) {
+        return isOver.getAsBoolean() ? Optional.empty()
+                : Optional
+                        .of(runner.run(plan,
+                                Optional.of(new RecordingPlan(Long.MAX_VALUE, Optional.empty()).withSwitches())))
+                        .filter(isAlike).map(RunResult::recording);
+    }
+
     /** Returns the delays of a plan's run, each named by one visit. The list is empty if the run does not fail. */
     List<HoldUp> delaysOf(RunPlan plan) {
-        var run = runner.run(plan, Optional.of(new RecordingPlan(Long.MAX_VALUE, Optional.empty()).withSwitches()));
-        return run.recording().switches().stream().filter(_ -> isAlike.test(run))
+        return recording(plan).stream().flatMap(recording -> recording.switches().stream())
                 .flatMap(each -> each instanceof HoldUp delay && delay.visit().isPresent() ? Stream.of(delay)
                         : Stream.empty())
                 .toList();

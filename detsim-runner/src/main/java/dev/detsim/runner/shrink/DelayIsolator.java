@@ -19,20 +19,9 @@ record DelayIsolator(Attempts attempts) {
     private static final int SCHEDULES = 2;
     private static final int SINGLE_VISITS = 24;
 
-    /** Removes the delays that come after the cause. That is safe, because they have not changed anything before it. */
+    /** Removes the delays that come after the cause. */
     Trigger withoutLateDelays(Trigger failing) {
-        var delays = failing.delays();
-        int tooFew = -1;
-        int enough = delays.size();
-        while (enough - tooFew > 1) {
-            int middle = (tooFew + enough) / 2;
-            if (attempts.fails(failing.delayedBy(delays.subList(0, middle)))) {
-                enough = middle;
-            } else {
-                tooFew = middle;
-            }
-        }
-        return failing.delayedBy(delays.subList(0, enough));
+        return failing.delayedBy(attempts.shortestPrefix(failing.delays(), failing::delayedBy));
     }
 
     /** Returns a failing trigger with a single delay, trying the sites of the last delays first. */

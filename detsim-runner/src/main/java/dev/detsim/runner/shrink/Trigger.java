@@ -26,8 +26,18 @@ record Trigger(RunPlan plan, List<Part> parts) {
         return Part.injected(parts, HoldUp.class).toList();
     }
 
+    List<FaultEvent> faults() {
+        return Part.injected(parts, FaultEvent.class).toList();
+    }
+
     boolean hasFaults() {
-        return Part.injected(parts, FaultEvent.class).findAny().isPresent();
+        return !faults().isEmpty();
+    }
+
+    /** Returns a copy with the same operations and delays, and these faults. */
+    Trigger struckBy(List<FaultEvent> faults) {
+        return with(Stream.concat(parts.stream().filter(part -> !(part instanceof Part.Injected(FaultEvent _))),
+                faults.stream().map(Part.Injected::new)).toList());
     }
 
     /** Returns a copy with the same operations and faults, and these delays. */

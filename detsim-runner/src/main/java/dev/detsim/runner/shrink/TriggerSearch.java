@@ -40,13 +40,14 @@ final class TriggerSearch {
     }
 
     private Trigger withFewDelays(Trigger failing) {
-        var early = isolator.withoutLateDelays(failing);
-        if (early.delays().isEmpty()) {
-            return early;
-        }
-        return Optional.of(early.delayedBy(List.of())).filter(Trigger::hasFaults)
-                .flatMap(faults -> attempts.failingVariant(faults.variant(1), RETRIES.getFirst()))
-                .or(() -> isolator.isolate(early, FIRST_SUSPECTS)).orElse(early);
+        var faults = new FaultIsolator(attempts);
+        return attempts.failingVariant(failing.delayedBy(List.of()), failing.hasFaults() ? 2 : 1).orElseGet(() -> {
+            var fewerFaults = faults.withoutLateFaults(failing);
+            return faults.isolate(fewerFaults).orElseGet(() -> {
+                var early = isolator.withoutLateDelays(fewerFaults);
+                return isolator.isolate(early, FIRST_SUSPECTS).orElse(early);
+            });
+        });
     }
 
     /** Returns a trigger whose delays alone make the threads interleave, for a failure that so far needs random preemptions. */
