@@ -16,6 +16,9 @@ import java.util.TreeMap;
  * from the node's earlier starts, because a fault is chosen before it is due.
  */
 final class StartUpGuard {
+    /** A node that never uses a device never counts as started. It must still be crashed now and then. In nanoseconds. */
+    private static final long LONGEST_GUESS = 10_000_000_000L;
+
     private final Map<String, History> nodes = new TreeMap<>();
 
     /** What is known about one node. Times are in virtual nanoseconds. */
@@ -37,7 +40,7 @@ final class StartUpGuard {
         history.isServer |= process.untilListening().isPresent();
         history.startsAt = Math.max(history.startsAt, process.began());
         history.needs = (history.isServer ? process.untilListening() : process.untilIo())
-                .orElse(Math.max(history.needs, 2 * (now - process.began())));
+                .orElse(Math.max(history.needs, Math.min(LONGEST_GUESS, 2 * (now - process.began()))));
     }
 
     /** Returns whether a fault may be injected. If so, it is assumed to happen. */

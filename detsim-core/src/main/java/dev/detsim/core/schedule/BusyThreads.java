@@ -9,7 +9,7 @@ import java.util.Set;
  * never passes beyond the next timer, so the program sees nothing but a slow processor.
  *
  * <p>
- * A thread may spin while the test sleeps. Its accesses then take time, unless it keeps reaching new code, as a server does at start-up.
+ * A thread may spin while the test sleeps or is delayed. Its accesses then take time, unless it keeps reaching new code, as a server does at start-up.
  * Several threads may also preempt each other for ever. Their steps then take longer and longer, until the run reaches its time limit.
  */
 public final class BusyThreads {

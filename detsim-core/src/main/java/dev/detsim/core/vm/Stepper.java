@@ -262,6 +262,7 @@ public final class Stepper {
         if (++spins % SPINS == 0) {
             yieldNow(t);
         } else {
+            advance(); // The body of the loop may be so slow that the watchdog would not wait for the next step.
             turn(t);
             point(t, Point.YIELD);
         }

@@ -29,8 +29,13 @@ record Attempts(Reducer.Runner runner, Predicate<RunResult> isAlike, Duration fa
     /** A candidate that hangs would use up the CPU time, so it is cut off long before the test's own time limit. */
     boolean fails(RunPlan plan) {
         var limit = failedAfter.plusSeconds(1).multipliedBy(PATIENCE);
-        return !isOver.getAsBoolean() && isAlike
-                .test(runner.run(limit.compareTo(plan.timeLimit()) < 0 ? plan.limited(limit) : plan, Optional.empty()));
+        if (isOver.getAsBoolean()) {
+            return false;
+        }
+        boolean isCut = limit.compareTo(plan.timeLimit()) < 0;
+        var run = runner.run(isCut ? plan.limited(limit) : plan, Optional.empty());
+        // At its time limit a run looks for deadlocks, and may find one that the whole run would not report.
+        return isAlike.test(run) && !(isCut && run.nanos() > limit.toNanos());
     }
 
     /** Returns the trigger under the first of so many schedules that makes it fail, beginning with its own. */
