@@ -5,10 +5,8 @@ import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.TraceEvent;
 import dev.detsim.runner.shrink.NeededFault;
 import dev.detsim.runner.shrink.Reduction;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The section of a failure report that lists what remained after shrinking, or says why the failure was not shrunk. */
@@ -70,10 +68,7 @@ final class MinimalTrigger {
     }
 
     private static String items(Reduction minimal, int most) {
-        var events = minimal.holdUps();
-        var delays = IntStream.range(0, events.size()).boxed().collect(Collectors.groupingBy(i -> origin(events, i),
-                LinkedHashMap::new, Collectors.mapping(events::get, Collectors.toList()))).values().stream()
-                .map(MinimalTrigger::delay);
+        var delays = minimal.holdUps().stream().map(MinimalTrigger::delay);
         var operations = minimal.operations().isEmpty() ? Stream.<String>empty()
                 : Stream.of((minimal.operations().size() == 1 ? "operation " : "operations ")
                         + Plain.line(String.join(", ", minimal.operations())));
@@ -82,16 +77,10 @@ final class MinimalTrigger {
         return Plain.first(all, most).stream().map(item -> "\n  " + item).collect(Collectors.joining());
     }
 
-    /** One line of a plan can delay every visit to a site. Such delays share a line in the report, too. */
-    private static Object origin(List<TraceEvent> events, int index) {
-        return events.get(index).payload() instanceof Payload.Delay delay ? List.of(events.get(index).node(), delay)
-                : index;
-    }
-
-    private static String delay(List<TraceEvent> same) {
-        var first = same.getFirst();
-        return "thread " + Plain.name(first.place()) + " " + first.payload().text()
-                + (same.size() == 1 ? "" : " (%s times at this line)".formatted(Figures.count(same.size())));
+    /** One line of a plan can delay every visit to a site. */
+    private static String delay(TraceEvent event) {
+        return "thread " + Plain.name(event.place()) + " " + event.payload().text()
+                + (event.times() > 1 && event.payload() instanceof Payload.Delay ? " (%s times)".formatted(Figures.count(event.times())) : "");
     }
 
     private static String fault(NeededFault fault) {

@@ -12,7 +12,9 @@ final class TriggerSearch {
     private static final int MANY_DELAYS = 12;
     /** A trigger of this size is not worth retries. */
     private static final int SMALL = 2;
-    private static final int FIRST_SUSPECTS = 8;
+    /** With faults, delays are less likely to be the cause, so fewer of their sites are tried. */
+    private static final int FEW_SUSPECTS = 8;
+    private static final int MORE_SUSPECTS = 24;
     private static final int ALL_SUSPECTS = 100;
     private static final int NEW_SEARCHES = 500;
     /** Removing a part changes all that follows, so a smaller trigger may fail only under other schedules. These many are tried. */
@@ -45,14 +47,14 @@ final class TriggerSearch {
             var fewerFaults = faults.withoutLateFaults(failing);
             return faults.isolate(fewerFaults).orElseGet(() -> {
                 var early = isolator.withoutLateDelays(fewerFaults);
-                return isolator.isolate(early, FIRST_SUSPECTS).orElse(early);
+                return isolator.isolate(early, early.hasFaults() ? FEW_SUSPECTS : MORE_SUSPECTS).orElse(early);
             });
         });
     }
 
     /** Returns a trigger whose delays alone make the threads interleave, for a failure that so far needs random preemptions. */
     Optional<Trigger> explain(Trigger original, Trigger smallest) {
-        return isolator.isolate(smallest, FIRST_SUSPECTS)
+        return isolator.isolate(smallest, FEW_SUSPECTS)
                 .or(() -> isolator.searchAgain(smallest, NEW_SEARCHES).map(this::minimize))
                 .or(() -> isolator.isolate(smallest.delayedBy(original.delays()), ALL_SUSPECTS));
     }

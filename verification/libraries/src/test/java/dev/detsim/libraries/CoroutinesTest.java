@@ -3,6 +3,7 @@ package dev.detsim.libraries;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.RunResult;
+import dev.detsim.SimBody;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.run.Worlds;
 import java.util.ArrayList;
@@ -33,9 +34,10 @@ class CoroutinesTest {
         for (long seed = 0; seed < SEEDS; seed++) {
             List<T> result = new ArrayList<>();
             RunOptions options = RunOptions.of(seed);
-            RunResult run = Worlds.run(options, _ -> result.add(program.get()));
+            SimBody body = _ -> result.add(program.get());
+            RunResult run = Worlds.run(options, body);
             assertThat(run.failure()).isEmpty();
-            assertThat(Worlds.run(options, _ -> result.add(program.get())).hash()).isEqualTo(run.hash());
+            assertThat(Worlds.run(options, body).hash()).isEqualTo(run.hash());
             results.addAll(result);
         }
         return results;

@@ -15,12 +15,9 @@ import dev.detsim.tests.jvm.AnotherJvm;
 import dev.detsim.tests.kernel.SharedSection;
 import dev.detsim.tests.kernel.SlowInitializer;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Vector;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -29,7 +26,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,8 +37,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * trace in the world.
  */
 class ForeignLockTest {
-    private static final int WORLDS = 4;
-    private static final int ROUNDS = 30;
     private final Object monitor = new Object();
     private final ReentrantLock lock = new ReentrantLock();
     private volatile Thread waiter;
@@ -317,86 +311,6 @@ class ForeignLockTest {
     }
 
     @Test
-    void worldsThatShareLocksAreAsIfAlone() throws Exception {
-        List<RunResult> alone = new ArrayList<>();
-        for (long seed = 0; seed < ROUNDS; seed++) {
-            alone.add(Worlds.run(RunOptions.of(seed), this::shortSections));
-        }
-        try (ExecutorService pool = Executors.newFixedThreadPool(WORLDS)) {
-            List<Future<?>> sweeps = new ArrayList<>();
-            for (int i = 0; i < WORLDS; i++) {
-                sweeps.add(pool.submit(() -> alone
-                        .forEach(r -> assertSame(r, Worlds.run(RunOptions.of(r.seed()), this::shortSections)))));
-            }
-            for (Future<?> sweep : sweeps) {
-                sweep.get();
-            }
-        }
-    }
-
-    /** Keys with one hash code share a tree bin, whose writers park until its readers have left. */
-    @Test
-    void worldsThatShareATreeBinAreAsIfAlone() throws Exception {
-        var map = new ConcurrentHashMap<String, Integer>();
-        List<String> keys = IntStream.range(0, 64)
-                .mapToObj(i -> Integer.toBinaryString(64 + i).replace("0", "Aa").replace("1", "BB")).toList();
-        keys.subList(0, 32).forEach(key -> map.put(key, 0));
-        SimBody body = _ -> run(() -> {
-            for (int i = 0; i < 2_000; i++) {
-                map.get(keys.get(i % 64));
-                map.put(keys.get(32 + i % 32), i);
-                map.remove(keys.get(32 + i % 32));
-            }
-        });
-        RunResult alone = Worlds.run(RunOptions.of(7), body);
-        try (ExecutorService pool = Executors.newFixedThreadPool(WORLDS)) {
-            Callable<RunResult> world = () -> Worlds.run(RunOptions.of(7), body);
-            for (Future<RunResult> crowded : pool.invokeAll(Collections.nCopies(ROUNDS, world))) {
-                assertSame(alone, crowded.get());
-            }
-        }
-    }
-
-    private void shortSections(Sim sim) throws InterruptedException {
-        List<Thread> threads = new ArrayList<>();
-        for (int i = 0; i < 3; i++) {
-            Thread t = new Thread(this::work);
-            t.start();
-            threads.add(t);
-        }
-        for (Thread t : threads) {
-            t.join();
-        }
-    }
-
-    private void work() {
-        for (int i = 0; i < 50; i++) {
-            synchronized (monitor) {
-                spin();
-            }
-            lock.lock();
-            try {
-                spin();
-            } finally {
-                lock.unlock();
-            }
-            Thread.yield();
-            LockSupport.parkNanos(1_000); // Returns early if the lock has left a permit.
-        }
-    }
-
-    private void spin() {
-        int sum = 0;
-        for (int i = 0; i < 2_000; i++) {
-            sum += i ^ System.identityHashCode(this);
-        }
-        // No library is called, because a world that is preempted inside one shared lock could wait for the other.
-        if (sum == 1) {
-            throw new AssertionError(sum);
-        }
-    }
-
-    @Test
     void oneThatNeverComesFreeIsTheWatchdogs() throws Exception {
         CountDownLatch over = new CountDownLatch(1);
         RunOptions impatient =
@@ -436,7 +350,7 @@ class ForeignLockTest {
         }
     }
 
-    private static void assertSame(RunResult expected, RunResult actual) {
+    static void assertSame(RunResult expected, RunResult actual) {
         assertThat(actual.failure()).isEmpty();
         assertThat(actual.tainted()).isFalse();
         assertThat(actual.hash()).isEqualTo(expected.hash());
