@@ -116,6 +116,30 @@ public final class DetsimAccessPoints {
         }
     }
 
+    /** Called before a call that already has its point, so that others may also run within the call. */
+    public static void receiver(Object target, int site) {
+        if (plainWorlds != 0 && inPlainWorld(site) instanceof DetsimContinuation thread
+                && thread.world.hasFormat3Points) {
+            thread.called = target;
+        }
+    }
+
+    /** Remembers the receiver of a JDK method, for a hook in its middle that cannot see the receiver. */
+    static void entered(Object target) {
+        DetsimContinuation thread = inPlainWorld(WITHIN_JDK);
+        if (thread != null) {
+            thread.isInCalled = thread.called == target && thread.world.hasFormat3Points;
+        }
+    }
+
+    /** Like {@link #within}, for the receiver that was last passed to {@link #entered}. */
+    static void withinEntered() {
+        DetsimContinuation thread = inPlainWorld(WITHIN_JDK);
+        if (thread != null && thread.isInCalled) {
+            count(WITHIN_JDK);
+        }
+    }
+
     /** The same as {@link #call} in code with plain-memory points, where the object may be a plain one. */
     @ForceInline
     public static void ownCall(Object target, int site) {

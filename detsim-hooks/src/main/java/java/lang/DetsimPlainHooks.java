@@ -30,6 +30,21 @@ public final class DetsimPlainHooks {
         }
     }
 
+    /** A {@code ConcurrentLinkedDeque} begins a poll. */
+    public static void polls(Object deque) {
+        if (DetsimAccessPoints.plainWorlds != 0) {
+            DetsimAccessPoints.entered(deque);
+        }
+    }
+
+    /** That poll has checked that its element is at the end of the deque, and is about to take it. */
+    public static Object takes(Object handle) {
+        if (DetsimAccessPoints.plainWorlds != 0) {
+            DetsimAccessPoints.withinEntered();
+        }
+        return handle;
+    }
+
     /** {@code SimpleDateFormat.format} has set its calendar, and is about to write a field of it. */
     public static void formats(Object format, int field, int count, Object delegate, Object text, boolean symbols) {
         if (DetsimAccessPoints.plainWorlds != 0) {

@@ -61,7 +61,10 @@ public final class AccessPoints {
 
     private void insertBefore(MethodInsnNode call) {
         switch (SharedCalls.PRODUCT.when(call.owner, call.name)) {
-            case ALWAYS -> access(call, SHARED);
+            case ALWAYS -> {
+                access(call, SHARED);
+                passReceiver(call);
+            }
             case SHARED -> insertBefore(call, memory.call());
             case MEMORY -> {
                 if (memory.hasPoints()) {
@@ -71,6 +74,16 @@ public final class AccessPoints {
             case NEVER -> {
                 // nobody else sees it
             }
+        }
+    }
+
+    /** This deque is the only thread-safe class with a point inside, which applies to the object that the code has called. */
+    private void passReceiver(MethodInsnNode call) {
+        if (memory.hasPoints() && call.owner.equals("java/util/concurrent/ConcurrentLinkedDeque")
+                && call.getOpcode() == Opcodes.INVOKEVIRTUAL) {
+            code.underArguments(call, false,
+                    new MethodInsnNode(Opcodes.INVOKESTATIC, HOOKS, "receiver", "(Ljava/lang/Object;I)V", false),
+                    sites.next(call));
         }
     }
 
