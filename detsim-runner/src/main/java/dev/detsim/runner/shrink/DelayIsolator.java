@@ -4,6 +4,7 @@ import dev.detsim.core.plan.HoldUp;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Finds the one delay that causes a race condition among the hundreds of a long run.
@@ -16,7 +17,6 @@ record DelayIsolator(Attempts attempts) {
     /** A suspect is also tried with the one of these durations that differs more from its own, in nanoseconds. */
     private static final long SHORT = 200_000;
     private static final long LONG = 8_000_000;
-    private static final int SCHEDULES = 2;
     private static final int SINGLE_VISITS = 24;
 
     /** Removes the delays that come after the cause. */
@@ -41,11 +41,11 @@ record DelayIsolator(Attempts attempts) {
 
     private Optional<Trigger> amplified(Trigger calm, HoldUp suspect) {
         long other = suspect.nanos() < Math.sqrt(SHORT * LONG) ? LONG : SHORT;
-        return attempts.failingVariant(calm.delayedBy(List.of(atEveryVisit(suspect, suspect.nanos()))), SCHEDULES)
-                .or(() -> attempts.failingVariant(calm.delayedBy(List.of(atEveryVisit(suspect, other))), 1));
+        return Stream.of(suspect.nanos(), other).map(nanos -> calm.delayedBy(List.of(atEveryVisit(suspect, nanos))))
+                .filter(attempts::fails).findFirst();
     }
 
-    private static HoldUp atEveryVisit(HoldUp delay, long nanos) {
+    static HoldUp atEveryVisit(HoldUp delay, long nanos) {
         return new HoldUp(0, nanos, delay.withProcess()).at(delay.who(), delay.visit().orElseThrow().every());
     }
 

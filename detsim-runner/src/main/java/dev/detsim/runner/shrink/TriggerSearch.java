@@ -35,7 +35,7 @@ final class TriggerSearch {
         for (int schedules : RETRIES) {
             if (Part.injected(smallest.parts(), Disturbance.class).count() > SMALL
                     && failing.plan().settings().hasFormat3()) {
-                smallest = fewest(smallest, schedules);
+                smallest = fewest(new DelayMerger(attempts).merge(smallest), schedules);
             }
         }
         return smallest;

@@ -1,0 +1,46 @@
+package dev.detsim.runner.shrink;
+
+import dev.detsim.core.plan.HoldUp;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Replaces several delays at one site by a single delay of their total duration. Removing such delays would shift everything after them,
+ * whereas merging them keeps the timing of the rest of the run.
+ */
+record DelayMerger(Attempts attempts) {
+    /** Returns a failing trigger in which as many sites as possible have one delay. */
+    Trigger merge(Trigger failing) {
+        var bySite = new LinkedHashMap<HoldUp, List<HoldUp>>();
+        for (var delay : failing.delays()) {
+            if (delay.visit().isPresent()) {
+                bySite.computeIfAbsent(DelayIsolator.atEveryVisit(delay, 0), _ -> new ArrayList<>()).add(delay);
+            }
+        }
+        var merged = failing;
+        for (var delays : bySite.values()) {
+            merged = merge(merged, delays);
+        }
+        return merged;
+    }
+
+    /** If the whole group cannot be merged, its halves are tried. */
+    private Trigger merge(Trigger failing, List<HoldUp> group) {
+        if (group.size() < 2) {
+            return failing;
+        }
+        int half = group.size() / 2;
+        return Stream.of(group.getFirst(), group.getLast()).map(kept -> mergedInto(kept, group, failing))
+                .filter(attempts::fails).findFirst()
+                .orElseGet(() -> merge(merge(failing, group.subList(half, group.size())), group.subList(0, half)));
+    }
+
+    private static Trigger mergedInto(HoldUp kept, List<HoldUp> group, Trigger failing) {
+        var total = new HoldUp(0, group.stream().mapToLong(HoldUp::nanos).sum(), kept.withProcess()).at(kept.who(),
+                kept.visit().orElseThrow());
+        return failing.delayedBy(failing.delays().stream().filter(delay -> delay.equals(kept) || !group.contains(delay))
+                .map(delay -> delay.equals(kept) ? total : delay).toList());
+    }
+}

@@ -1,0 +1,56 @@
+package dev.detsim.runner.shrink;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.detsim.RunResult;
+import dev.detsim.core.plan.HoldUp;
+import dev.detsim.core.plan.PlanText;
+import dev.detsim.core.trace.Recording;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+
+class DelayMergerTest {
+    private static final String PLAN = """
+            format 3
+            delays listed
+            delay test at site 0000000a visit 1 for 100ns
+            delay test at site 0000000a visit 2 for 200ns
+            delay test at site 0000000a visit 3 for 300ns
+            delay test at site 0000000a visit 4 for 400ns
+            delay test at site 0000000b visit 1 for 5000ns
+            """;
+
+    /** Returns the delays that are left if only the runs whose delays match the condition fail. */
+    private static List<String> merged(Predicate<List<HoldUp>> fails) {
+        Reducer.Runner runner = (plan, _) -> new RunResult(0,
+                fails.test(plan.threads().holdUps().orElseThrow()) ? Optional.of(new AssertionError())
+                        : Optional.empty(),
+                1, 1, 1, Recording.NONE, new TreeMap<>(), List.of(), Map.of());
+        var plan = PlanText.parse(PLAN);
+        return new DelayMerger(new Attempts(runner, run -> !run.passed(), Duration.ZERO, () -> false))
+                .merge(new Trigger(plan, Part.allOf(plan))).delays().stream().map(HoldUp::line).toList();
+    }
+
+    @Test
+    void theDelaysOfOneSiteBecomeOneOfTheSameTotal() {
+        assertThat(merged(delays -> delays.stream().mapToLong(HoldUp::nanos).sum() == 6000)).containsExactly(
+                "delay test at site 0000000a visit 1 for 1000ns", "delay test at site 0000000b visit 1 for 5000ns");
+    }
+
+    @Test
+    void halvesAreMergedIfTheWholeNoLongerFails() {
+        assertThat(merged(delays -> delays.size() >= 3)).containsExactly(
+                "delay test at site 0000000a visit 1 for 300ns", "delay test at site 0000000a visit 3 for 700ns",
+                "delay test at site 0000000b visit 1 for 5000ns");
+    }
+
+    @Test
+    void nothingIsMergedIfEachDelayIsNeeded() {
+        assertThat(merged(delays -> delays.size() == 5)).hasSize(5);
+    }
+}
