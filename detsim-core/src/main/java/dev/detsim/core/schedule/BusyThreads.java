@@ -9,7 +9,7 @@ import java.util.Set;
  * never passes beyond the next timer, so the program sees nothing but a slow processor.
  *
  * <p>
- * A thread may spin while the test sleeps or is delayed. Its accesses then take time, unless it keeps reaching new code, as a server does at start-up.
+ * A thread may spin while the test sleeps, or while another thread of its process is delayed. Its accesses then take time, unless it keeps reaching new code, as a server does at start-up.
  * Several threads may also preempt each other for ever. Their steps then take longer and longer, until the run reaches its time limit.
  */
 public final class BusyThreads {
@@ -36,7 +36,7 @@ public final class BusyThreads {
         spin = spinsEarly ? SHORT_SPIN : SPIN;
     }
 
-    /** Counts accesses that a thread has made while the test sleeps, the last one at {@code site}, and lets time pass if it spins. */
+    /** Counts accesses that a thread has made during such a sleep or delay, the last one at {@code site}, and lets time pass if it spins. */
     public void accessedDuringSleep(ThreadState thread, int site, int accesses, Clock clock) {
         thread.spun += accesses;
         if (!isEnabled || thread.spun <= spin / 2) {

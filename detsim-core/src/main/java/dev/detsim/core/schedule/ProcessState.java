@@ -13,6 +13,8 @@ public final class ProcessState {
     final List<ThreadState> held = new ArrayList<>();
     /** How fast its host is, in nanoseconds, or 0 if nobody has asked yet. */
     int speed;
+    /** The number of its threads that wait for an injected delay to end. */
+    int delayedThreads;
     private int pauses;
     private @Nullable Carriers carriers;
     /** Its threads, in the order in which they were made. */

@@ -127,6 +127,18 @@ public class ThreadState {
         return isPutOff;
     }
 
+    /** Returns whether a thread of its process waits for an injected delay to end. */
+    public final boolean isAnyOfProcessDelayed() {
+        return process.delayedThreads > 0;
+    }
+
+    void putOff(boolean waits) {
+        if (waits != isPutOff) {
+            isPutOff = waits;
+            process.delayedThreads += waits ? 1 : -1;
+        }
+    }
+
     /** Whether it waits for a monitor. */
     public final boolean isAtMonitor() {
         return atMonitor;

@@ -210,10 +210,10 @@ public final class Turns {
     }
 
     private void putOff(ThreadState t) {
-        t.isPutOff = true;
+        t.putOff(true);
         clock.after(t.heldUp, () -> {
             if (t.isPutOff) {
-                t.isPutOff = false;
+                t.putOff(false);
                 ready(t);
             }
         });
@@ -228,7 +228,7 @@ public final class Turns {
 
     /** A thread runs, though it was not chosen; does nothing if it is not ready. */
     public void remove(ThreadState t) {
-        t.isPutOff = false;
+        t.putOff(false);
         ready.remove(t);
         if (t.carriers != null) {
             t.carriers.queue().remove(t);

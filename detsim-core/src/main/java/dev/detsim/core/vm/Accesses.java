@@ -54,7 +54,7 @@ public final class Accesses {
             return;
         }
         grant(t);
-        if (test != null && (test.sleeps || test.state.isPutOff()) && t.process == test.process) {
+        if (t.state.isAnyOfProcessDelayed() || test != null && test.sleeps && t.process == test.process) {
             busy.accessedDuringSleep(t.state, site, t.accesses + 1, stepper.clock);
         }
         if (loops.isTurnByAccesses(t.state, rate.weight(t.accesses))) {

@@ -10,10 +10,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.IntStream;
@@ -37,7 +37,8 @@ class ContendedLocksTest {
             List<Future<?>> sweeps = new ArrayList<>();
             for (int i = 0; i < WORLDS; i++) {
                 sweeps.add(pool.submit(() -> alone
-                        .forEach(r -> ForeignLockTest.assertSame(r, Worlds.run(RunOptions.of(r.seed()), this::shortSections)))));
+                        .forEach(r -> ForeignLockTest.assertSame(r,
+                                Worlds.run(RunOptions.of(r.seed()), this::shortSections)))));
             }
             for (Future<?> sweep : sweeps) {
                 sweep.get();
@@ -80,6 +81,7 @@ class ContendedLocksTest {
         }
     }
 
+    @SuppressWarnings("ThreadPriorityCheck") // A yield must not be affected by earlier contention either.
     private void work() {
         for (int i = 0; i < 50; i++) {
             synchronized (monitor) {

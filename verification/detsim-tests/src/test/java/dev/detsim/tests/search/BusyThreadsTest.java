@@ -38,6 +38,24 @@ class BusyThreadsTest {
         }
     }
 
+    @Test
+    void aThreadThatSpinsWhileAnotherIsDelayedMakesFewIterations() {
+        var plan = PlanText.parse("format 3\ndelays listed\ndelay test.1/1 at 1 for 1000000000ns\n"
+                + "switches accesses 0 starts 0 others 0\nschedule calm");
+        var run = Worlds.run(RunOptions.of(plan), _ -> {
+            var isDone = new AtomicBoolean();
+            long begin = System.nanoTime();
+            Thread.ofPlatform().start(() -> isDone.set(true));
+            long iterations = 0;
+            while (!isDone.get()) {
+                iterations++;
+            }
+            assertThat(System.nanoTime() - begin).isGreaterThan(1_000_000_000);
+            assertThat(iterations).isLessThan(150_000);
+        });
+        assertThat(run.failure()).isEmpty();
+    }
+
     /** Otherwise, a test that sleeps until a short job must be done would fail. */
     @Test
     void aShortComputationTakesNoExtraTime() {
