@@ -94,6 +94,11 @@ final class NetworkTrace implements Tap {
         context.emit(Kind.NETWORK, station, () -> new Payload.Message(isSent, summary, name(peer)));
     }
 
+    @Override
+    public void written(int peer, byte[] data, int offset, int length) {
+        context.written(data, offset, length, () -> name(peer));
+    }
+
     private String name(int station) {
         return station < 0 ? "an unknown host" : context.hosts().get(station).name();
     }

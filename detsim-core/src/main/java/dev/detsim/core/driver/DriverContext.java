@@ -81,6 +81,11 @@ public interface DriverContext {
      */
     void point(Point at);
 
+    /** The running thread writes bytes to a connection with the node {@code peer}. Only recorded runs need to call this. */
+    default void written(byte[] bytes, int offset, int length, Supplier<String> peer) {
+        // only reports want to know
+    }
+
     /** The running thread no longer waits for this, since its time is over. */
     default void timedOut(Supplier<Reason> waited) {
         // only reports want to know

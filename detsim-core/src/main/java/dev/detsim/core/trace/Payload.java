@@ -157,6 +157,14 @@ public sealed interface Payload {
         }
     }
 
+    /** A line of the project's own code sends a value that the failure names to the node {@code peer}. */
+    record ValueSent(String value, String peer, StackTraceElement frame) implements Payload {
+        @Override
+        public String text() {
+            return "sends \"" + value + "\" to " + peer + " at " + Location.brief(frame);
+        }
+    }
+
     /** The effect of a power failure on a disk, with one line for each file that lost a change, the greatest loss first. */
     record DataLoss(List<String> files) implements Payload {
         @Override

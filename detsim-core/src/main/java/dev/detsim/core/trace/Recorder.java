@@ -44,9 +44,7 @@ public final class Recorder {
         if (event.kind() == Kind.PACKET) {
             return;
         }
-        String group = event.kind() == Kind.OUTPUT ? event.kind() + event.node()
-                : event.payload() instanceof Payload.Message ? "MESSAGE" : event.kind().name();
-        ArrayDeque<Numbered> events = kept.computeIfAbsent(group, _ -> new ArrayDeque<>());
+        ArrayDeque<Numbered> events = kept.computeIfAbsent(group(event), _ -> new ArrayDeque<>());
         int times = isKept(event.kind()) || event.kind() == Kind.WRITE ? 1 : 1 + removed(events, event);
         if (events.size() == most(event.kind())) {
             events.removeFirst();
@@ -54,6 +52,14 @@ public final class Recorder {
         events.addLast(new Numbered(count, event.repeated(times)));
         context.ifPresent(around -> around.add(new Numbered(count, event)));
         count++;
+    }
+
+    private static String group(TraceEvent event) {
+        return switch (event.payload()) {
+            case Payload.Message _ -> "MESSAGE";
+            case Payload.ValueSent _ -> "VALUE";
+            default -> event.kind() == Kind.OUTPUT ? event.kind() + event.node() : event.kind().name();
+        };
     }
 
     /** How often the event has happened since it was last forgotten. */

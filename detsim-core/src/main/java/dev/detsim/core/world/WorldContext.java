@@ -26,6 +26,7 @@ import dev.detsim.core.vm.Threads;
 import dev.detsim.core.world.diagnostics.EventLog;
 import dev.detsim.core.world.diagnostics.Outcome;
 import dev.detsim.core.world.diagnostics.RunLog;
+import dev.detsim.core.world.diagnostics.SentValues;
 import dev.detsim.core.world.injection.Effects;
 import dev.detsim.core.world.lifecycle.Nodes;
 import dev.detsim.core.world.lifecycle.Processes;
@@ -53,6 +54,7 @@ final class WorldContext implements DriverContext {
     private final EventLog events;
     private final Outcome outcome;
     private final WaitQueue working;
+    private final SentValues sentValues;
 
     WorldContext(RunOptions options, Threads threads, Stepper stepper, SchedulingPoints points, ProgramClocks clocks,
             Effects effects, Processes processes, Nodes nodes, RunLog log, EventLog events, Outcome outcome) {
@@ -67,6 +69,7 @@ final class WorldContext implements DriverContext {
         this.log = log;
         this.events = events;
         this.outcome = outcome;
+        sentValues = new SentValues(options, events, threads);
         working = new ThreadQueue(threads, stepper.clock, () -> WORKS, true);
     }
 
@@ -228,6 +231,11 @@ final class WorldContext implements DriverContext {
             events.add(Kind.TIMEOUT, t.process.host().name(), t,
                     () -> new Payload.Timeout(waited.get().words(), location));
         }
+    }
+
+    @Override
+    public void written(byte[] bytes, int offset, int length, Supplier<String> peer) {
+        sentValues.written(bytes, offset, length, peer);
     }
 
     @Override

@@ -17,6 +17,8 @@ final class Waiters {
     private final KernelTimers timers;
     private final Supplier<Reason> reason;
     private @Nullable WaitQueue queue;
+    /** Whether the latest timeout is the shortest possible one. Connection pools use it to check that an idle connection is still open. */
+    private boolean isProbe;
 
     /** Nobody waits; {@code reason} is for reports. */
     Waiters(DriverContext context, KernelTimers timers, Supplier<Reason> reason) {
@@ -27,6 +29,7 @@ final class Waiters {
 
     /** The moment in {@code millis} milliseconds; never if that is 0. */
     long deadline(int millis) {
+        isProbe = millis == 1;
         return millis == 0 ? NEVER : timers.end(millis * 1_000_000L);
     }
 
@@ -39,7 +42,9 @@ final class Waiters {
     void await(long deadline, String timedOut) throws InterruptedIOException {
         long remaining = remaining(deadline);
         if (remaining <= 0) {
-            context.timedOut(reason);
+            if (!isProbe) {
+                context.timedOut(reason);
+            }
             throw new SocketTimeoutException(timedOut);
         }
         if (awaitAny(deadline)) {

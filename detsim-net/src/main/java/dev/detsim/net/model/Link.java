@@ -157,6 +157,11 @@ public final class Link {
         tap.message(from, to, isSent, summary);
     }
 
+    /** Reports bytes that a thread of the host where the link begins writes. */
+    public void noteWritten(byte[] bytes, int offset, int length) {
+        tap.written(to, bytes, offset, length);
+    }
+
     private static int numberOf(@Nullable HostStack host) {
         return host == null ? NOWHERE : host.number();
     }

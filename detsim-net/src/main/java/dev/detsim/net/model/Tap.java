@@ -41,6 +41,11 @@ public interface Tap {
     /** {@code station} sends a protocol message to {@code peer}, or receives one from it. */
     void message(int station, int peer, boolean isSent, String summary);
 
+    /** The running thread writes bytes for {@code peer}. This is called only if {@link #wantsMessages}. */
+    default void written(int peer, byte[] bytes, int offset, int length) {
+        // only reports want to know
+    }
+
     /** A connection was established. */
     void connected();
 }

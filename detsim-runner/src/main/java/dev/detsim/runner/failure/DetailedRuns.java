@@ -6,6 +6,7 @@ import dev.detsim.core.plan.Printing;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.trace.RecordingPlan;
 import dev.detsim.core.trace.Watch;
+import dev.detsim.runner.jvm.RemoteThrowable;
 import dev.detsim.runner.report.Analysis.DetailedRun;
 import dev.detsim.runner.report.Failure;
 import dev.detsim.runner.report.Failure.Again;
@@ -69,7 +70,8 @@ final class DetailedRuns {
         var page = FailureFiles.of(trial.around().replays(), trial.subject(), options.seed(), test)
                 .map(FailureFiles::page);
         var recording = new RecordingPlan(expected.steps() - LOCATED_STEPS, page.map(Path::toString),
-                watch.tracing(suspects(expected)));
+                watch.tracing(suspects(expected))
+                        .following(expected.failure().map(RemoteThrowable::messageOf).flatMap(NamedValue::in)));
         try {
             return Optional.of(new DetailedRun(runner.run(subject, options.recorded(recording)), page));
         } catch (RuntimeException e) {

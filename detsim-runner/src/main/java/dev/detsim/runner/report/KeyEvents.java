@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 
 /**
  * Selects the few events that fit on a console. Each event gets a rank, and the lowest ranks are shown: first faults and racing accesses,
- * then failed network calls and warnings, then the events nearest to those and to the failure. Noise gets no rank.
+ * then failed network calls and warnings, then the sends of a value that the failure names, and the events nearest to all those and to the failure. Noise gets no rank.
  */
 final class KeyEvents {
     private static final int ESSENTIAL = 0;
@@ -62,6 +62,7 @@ final class KeyEvents {
         accesses.forEach(i -> rank(i, ESSENTIAL));
         failedCalls.forEach(i -> rank(i, IMPORTANT));
         last(event -> event.kind() == Kind.WRITE, Integer.MAX_VALUE).forEach(i -> rank(i, IMPORTANT));
+        last(event -> event.payload() instanceof Payload.ValueSent, BEFORE).forEach(i -> rank(i, CONTEXT));
         last(event -> event.kind() == Kind.PROCESS, MOST_ALIKE).forEach(i -> rank(i, CONTEXT));
         int firstFault = disturbances.isEmpty() ? 0 : disturbances.getLast();
         last(KeyEvents::isWarning, MOST_ALIKE).forEach(i -> rank(i, i > firstFault ? IMPORTANT : CONTEXT + AFTER));

@@ -80,7 +80,8 @@ final class MinimalTrigger {
     /** One line of a plan can delay every visit to a site. */
     private static String delay(TraceEvent event) {
         return "thread " + Plain.name(event.place()) + " " + event.payload().text()
-                + (event.times() > 1 && event.payload() instanceof Payload.Delay ? " (%s times)".formatted(Figures.count(event.times())) : "");
+                + (event.times() > 1 && event.payload() instanceof Payload.Delay
+                        ? " (%s times)".formatted(Figures.count(event.times())) : "");
     }
 
     private static String fault(NeededFault fault) {

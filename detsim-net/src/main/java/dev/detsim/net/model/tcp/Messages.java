@@ -26,6 +26,7 @@ final class Messages {
     /** Reports the messages in bytes that the sender writes at {@code position} of the flow. */
     void written(long position, byte[] bytes, int offset, int length) {
         if (direction != null) {
+            flow.there.noteWritten(bytes, offset, length);
             direction.write(bytes, offset, length);
             direction.between(position, position + length).forEach(summary -> flow.there.noteMessage(true, summary));
         }

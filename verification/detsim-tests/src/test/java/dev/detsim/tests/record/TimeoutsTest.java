@@ -17,6 +17,10 @@ import org.junit.jupiter.api.Test;
 /** A record names the threads that have waited for the network in vain: what they throw is often caught, and seen by nobody. */
 class TimeoutsTest {
     private static void ask(Sim sim) throws Exception {
+        ask(sim, 50);
+    }
+
+    private static void ask(Sim sim, int millis) throws Exception {
         sim.node("mute").main(() -> {
             try (var server = new ServerSocket(7000)) {
                 server.accept();
@@ -24,12 +28,12 @@ class TimeoutsTest {
             }
         }).start();
         Thread.sleep(100);
-        assertThatThrownBy(TimeoutsTest::read).isInstanceOf(SocketTimeoutException.class);
+        assertThatThrownBy(() -> read(millis)).isInstanceOf(SocketTimeoutException.class);
     }
 
-    private static int read() throws IOException {
+    private static int read(int millis) throws IOException {
         try (var socket = new Socket(InetAddress.getAllByName("mute")[0], 7000)) {
-            socket.setSoTimeout(50);
+            socket.setSoTimeout(millis);
             return wait(socket);
         }
     }
@@ -50,5 +54,13 @@ class TimeoutsTest {
                                     + " \\S*TimeoutsTest\\.wait\\(TimeoutsTest\\.java:\\d+\\), called by \\S*TimeoutsTest\\.read\\(");
                 });
         assertThat(Worlds.run(RunOptions.of(1), TimeoutsTest::ask).hash()).isEqualTo(recorded.hash());
+    }
+
+    /** HTTP clients check an idle connection in this way before each request. */
+    @Test
+    void aReadThatOnlyProbesTheConnectionIsNoEvent() {
+        var recorded = Worlds.run(RunOptions.of(1).recorded(), sim -> ask(sim, 1));
+        assertThat(recorded.failure()).isEmpty();
+        assertThat(recorded.events()).noneMatch(event -> event.kind() == Kind.TIMEOUT);
     }
 }
