@@ -53,7 +53,10 @@ final class KeyEvents {
 
     private void rankAll() {
         var disturbances = last(TraceEvent::isDisturbance, 2 * MOST_ALIKE);
-        var failedCalls = last(TraceEvent::isFailedCall, MOST_ALIKE);
+        var sends = last(event -> event.payload() instanceof Payload.ValueSent, BEFORE);
+        // A call that failed before the value existed is unrelated, such as a poll for a server that is still starting.
+        var failedCalls = last(TraceEvent::isFailedCall, MOST_ALIKE).stream()
+                .filter(i -> sends.isEmpty() || !disturbances.isEmpty() || i > sends.getLast()).toList();
         var accesses = last(event -> event.kind() == Kind.ACCESS, Integer.MAX_VALUE);
         // Beside a fault, delays usually only shift the timing, and the trigger lists them already.
         var faults = disturbances.stream().filter(i -> events.get(i).kind() != Kind.HOLD_UP).toList();
@@ -62,7 +65,7 @@ final class KeyEvents {
         accesses.forEach(i -> rank(i, ESSENTIAL));
         failedCalls.forEach(i -> rank(i, IMPORTANT));
         last(event -> event.kind() == Kind.WRITE, Integer.MAX_VALUE).forEach(i -> rank(i, IMPORTANT));
-        last(event -> event.payload() instanceof Payload.ValueSent, BEFORE).forEach(i -> rank(i, CONTEXT));
+        sends.forEach(i -> rank(i, CONTEXT));
         last(event -> event.kind() == Kind.PROCESS, MOST_ALIKE).forEach(i -> rank(i, CONTEXT));
         int firstFault = disturbances.isEmpty() ? 0 : disturbances.getLast();
         last(KeyEvents::isWarning, MOST_ALIKE).forEach(i -> rank(i, i > firstFault ? IMPORTANT : CONTEXT + AFTER));

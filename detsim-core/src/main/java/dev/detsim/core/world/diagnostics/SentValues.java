@@ -39,8 +39,8 @@ public final class SentValues {
         }
         String text = new String(bytes, offset, length, StandardCharsets.ISO_8859_1);
         if (encodings.stream().anyMatch(encoded -> contains(text, encoded))) {
-            stacks.call(thread).ifPresent(call -> events.add(Kind.NETWORK, thread.process.host().name(), thread,
-                    () -> new Payload.ValueSent(value, peer.get(), call.by())));
+            stacks.ownFrame(thread).ifPresent(frame -> events.add(Kind.NETWORK, thread.process.host().name(), thread,
+                    () -> new Payload.ValueSent(value, peer.get(), frame)));
         }
     }
 
