@@ -23,6 +23,8 @@ public final class DrawnFaults implements Iterator<FaultEvent> {
     private static final double OVERLAP = 0.3;
     /** The share of seeds with nothing but losses of power, which show soonest what a program forgets to force to its disk. */
     private static final double POWER_ALONE = 0.25;
+    /** The share of the other seeds with nothing but late packets. A bug that needs several late messages rarely shows among other faults. */
+    private static final double LATE_ALONE = 0.125;
     /** The last effect that a fault waits for is the 256th: two to the power of one less. */
     private static final int MOST_EFFECTS = 9;
     /** With 4 more a power of two: a clock jumps by two hours at most. */
@@ -32,12 +34,14 @@ public final class DrawnFaults implements Iterator<FaultEvent> {
     private final Quorum quorum;
     private final List<String> names;
     private final int targets;
+    private final boolean hasFormat3;
     private final List<FaultKind> kinds;
     private final List<FaultEvent> active = new ArrayList<>();
     private long time;
 
-    /** Faults for the nodes of these names, from a time on. */
-    public DrawnFaults(Draws draws, Faults wishes, List<String> names, long begin) {
+    /** Faults for the nodes of these names, from a time on. Plans before format 3 keep the faults that their seeds had. */
+    public DrawnFaults(Draws draws, Faults wishes, List<String> names, long begin, boolean hasFormat3) {
+        this.hasFormat3 = hasFormat3;
         this.draws = draws;
         this.wishes = wishes;
         this.names = names;
@@ -56,6 +60,9 @@ public final class DrawnFaults implements Iterator<FaultEvent> {
     private List<FaultKind> subset(Set<FaultKind> all) {
         if (all.size() > 1 && all.contains(FaultKind.POWER_OFF) && draws.chance(POWER_ALONE)) {
             return List.of(FaultKind.POWER_OFF);
+        }
+        if (hasFormat3 && all.size() > 1 && all.contains(FaultKind.REORDERING) && draws.chance(LATE_ALONE)) {
+            return List.of(FaultKind.REORDERING);
         }
         Set<FaultKind> chosen = EnumSet.noneOf(FaultKind.class);
         while (chosen.isEmpty()) {
@@ -102,7 +109,9 @@ public final class DrawnFaults implements Iterator<FaultEvent> {
             // A link is slow in one direction.
             case SLOW_LINK -> new FaultEvent(kind, time, duration, shuffled().subList(0, Math.min(2, targets)),
                     5 + draws.below(196));
-            case LOSS, REORDERING, CORRUPTION -> new FaultEvent(kind, time, duration, List.of(), 1 + draws.below(30));
+            case LOSS, CORRUPTION -> new FaultEvent(kind, time, duration, List.of(), 1 + draws.below(30));
+            case REORDERING -> new FaultEvent(kind, time, duration, List.of(),
+                    (hasFormat3 && kinds.size() == 1 ? 21 : 1) + draws.below(30));
             case DISK_STALL -> new FaultEvent(kind, time, duration, some(1), 0);
             case DISK_ERROR -> new FaultEvent(kind, time, duration, some(1), 10 + draws.below(91));
             case CLOCK_JUMP -> new FaultEvent(kind, time, duration, some(1), jump());

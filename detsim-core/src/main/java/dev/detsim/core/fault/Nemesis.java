@@ -37,8 +37,9 @@ import org.jspecify.annotations.Nullable;
 public final class Nemesis {
     /** By how much a packet may be late that others overtake, before plan format 3. */
     private static final Duration OVERTAKEN = Duration.ofMillis(50);
-    /** Half of the overtaken packets are later than this. */
-    private static final Duration USUALLY_LATE = Duration.ofMillis(30);
+    /** Half of the overtaken packets are later than a quarter of the fault's duration, within these bounds in nanoseconds. */
+    private static final long LEAST_LATE = 30_000_000;
+    private static final long MOST_LATE = 300_000_000;
     /** One in a hundred is later than this, so that a single message can arrive after a timeout or an election. */
     private static final Duration VERY_LATE = Duration.ofSeconds(2);
     /** What a drawn link holds of what does not fit through it. */
@@ -76,7 +77,7 @@ public final class Nemesis {
     private Iterator<FaultEvent> drawn(RunPlan run, Faults wishes) {
         Faults allowed = hasFormat3 || wishes.kinds().size() < 2 ? wishes : wishes.without(FaultKind.SILENT_CONNECTION);
         DrawnFaults drawn = new DrawnFaults(new Draws(run.key(), "faults"), scaled(allowed, run.settings().faultRate()),
-                names, clock.now());
+                names, clock.now(), hasFormat3);
         drawn.impossible().ifPresent(kinds -> log.count(kinds, 1));
         guard = hasFormat3 ? new StartUpGuard() : null;
         return drawn;
@@ -211,7 +212,7 @@ public final class Nemesis {
             case BRIDGE -> network.arrange(ordered(e), Partition.BRIDGE);
             case MAJORITIES_RING -> network.arrange(ordered(e), Partition.MAJORITIES_RING);
             case HOLD -> network.from(chosen(e).get(0)).hold();
-            case REORDERING -> hasFormat3 ? network.reordering(e.strength() / 100.0, USUALLY_LATE, VERY_LATE)
+            case REORDERING -> hasFormat3 ? network.reordering(e.strength() / 100.0, Duration.ofNanos(Math.clamp(e.duration() / 4, LEAST_LATE, MOST_LATE)), VERY_LATE)
                     : network.reordering(e.strength() / 100.0, OVERTAKEN);
             case CORRUPTION -> network.corruption(e.strength() / 100.0);
             case DISK_STALL -> chosen(e).get(0).fail(DiskError.STALL, 1);
