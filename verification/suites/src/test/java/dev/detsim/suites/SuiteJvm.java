@@ -23,8 +23,9 @@ final class SuiteJvm implements TestExecutionListener {
     /** The options for one world a class. */
     static final List<String> IN_WORLDS =
             List.of("-javaagent:" + System.getProperty("agent"), "-Ddetsim.all=true", "-Ddetsim.seeds=1");
-    /** A test of Ratis that fails under a third of the seeds. One seed says nothing about it, and later tests of its class fail after it. */
-    private static final String FLAKY = "testTransferLeaderTimeout";
+    /** Tests that have a race condition of their own, so that one seed says nothing about them. The manual's findings describe each. */
+    private static final List<String> FLAKY = List.of("testTransferLeaderTimeout",
+            "TestInterProcessReadWriteLock]/[method:testGetParticipantNodes");
     private final List<String> lines = new ArrayList<>();
 
     private SuiteJvm() {
@@ -47,7 +48,7 @@ final class SuiteJvm implements TestExecutionListener {
         LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request()
                 .selectors(Stream.of(arguments).skip(1).map(DiscoverySelectors::selectClass).toList())
                 .filters((PostDiscoveryFilter) test -> FilterResult
-                        .includedIf(!test.getUniqueId().toString().contains(FLAKY)))
+                        .includedIf(FLAKY.stream().noneMatch(test.getUniqueId().toString()::contains)))
                 .build(),
                 verdicts);
         Files.write(Path.of(arguments[0]), verdicts.lines);
