@@ -212,7 +212,9 @@ public final class Nemesis {
             case BRIDGE -> network.arrange(ordered(e), Partition.BRIDGE);
             case MAJORITIES_RING -> network.arrange(ordered(e), Partition.MAJORITIES_RING);
             case HOLD -> network.from(chosen(e).get(0)).hold();
-            case REORDERING -> hasFormat3 ? network.reordering(e.strength() / 100.0, Duration.ofNanos(Math.clamp(e.duration() / 4, LEAST_LATE, MOST_LATE)), VERY_LATE)
+            case REORDERING -> hasFormat3
+                    ? network.reordering(e.strength() / 100.0,
+                            Duration.ofNanos(Math.clamp(e.duration() / 4, LEAST_LATE, MOST_LATE)), VERY_LATE)
                     : network.reordering(e.strength() / 100.0, OVERTAKEN);
             case CORRUPTION -> network.corruption(e.strength() / 100.0);
             case DISK_STALL -> chosen(e).get(0).fail(DiskError.STALL, 1);

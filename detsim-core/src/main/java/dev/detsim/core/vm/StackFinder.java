@@ -139,7 +139,8 @@ public final class StackFinder {
 
     /** Returns the innermost frame of a thread that is in the project's own code; unlike {@link #call}, never one of a library. */
     public Optional<StackTraceElement> ownFrame(SimThread t) {
-        return call(t).map(Call::by).filter(frame -> own.has(frame.getClassName(), t.visible().getContextClassLoader()));
+        return call(t).map(Call::by)
+                .filter(frame -> own.has(frame.getClassName(), t.visible().getContextClassLoader()));
     }
 
     private static List<String> stack(@Nullable SimThread seen, @Nullable SimThread running) {

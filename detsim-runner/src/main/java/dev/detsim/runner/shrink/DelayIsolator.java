@@ -60,8 +60,8 @@ record DelayIsolator(Attempts attempts) {
      * Searches for the same failure with new delays and without preemptions. This finds a race condition that a preemption has caused
      * in the original run, where no delay points at it.
      */
-    Optional<Trigger> searchAgain(Trigger failing, int runs) {
-        for (int variant = 1; variant <= runs; variant++) {
+    Optional<Trigger> searchAgain(Trigger failing, int skipped, int runs) {
+        for (int variant = skipped + 1; variant <= skipped + runs; variant++) {
             var calm = failing.delayedBy(List.of()).calm().variant(variant);
             var listed = calm.toPlan();
             var unlisted = listed.scheduled(listed.threads().delayed(Optional.empty()));

@@ -24,6 +24,8 @@ import java.util.stream.Collectors;
 public final class Reducer {
     /** A trigger with more delays and preemptions than this does not point at a bug. */
     private static final int FEW = 5;
+    /** Hundreds of runs with fewer steps than this take seconds. */
+    private static final int CHEAP_STEPS = 5_000;
 
     private final Runner runner;
     private final Function<Throwable, String> symptom;
@@ -84,7 +86,9 @@ public final class Reducer {
         }
         var attempts = new Attempts(runner, run -> isAlike(failed, run), Duration.ofNanos(failed.nanos()), isOver);
         var search = new TriggerSearch(attempts);
-        return recorded(failed, search.minimize(original)).map(drawn -> calm(failed, drawn, attempts).orElse(drawn))
+        boolean isCheap = failed.steps() < CHEAP_STEPS && plan.settings().hasFormat3();
+        return recorded(failed, isCheap ? search.minimizeCheap(original) : search.minimize(original))
+                .map(drawn -> calm(failed, drawn, attempts).orElse(drawn))
                 .map(found -> found.explainsInterleaving() || !plan.settings().hasFormat3() ? found
                         : search.explain(original, found.trigger()).flatMap(better -> recorded(failed, better))
                                 .filter(better -> better.explainsInterleaving()

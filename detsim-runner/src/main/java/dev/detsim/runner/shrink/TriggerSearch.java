@@ -17,6 +17,8 @@ final class TriggerSearch {
     private static final int MORE_SUSPECTS = 24;
     private static final int ALL_SUSPECTS = 100;
     private static final int NEW_SEARCHES = 500;
+    private static final int RESTARTS = 4;
+    private static final int RUNS_PER_RESTART = 50;
     /** Removing a part changes all that follows, so a smaller trigger may fail only under other schedules. These many are tried. */
     private static final List<Integer> RETRIES = List.of(3, 8, 24);
 
@@ -30,8 +32,11 @@ final class TriggerSearch {
 
     /** Returns a trigger from which no single part can be removed, unless the time has run out. */
     Trigger minimize(Trigger failing) {
-        var start = failing.delays().size() > MANY_DELAYS ? withFewDelays(failing) : failing;
-        var smallest = fewest(start, 1);
+        return shrink(failing.delays().size() > MANY_DELAYS ? withFewDelays(failing) : failing);
+    }
+
+    private Trigger shrink(Trigger failing) {
+        var smallest = fewest(failing, 1);
         for (int schedules : RETRIES) {
             if (Part.injected(smallest.parts(), Disturbance.class).count() > SMALL
                     && failing.plan().settings().hasFormat3()) {
@@ -39,6 +44,20 @@ final class TriggerSearch {
             }
         }
         return smallest;
+    }
+
+    /**
+     * Minimizes a trigger whose runs are cheap. If no single delay explains the failure, the many delays of a late failure all shift each other's
+     * timing, and hardly any can be removed. Another schedule that fails earlier is then a better start.
+     */
+    Trigger minimizeCheap(Trigger failing) {
+        var start = failing.delays().size() > MANY_DELAYS ? withFewDelays(failing) : failing;
+        for (int search = 0; search < RESTARTS && start.delays().size() > MANY_DELAYS; search++) {
+            int delays = start.delays().size();
+            start = isolator.searchAgain(failing.struckBy(List.of()), search * RUNS_PER_RESTART, RUNS_PER_RESTART)
+                    .filter(other -> other.delays().size() < delays).orElse(start);
+        }
+        return shrink(start);
     }
 
     private Trigger withFewDelays(Trigger failing) {
@@ -55,7 +74,7 @@ final class TriggerSearch {
     /** Returns a trigger whose delays alone make the threads interleave, for a failure that so far needs random preemptions. */
     Optional<Trigger> explain(Trigger original, Trigger smallest) {
         return isolator.isolate(smallest, FEW_SUSPECTS)
-                .or(() -> isolator.searchAgain(smallest, NEW_SEARCHES).map(this::minimize))
+                .or(() -> isolator.searchAgain(smallest, 0, NEW_SEARCHES).map(this::minimize))
                 .or(() -> isolator.isolate(smallest.delayedBy(original.delays()), ALL_SUSPECTS));
     }
 

@@ -74,7 +74,8 @@ class LateMessageTest {
         }
     }
 
-    private static void read(Client client, boolean waitsForRepair, AtomicInteger newestRead) throws InterruptedException {
+    private static void read(Client client, boolean waitsForRepair, AtomicInteger newestRead)
+            throws InterruptedException {
         while (!Thread.interrupted()) {
             int before = newestRead.get();
             int version = client.askMajority(0);
@@ -97,7 +98,8 @@ class LateMessageTest {
     }
 
     private static void run(Sim sim, boolean waitsForRepair) throws InterruptedException {
-        var replicas = REPLICAS.stream().map(name -> sim.node(name).main(() -> serve(sim.network().mailbox())).start()).toList();
+        var replicas = REPLICAS.stream().map(name -> sim.node(name).main(() -> serve(sim.network().mailbox())).start())
+                .toList();
         var newestRead = new AtomicInteger();
         sim.node("writer").main(() -> write(new Client(sim.network().mailbox()))).start();
         for (var reader : sim.nodes("reader", 2)) {

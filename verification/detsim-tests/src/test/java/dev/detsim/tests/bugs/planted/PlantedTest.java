@@ -27,7 +27,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 class PlantedTest {
     private static final int MOST_EVENTS = 8;
     private static final int TIMES = 10;
-    /** What it says if 20 s of processor time were not enough to find the fewest. */
+    /** What it says if its time was not enough to find the fewest. */
     private static final String NO_TIME = "shrinking ran out of time";
     /** A fault or a hold-up of a member; which one depends on the seed. */
     private static final String OF_A_MEMBER = "\nMinimal trigger: .*\n(  .*\n)*?  .*\\bn[123]\\b";
@@ -38,8 +38,7 @@ class PlantedTest {
     static Stream<Arguments> all() {
         return Stream.concat(some(), Stream.of(
                 Arguments.of("answersFirst",
-                        " n[123]/Thread-\\d+ +times out waiting for a connection"
-                                + " to n[123]:7000 .*, called by \\S*Orders\\.tell"),
+                        OF_A_MEMBER),
                 Arguments.of("ignoresLostMembers", OF_A_MEMBER),
                 Arguments.of("takesItAgain",
                         " test/main +times out waiting for bytes from n[123]:7000 "),
