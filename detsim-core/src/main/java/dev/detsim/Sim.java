@@ -130,4 +130,14 @@ public interface Sim {
 
     /** Adds to a counter of this run, which the summary of a sweep shows as least, median and total. */
     void count(String counter, long delta);
+
+    /**
+     * Closes {@code resource} after this world has ended, whether it passed, failed or got stuck. Use it for real resources: when a run
+     * fails, its threads are killed and their {@code finally} blocks do not run. Resources are closed in reverse order, outside the
+     * simulation, so they must not use it. An exception from {@code close} fails a run that has passed.
+     */
+    void onEnd(AutoCloseable resource);
+
+    /** Returns the view of this world for modules that drive real software. */
+    Integration integration();
 }

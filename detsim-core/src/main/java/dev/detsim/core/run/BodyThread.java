@@ -13,7 +13,7 @@ record BodyThread(World world, SimBody body) implements Runnable {
         } catch (ProcessKilled e) {
             throw e;
         } catch (Throwable e) {
-            world.outcome.fail(e);
+            world.bodyFailed(e);
         }
     }
 }

@@ -62,6 +62,9 @@ final class WorldRun {
         world.enableDiagnostics();
         try {
             return await(body);
+        } catch (RuntimeException | Error e) {
+            world.resources.close(e);
+            throw e;
         } finally {
             DetsimRaces.end(world.hooks());
             DetsimWrites.end(world.hooks());
@@ -100,10 +103,11 @@ final class WorldRun {
         if (world.drivers.disks() != null) {
             options.disksTo().ifPresent(directory -> world.drivers.disks().writeTo(Path.of(directory)));
         }
-        Throwable failure = failure(stuck);
+        Throwable failure = world.resources.close(failure(stuck));
         options.printing().file().ifPresent(file -> world.appendOutputTo(Path.of(file)));
         List<Leftover> leftovers = ended ? world.leftovers() : List.of(stuck.running);
         if (leftovers.isEmpty()) {
+            world.releaseReferents();
             NativeMemory.free(world.hooks());
             if (world.drivers.disks() != null) {
                 world.drivers.disks().worldEnded();

@@ -3,6 +3,7 @@ package dev.detsim.core.run;
 import static java.util.Objects.requireNonNull;
 
 import dev.detsim.Faults;
+import dev.detsim.Integration;
 import dev.detsim.Network;
 import dev.detsim.Node;
 import dev.detsim.Sim;
@@ -162,5 +163,15 @@ final class WorldSim implements Sim {
     @Override
     public void count(String counter, long delta) {
         here().log.count(requireNonNull(counter, "counter [null]: expected a name"), delta);
+    }
+
+    @Override
+    public void onEnd(AutoCloseable resource) {
+        here().resources.add(requireNonNull(resource, "resource of onEnd is [null]: expected an AutoCloseable"));
+    }
+
+    @Override
+    public Integration integration() {
+        return here().integration();
     }
 }

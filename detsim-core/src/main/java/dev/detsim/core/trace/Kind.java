@@ -39,5 +39,7 @@ public enum Kind {
     /** A field was written that is watched. */
     WRITE,
     /** The network did not answer in time: a call ended without what it had waited for. */
-    TIMEOUT
+    TIMEOUT,
+    /** A module that drives real software has reported an event. */
+    INTEGRATION
 }

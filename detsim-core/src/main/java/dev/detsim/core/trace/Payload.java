@@ -165,6 +165,10 @@ public sealed interface Payload {
         }
     }
 
+    /** An event of a type that an {@link dev.detsim.Integration} defines. A highlighted event probably explains a failure. */
+    record Custom(String type, String text, boolean isHighlighted) implements Payload {
+    }
+
     /** The effect of a power failure on a disk, with one line for each file that lost a change, the greatest loss first. */
     record DataLoss(List<String> files) implements Payload {
         @Override

@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 public final class Recorder {
     private static final int LAST = 10;
     private static final int LINES_A_NODE = 20;
+    private static final int CUSTOM_EVENTS = 50;
     /** How many writes to fields are kept. */
     public static final int WRITES = 200;
     private final Map<String, ArrayDeque<Numbered>> kept = new TreeMap<>();
@@ -45,7 +46,8 @@ public final class Recorder {
             return;
         }
         ArrayDeque<Numbered> events = kept.computeIfAbsent(group(event), _ -> new ArrayDeque<>());
-        int times = isKept(event.kind()) || event.kind() == Kind.WRITE ? 1 : 1 + removed(events, event);
+        int times = isKept(event.kind()) || event.kind() == Kind.WRITE || event.kind() == Kind.INTEGRATION ? 1
+                : 1 + removed(events, event);
         if (events.size() == most(event.kind())) {
             events.removeFirst();
         }
@@ -58,6 +60,7 @@ public final class Recorder {
         return switch (event.payload()) {
             case Payload.Message _ -> "MESSAGE";
             case Payload.ValueSent _ -> "VALUE";
+            case Payload.Custom custom -> custom.isHighlighted() ? "HIGHLIGHT" : "CUSTOM";
             default -> event.kind() == Kind.OUTPUT ? event.kind() + event.node() : event.kind().name();
         };
     }
@@ -84,6 +87,7 @@ public final class Recorder {
             case FAULT, PROCESS -> Integer.MAX_VALUE;
             case OUTPUT -> LINES_A_NODE;
             case WRITE -> WRITES;
+            case INTEGRATION -> CUSTOM_EVENTS;
             default -> LAST;
         };
     }

@@ -17,11 +17,12 @@ import java.util.stream.Stream;
  * ignored in silence.
  */
 final class UnknownNames {
-    /** Read by the agent, as properties of the JVM. */
-    private static final Set<String> PROPERTIES = Set.of("detsim.share", "detsim.memory", "detsim.natives");
+    /** Read by the agent and by integrations, as properties of the JVM. */
+    private static final Set<String> PROPERTIES =
+            Set.of("detsim.share", "detsim.memory", "detsim.natives", "detsim.postgres");
     /** Read by the agent and by start scripts, in the environment. */
     private static final Set<String> VARIABLES = Set.of("DETSIM_AGENT_CACHE", "DETSIM_AGENT_DEBUG",
-            "DETSIM_AGENT_STATICS", "DETSIM_AGENT_POINTS", "DETSIM_JAVA_HOME");
+            "DETSIM_AGENT_STATICS", "DETSIM_AGENT_POINTS", "DETSIM_JAVA_HOME", "DETSIM_POSTGRES");
     private static final Pattern LIKE_A_KNOB = Pattern.compile("(?i)[^a-z]*detsim([._-].*)?");
     private static final String UNKNOWN = "[%s] is not a detsim option and is ignored: %s";
     private static final String NO_PROPERTY =

@@ -3,6 +3,7 @@ package dev.detsim.runner.report;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,12 +19,19 @@ import java.util.stream.Stream;
  * @param points  which accesses to memory are scheduling points
  * @param asserts which classes check their assertions: {@code on} or {@code off}, and those that do otherwise
  * @param classes digest of the classes under test
+ * @param software the versions of software outside the JVM, by name
  */
-public record Fingerprint(String detsim, String jdk, String cds, String points, String asserts, String classes) {
+public record Fingerprint(String detsim, String jdk, String cds, String points, String asserts, String classes,
+        Map<String, String> software) {
     private static final Pattern ONE = Pattern.compile("detsim:[^/]*(/[^/:]+:[^/]*)*");
     private static final String NOT_ONE =
             "detsim.fingerprint is [%s]: expected the environment fingerprint from a failure report, for example %s";
     private static final String DIFFERENT = "the replay may diverge, because the environment differs from the report: ";
+
+    /** Creates a fingerprint without software outside the JVM. */
+    public Fingerprint(String detsim, String jdk, String cds, String points, String asserts, String classes) {
+        this(detsim, jdk, cds, points, asserts, classes, Map.of());
+    }
 
     /** One word that holds all of it, to be given back as {@code detsim.fingerprint}. */
     @Override
@@ -56,6 +64,7 @@ public record Fingerprint(String detsim, String jdk, String cds, String points, 
         parts.put("points", points);
         parts.put("asserts", asserts);
         parts.put("classes", classes);
+        parts.putAll(new TreeMap<>(software));
         return parts;
     }
 }

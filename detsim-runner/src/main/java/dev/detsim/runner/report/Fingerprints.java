@@ -1,5 +1,6 @@
 package dev.detsim.runner.report;
 
+import dev.detsim.EnvironmentPart;
 import dev.detsim.core.run.Worlds;
 import dev.detsim.runner.jvm.AssertionStatus;
 import dev.detsim.runner.jvm.Loaders;
@@ -12,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.ServiceLoader;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Takes the fingerprint of this JVM and of the classes that are built in directories of its class path. */
@@ -28,7 +31,13 @@ public final class Fingerprints {
         Worlds.prepare();
         return new Fingerprint(version(), system.getProperty("java.vm.version", "unknown"), cds(system),
                 Worlds.accessPoints(), asserts(type),
-                DIGESTS.computeIfAbsent(roots(type, system).toList(), roots -> ClassDigest.of(roots.stream())));
+                DIGESTS.computeIfAbsent(roots(type, system).toList(), roots -> ClassDigest.of(roots.stream())),
+                software(type.getClassLoader()));
+    }
+
+    private static Map<String, String> software(ClassLoader loader) {
+        return ServiceLoader.load(EnvironmentPart.class, loader).stream().map(ServiceLoader.Provider::get)
+                .collect(Collectors.toMap(EnvironmentPart::name, EnvironmentPart::version, (first, _) -> first));
     }
 
     /** That of detsim. */

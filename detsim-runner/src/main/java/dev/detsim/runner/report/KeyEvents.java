@@ -37,7 +37,10 @@ final class KeyEvents {
         var started = new HashSet<String>();
         boolean isThreadsOnly = events.stream().allMatch(
                 event -> event.kind() == Kind.STEP || event.kind() == Kind.HOLD_UP || event.kind() == Kind.OUTPUT);
-        candidates = IntStream.range(0, events.size()).filter(i -> !isFirstStart(events.get(i), started))
+        // Of the highlighted events only the last one is shown, because each takes many lines.
+        int highlighted = IntStream.range(0, events.size()).filter(i -> isHighlighted(events.get(i))).max().orElse(-1);
+        candidates = IntStream.range(0, events.size()).filter(i -> i == highlighted || !isHighlighted(events.get(i)))
+                .filter(i -> !isFirstStart(events.get(i), started))
                 .filter(i -> events.get(i).kind() == Kind.STEP ? isThreadsOnly : !isNoise(events.get(i))).boxed()
                 .toList();
     }
@@ -46,9 +49,11 @@ final class KeyEvents {
     static List<TraceEvent> select(List<TraceEvent> events, int most) {
         var key = new KeyEvents(events);
         key.rankAll();
+        long extraLines = key.last(KeyEvents::isHighlighted, 1).stream()
+                .mapToLong(i -> events.get(i).detail().lines().count() - 1).sum();
         return key.ranks.keySet().stream()
                 .sorted(Comparator.<Integer>comparingInt(key.ranks::get).thenComparing(Comparator.reverseOrder()))
-                .limit(most).sorted().map(events::get).toList();
+                .limit(Math.max(most - extraLines, Math.min(most, MOST_ALIKE))).sorted().map(events::get).toList();
     }
 
     private void rankAll() {
@@ -66,6 +71,8 @@ final class KeyEvents {
         failedCalls.forEach(i -> rank(i, IMPORTANT));
         last(event -> event.kind() == Kind.WRITE, Integer.MAX_VALUE).forEach(i -> rank(i, IMPORTANT));
         sends.forEach(i -> rank(i, CONTEXT));
+        last(KeyEvents::isHighlighted, 1).forEach(i -> rank(i, ESSENTIAL));
+        last(event -> event.kind() == Kind.INTEGRATION, MOST_ALIKE).forEach(i -> rank(i, CONTEXT + 1));
         last(event -> event.kind() == Kind.PROCESS, MOST_ALIKE).forEach(i -> rank(i, CONTEXT));
         int firstFault = disturbances.isEmpty() ? 0 : disturbances.getLast();
         last(KeyEvents::isWarning, MOST_ALIKE).forEach(i -> rank(i, i > firstFault ? IMPORTANT : CONTEXT + AFTER));
@@ -102,6 +109,10 @@ final class KeyEvents {
     private static boolean isFirstStart(TraceEvent event, Set<String> started) {
         return event.payload() instanceof Payload.ProcessChange change && change.transition() == Transition.STARTED
                 && started.add(event.node());
+    }
+
+    static boolean isHighlighted(TraceEvent event) {
+        return event.payload() instanceof Payload.Custom custom && custom.isHighlighted();
     }
 
     private static boolean isWarning(TraceEvent event) {

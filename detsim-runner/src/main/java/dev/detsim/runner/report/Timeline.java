@@ -17,6 +17,7 @@ final class Timeline {
     private static final String WORKING_DIRECTORY = Path.of("").toAbsolutePath().toString();
     private static final int MOST_LINES = 2;
     private static final int MOST_LINES_OF_A_FAULT = 6;
+    private static final int MOST_HIGHLIGHTED_LINES = 10;
     private static final int MOST_BRIEF_LETTERS = 180;
 
     private Timeline() {
@@ -29,7 +30,7 @@ final class Timeline {
         var place = column(events, Timeline::place, "-");
         return events.stream().map(event -> row(
                 "  %s  step %s  %s  ".formatted(time.apply(event), step.apply(event), place.apply(event)),
-                description(event, event.kind() == Kind.FAULT ? MOST_LINES_OF_A_FAULT : MOST_LINES, Plain::line)))
+                description(event, mostLines(event, MOST_LINES_OF_A_FAULT, MOST_LINES), Plain::line)))
                 .collect(Collectors.joining("\n"));
     }
 
@@ -41,10 +42,15 @@ final class Timeline {
         var place = column(events,
                 event -> hasOneNode && !event.thread().isEmpty() ? Plain.name(event.thread()) : place(event), "-");
         return events.stream().map(event -> row("  %s  %s  ".formatted(time.apply(event), place.apply(event)),
-                description(event, event.kind() == Kind.FAULT ? MOST_LINES + 1 : 1,
+                description(event, mostLines(event, MOST_LINES + 1, 1),
                         line -> shortened(event,
                                 line.replace(WORKING_DIRECTORY + "/", "").replace(WORKING_DIRECTORY + " ", ". ")))))
                 .collect(Collectors.joining("\n"));
+    }
+
+    private static int mostLines(TraceEvent event, int ofFault, int ofOthers) {
+        return KeyEvents.isHighlighted(event) ? MOST_HIGHLIGHTED_LINES
+                : event.kind() == Kind.FAULT ? ofFault : ofOthers;
     }
 
     /** A log line ends with its message, after a long prefix. */

@@ -8,6 +8,7 @@ import dev.detsim.core.trace.TraceEvent;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -92,6 +93,7 @@ final class EventBytes {
         return switch (e.payload()) {
             case Payload.Packet packet when packet.length() == 0 -> "ACKNOWLEDGEMENT";
             case Payload.Message _ -> "MESSAGE";
+            case Payload.Custom custom -> custom.type().toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]+", "_");
             default -> e.kind().name();
         };
     }

@@ -8,6 +8,7 @@ import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Stepper;
 import dev.detsim.core.vm.ThreadReport;
 import dev.detsim.core.vm.Threads;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -16,10 +17,12 @@ public final class WatchedWorld {
     private final Stepper stepper;
     private final Threads threads;
     private final Outcome outcome;
+    private final BooleanSupplier callsRealSoftware;
     private @Nullable DetsimContinuation stuck;
 
     /** To watch the world of these threads. */
-    public WatchedWorld(Stepper stepper, Threads threads, Outcome outcome) {
+    public WatchedWorld(Stepper stepper, Threads threads, Outcome outcome, BooleanSupplier callsRealSoftware) {
+        this.callsRealSoftware = callsRealSoftware;
         this.stepper = stepper;
         this.threads = threads;
         this.outcome = outcome;
@@ -63,12 +66,12 @@ public final class WatchedWorld {
     }
 
     /** The activity of a carrier's thread; null stands for one that has not begun, or has ended. */
-    private static Watchdog.Doing doing(@Nullable NativeThread thread, DetsimCarrier carrier) {
+    private Watchdog.Doing doing(@Nullable NativeThread thread, DetsimCarrier carrier) {
         boolean active = thread == null || thread.isActive();
         if (active && !carrier.awaitsLock) {
             return carrier.worksForTheJvm() ? Watchdog.Doing.SERVES_JVM : Watchdog.Doing.WORKS;
         }
-        if (NativeThread.othersAreActive(carrier.nativeId)) {
+        if (callsRealSoftware.getAsBoolean() || NativeThread.othersAreActive(carrier.nativeId)) {
             return Watchdog.Doing.WAITS_FOR_OTHERS;
         }
         return Debugger.isPresent() ? Watchdog.Doing.IS_HELD : Watchdog.Doing.WAITS;

@@ -85,6 +85,20 @@ public final class Processes {
         }
     }
 
+    /**
+     * Fails the run because the test body has thrown. If threads are deadlocked, that is reported instead: the test has probably
+     * only timed out waiting for them, and one bug should look the same however it is noticed.
+     */
+    public void bodyFailed(Throwable thrown) {
+        String deadlocked = outcome.failure() == null ? stepper.deadlocks.find() : null;
+        if (deadlocked != null) {
+            DeadlockError deadlock = DeadlockError.among(deadlocked);
+            deadlock.addSuppressed(thrown);
+            outcome.fail(deadlock);
+        }
+        outcome.fail(thrown);
+    }
+
     /** Adjusts the wall-clock deadlines of a host's threads after its clock has jumped by this many nanoseconds. */
     public void clockJumped(Host host, long nanos) {
         threads.forEach(thread -> {

@@ -3,8 +3,10 @@ package dev.detsim.tests.kernel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.DeadlockError;
+import dev.detsim.Delays;
 import dev.detsim.Sim;
 import dev.detsim.SimBody;
+import dev.detsim.Simulator;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.run.Worlds;
 import java.lang.management.ManagementFactory;
@@ -54,6 +56,18 @@ class DeadlockAmongSomeTest {
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }
+    }
+
+    @Test
+    void aCycleComesBeforeTheFailureOfATestThatHasWaitedForIt() {
+        var timeout = new AssertionError("the threads did not finish");
+        Throwable failure = Simulator.seed(0).delays(Delays.NONE).result(_ -> {
+            monitors();
+            pause(1000);
+            throw timeout;
+        }).failure().orElseThrow();
+
+        assertThat(failure).hasMessageStartingWith(AMONG).hasSuppressedException(timeout);
     }
 
     @Test

@@ -1,0 +1,39 @@
+package dev.detsim;
+
+import java.net.InetAddress;
+import java.util.concurrent.Callable;
+
+/**
+ * The view of a world for a module that drives real software as part of it, as {@code detsim-postgres} drives a database server. Tests do
+ * not need it. Such a module also releases its resources with {@link Sim#onEnd}, and reports its version as an {@link EnvironmentPart}.
+ */
+public interface Integration {
+    /**
+     * Runs {@code call} outside the simulation, while the world stands still. Unlike {@code Detsim.escape}, it causes no warning about
+     * replays, because the module guarantees that the result depends only on the run. The call must not wait for a simulated thread. The
+     * watchdog allows it 60 times the usual limit.
+     *
+     * @throws Exception what the call throws
+     */
+    <T> T call(Callable<T> call) throws Exception;
+
+    /**
+     * Returns whether this run records events. Only the replay of a failure does, so a module can skip the work of describing them
+     * otherwise. That work belongs into {@link #call}, where it cannot change the run.
+     */
+    boolean isRecording();
+
+    /**
+     * Adds an event of the calling thread to the failure report and the trace viewer. It does not change the run or its trace hash.
+     *
+     * @param type a few lowercase words, such as {@code lock wait}, by which the viewer filters events
+     * @param text one line that describes the event
+     */
+    void emit(String type, String text);
+
+    /** Adds an event that probably explains a failure. The console report shows up to ten lines of the last such event. */
+    void highlight(String type, String text);
+
+    /** Returns the name of the node with this address, or else the address as text. It makes no simulated lookup. */
+    String nodeName(InetAddress address);
+}

@@ -1,0 +1,84 @@
+package dev.detsim.core.world;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.detsim.Integration;
+import dev.detsim.core.driver.Host;
+import dev.detsim.core.node.SimNodes;
+import dev.detsim.core.trace.Kind;
+import dev.detsim.core.trace.Payload;
+import dev.detsim.core.vm.SimThread;
+import dev.detsim.core.vm.Threads;
+import dev.detsim.core.world.diagnostics.EventLog;
+import java.net.InetAddress;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** The implementation of {@link Integration}. */
+final class WorldIntegration implements Integration {
+    private final Threads threads;
+    private final EventLog events;
+    private final SimNodes nodes;
+    /** The number of calls in progress, which the watchdog reads from another thread. */
+    private final AtomicInteger calls = new AtomicInteger();
+
+    WorldIntegration(Threads threads, EventLog events, SimNodes nodes) {
+        this.threads = threads;
+        this.events = events;
+        this.nodes = nodes;
+    }
+
+    @Override
+    public <T> T call(Callable<T> call) throws Exception {
+        threads.checkInside("Integration");
+        DetsimMode.enterReal();
+        calls.incrementAndGet();
+        try {
+            return call.call();
+        } finally {
+            calls.decrementAndGet();
+            DetsimMode.exitReal();
+        }
+    }
+
+    boolean isCalling() {
+        return calls.get() > 0;
+    }
+
+    @Override
+    public boolean isRecording() {
+        return events.isRecording();
+    }
+
+    @Override
+    public void emit(String type, String text) {
+        add(type, text, false);
+    }
+
+    @Override
+    public void highlight(String type, String text) {
+        add(type, text, true);
+    }
+
+    private void add(String type, String text, boolean isHighlighted) {
+        threads.checkInside("Integration");
+        if (type == null || type.isBlank() || text == null) {
+            throw new IllegalArgumentException(
+                    "event of type [" + type + "] with text [" + text
+                            + "]: expected a type such as commit, and a text");
+        }
+        SimThread thread = requireNonNull(threads.running());
+        events.add(Kind.INTEGRATION, thread.process.host().name(), thread,
+                () -> new Payload.Custom(type, text, isHighlighted));
+    }
+
+    @Override
+    public String nodeName(InetAddress address) {
+        for (Host host : nodes.hosts()) {
+            if (host.address().equals(address)) {
+                return host.name();
+            }
+        }
+        return address.getHostAddress();
+    }
+}
