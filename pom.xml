@@ -269,6 +269,7 @@
               <!-- These match in the root project only. They are the sources of projects that do not inherit from it. -->
               <include>example-suite/src/**/*.java</include>
               <include>verification/example-spring/src/**/*.java</include>
+              <include>verification/example-orders/src/**/*.java</include>
             </includes>
             <excludes>
               <!-- Files that are kept as they were. -->
@@ -322,6 +323,8 @@
       <activation><activeByDefault>true</activeByDefault></activation>
       <modules>
         <module>integrations/detsim-maven-plugin</module>
+        <module>integrations/with-c-compiler</module>
+        <module>integrations/detsim-kafka</module>
         <module>verification/detsim-tests</module>
         <module>verification/libraries</module>
         <module>verification/programs</module>
@@ -339,6 +342,10 @@
         <module>verification/suites</module>
         <module>verification/example-spring</module>
         <module>verification/example-lint</module>
+        <module>integrations/with-c-compiler</module>
+        <module>integrations/detsim-kafka</module>
+        <module>verification/services</module>
+        <module>verification/example-orders</module>
       </modules>
       <build>
         <defaultGoal>test-compile</defaultGoal>
@@ -362,6 +369,7 @@
         <module>integrations/detsim-maven-plugin</module>
         <module>integrations/detsim-gradle-plugin</module>
         <module>integrations/detsim-gradle-plugin/marker</module>
+        <module>integrations/with-c-compiler</module>
       </modules>
       <properties>
         <maven.test.skip>true</maven.test.skip>
@@ -413,6 +421,13 @@
       </modules>
     </profile>
     <profile>
+      <!-- mvn -Pinstall,kafka: with the module for Kafka, which carries 43 MB of the broker's jars. -->
+      <id>kafka</id>
+      <modules>
+        <module>integrations/detsim-kafka</module>
+      </modules>
+    </profile>
+    <profile>
       <!-- build/release, together with the profiles above: a list of all that a module brings with it. -->
       <id>release</id>
       <build>
@@ -457,6 +472,10 @@
         <module>verification/suites</module>
         <module>verification/example-spring</module>
         <module>verification/benchmarks</module>
+        <module>integrations/with-c-compiler</module>
+        <module>integrations/detsim-kafka</module>
+        <module>verification/services</module>
+        <module>verification/example-orders</module>
       </modules>
       <properties>
         <detsim.proof>true</detsim.proof>

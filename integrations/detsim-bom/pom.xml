@@ -29,6 +29,8 @@
       <dependency><groupId>dev.detsim</groupId><artifactId>detsim-check</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.detsim</groupId><artifactId>detsim-runner</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.detsim</groupId><artifactId>detsim-junit</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.detsim</groupId><artifactId>detsim-postgres</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.detsim</groupId><artifactId>detsim-kafka</artifactId><version>${project.version}</version></dependency>
     </dependencies>
   </dependencyManagement>
 </project>

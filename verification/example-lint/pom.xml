@@ -13,8 +13,11 @@
   <name>example-lint</name>
   <description>Compiles the example projects with the linters, which their own builds leave out because users copy them</description>
   <dependencies>
-    <!-- example-spring, for its dependencies. -->
+    <!-- example-spring and example-orders, for their dependencies. -->
     <dependency><groupId>com.example</groupId><artifactId>payments</artifactId><version>1.0</version><scope>test</scope></dependency>
+    <dependency><groupId>com.example</groupId><artifactId>orders</artifactId><version>1.0</version><scope>test</scope></dependency>
+    <dependency><groupId>dev.detsim</groupId><artifactId>detsim-postgres</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>dev.detsim</groupId><artifactId>detsim-kafka</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>dev.detsim</groupId><artifactId>detsim-junit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
   </dependencies>
@@ -32,6 +35,8 @@
                 <compileSourceRoot>${project.basedir}/../../example-suite/src/test/java</compileSourceRoot>
                 <compileSourceRoot>${project.basedir}/../../verification/example-spring/src/main/java</compileSourceRoot>
                 <compileSourceRoot>${project.basedir}/../../verification/example-spring/src/test/java</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/../../verification/example-orders/src/main/java</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/../../verification/example-orders/src/test/java</compileSourceRoot>
               </compileSourceRoots>
               <compilerArgs combine.children="append">
                 <!-- This module has no directory of main classes. -->

@@ -1,6 +1,7 @@
 package dev.detsim.tests.architecture;
 
 import dev.detsim.Fault;
+import dev.detsim.Integration;
 import dev.detsim.Mailbox;
 import dev.detsim.Names;
 import dev.detsim.Network;
@@ -24,7 +25,7 @@ final class ApiLines {
     static final String DUTY = "users write ";
     /** What only detsim implements: these may get abstract methods. So may sealed interfaces. */
     private static final Set<Class<?>> IMPLEMENTED_BY_DETSIM =
-            Set.of(Sim.class, Node.class, Network.class, Traffic.class, Names.class, Mailbox.class, Fault.class);
+            Set.of(Sim.class, Node.class, Network.class, Traffic.class, Names.class, Mailbox.class, Fault.class, Integration.class);
 
     /** Said by the kind of the type. */
     private static final Set<String> METHODS_OF_ALL =

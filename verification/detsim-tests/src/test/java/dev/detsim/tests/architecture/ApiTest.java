@@ -34,7 +34,7 @@ class ApiTest {
 
     @Test
     void nothingPromisedIsGone() {
-        assertThat(promised).filteredOn(fact -> !isDuty(fact) && !today.contains(fact))
+        assertThat(promised).filteredOn(fact -> !isDuty(fact) && !today.contains(fact) && !OptionalModules.isMissing(fact))
                 .as("what users may have written down, and would no longer compile, link or be understood:"
                         + " keep it, deprecated, and let it forward to what is new")
                 .isEmpty();
@@ -49,7 +49,8 @@ class ApiTest {
 
     @Test
     void whatIsNewIsWrittenDown() throws IOException {
-        var isNew = today.stream().filter(fact -> !promised.contains(fact)).filter(notPromised().negate()).toList();
+        var isNew = Stream.concat(today.stream(), facts(NEXT).filter(OptionalModules::isMissing))
+                .filter(fact -> !promised.contains(fact)).filter(notPromised().negate()).sorted().toList();
         if (Boolean.getBoolean("api.write")) {
             Files.write(NEXT, isNew);
         }
@@ -105,8 +106,8 @@ class ApiTest {
     }
 
     private static Set<String> today() {
-        var classes = Product.CLASSES.stream().filter(type -> PACKAGES.contains(type.getPackageName()))
-                .map(JavaClass::reflect).filter(ApiTest::isOpen).flatMap(ApiLines::of);
+        var classes = Stream.concat(Product.CLASSES.stream().filter(type -> PACKAGES.contains(type.getPackageName()))
+                .<Class<?>>map(JavaClass::reflect), OptionalModules.classes()).filter(ApiTest::isOpen).flatMap(ApiLines::of);
         var knobs = Stream.of(Knob.values()).flatMap(knob -> knob.keys().stream())
                 .map(key -> "knob: " + key + " " + Knob.variable(key));
         return Stream.concat(classes, knobs).collect(Collectors.toCollection(TreeSet::new));

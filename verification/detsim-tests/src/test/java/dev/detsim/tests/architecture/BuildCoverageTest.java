@@ -73,11 +73,14 @@ class BuildCoverageTest {
                 .filter(project -> !linted.contains(project)).toList();
     }
 
-    /** Returns a module and the projects whose sources it compiles, or nothing if it compiles without the linters. */
+    /** Returns a module, its own modules and the projects whose sources it compiles, or nothing if it compiles without the linters. */
     private static Stream<String> projectsLintedBy(String module) {
         String pom = Repository.text(module + "/pom.xml");
+        var siblings = matches("<module>\\.\\./(.*?)</module>", pom).map(name -> module.replaceFirst("[^/]+$", name))
+                .flatMap(BuildCoverageTest::projectsLintedBy);
         return pom.contains("<artifactId>detsim-parent</artifactId>") || pom.contains("<packaging>pom</packaging>")
-                ? Stream.concat(Stream.of(module), matches("/\\.\\./\\.\\./([\\w/-]+)/src/test/java<", pom))
+                ? Stream.of(Stream.of(module), siblings, matches("/\\.\\./\\.\\./([\\w/-]+)/src/test/java<", pom))
+                        .flatMap(some -> some)
                 : Stream.empty();
     }
 

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the manual's lists of options, faults and classes against the code. {@link ManualTest} checks the text. */
 class DocumentsTest {
@@ -32,6 +33,17 @@ class DocumentsTest {
     void everyOptionIsDocumentedAsItIs() {
         assertThat(Repository.text(OPTIONS).lines())
                 .containsAll(Arrays.stream(Knob.values()).map(DocumentsTest::row).toList());
+    }
+
+    /** These tests are in other modules, so the pages' code is compared with their sources. */
+    @ParameterizedTest
+    @ValueSource(strings = {"use-real-servers", "spring-boot"})
+    void theCodeOfAPageIsThatOfATest(String page) {
+        String tests = Repository.sources().stream().filter(file -> file.toString().matches(".*/(services|example-orders)/.*"))
+                .map(Repository::text).collect(Collectors.joining()).replaceAll("\\s", "");
+
+        assertThat(Pattern.compile("(?s)```java\n(.*?)```").matcher(Repository.text("docs/how-to/" + page + ".md")).results()
+                .map(block -> block.group(1).replaceAll("\\s", ""))).isNotEmpty().allMatch(tests::contains);
     }
 
     @Test

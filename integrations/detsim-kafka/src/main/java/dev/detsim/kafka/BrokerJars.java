@@ -1,0 +1,78 @@
+package dev.detsim.kafka;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.detsim.Integration;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.CRC32;
+
+/**
+ * The broker's jars, which this module carries as resources so that they stay off the test's class path. They are unpacked into detsim's cache
+ * directory: a temporary one would give the broker another class path in each JVM.
+ */
+final class BrokerJars {
+    static final String MAIN = "dev.detsim.kafka.broker.Broker";
+    private static final String MAIN_FILE = MAIN.replace('.', '/') + ".class";
+    private static final String LOGGING = "simplelogger.properties";
+
+    private BrokerJars() {
+    }
+
+    static Path[] classPath(Integration world) {
+        try {
+            return world.call(() -> unpack(cacheDirectory(System.getenv())));
+        } catch (Exception e) {
+            throw new IllegalStateException(
+                    "cannot unpack Kafka's jars: " + e
+                            + ". Set DETSIM_AGENT_CACHE to a writable directory with 100 MB of free space",
+                    e);
+        }
+    }
+
+    private static Path cacheDirectory(Map<String, String> environment) {
+        String named = environment.getOrDefault("DETSIM_AGENT_CACHE", "");
+        String caches = environment.getOrDefault("XDG_CACHE_HOME", "");
+        return !named.isBlank() ? Path.of(named)
+                : (caches.isBlank() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(caches))
+                        .resolve("detsim");
+    }
+
+    static Path[] unpack(Path cache) throws IOException {
+        byte[] index = read("jars.txt");
+        var checksum = new CRC32();
+        checksum.update(index);
+        checksum.update(read("/" + MAIN_FILE));
+        checksum.update(read(LOGGING));
+        Path directory = cache.resolve("kafka-" + Long.toHexString(checksum.getValue()));
+        copy("/" + MAIN_FILE, directory.resolve("classes").resolve(MAIN_FILE), directory);
+        copy(LOGGING, directory.resolve("classes").resolve(LOGGING), directory);
+        for (String jar : List.of(new String(index, UTF_8).strip().split(","))) {
+            copy(jar, directory.resolve(jar), directory);
+        }
+        return new Path[] {directory.resolve("classes"), directory.resolve("lib/*")};
+    }
+
+    /** Other JVMs may do the same at the same time, so a file appears only when it is complete. */
+    private static void copy(String resource, Path to, Path scratch) throws IOException {
+        if (Files.notExists(to)) {
+            Files.createDirectories(to.getParent());
+            Path partial = Files.write(Files.createTempFile(scratch, "unpacking", ""), read(resource));
+            Files.move(partial, to, StandardCopyOption.ATOMIC_MOVE);
+        }
+    }
+
+    private static byte[] read(String resource) throws IOException {
+        try (InputStream in = BrokerJars.class.getResourceAsStream(resource)) {
+            if (in == null) {
+                throw new IOException("detsim-kafka lacks the resource [" + resource + "]; build it with Maven");
+            }
+            return in.readAllBytes();
+        }
+    }
+}

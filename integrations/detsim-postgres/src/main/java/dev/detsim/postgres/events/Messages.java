@@ -1,0 +1,77 @@
+package dev.detsim.postgres.events;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** Splits one direction of a connection into messages, by the chapter "Frontend/Backend Protocol" of PostgreSQL's manual. */
+final class Messages {
+    private ByteBuffer unread = ByteBuffer.allocate(0);
+
+    /** A message. Reading past the end of its body throws a runtime exception. */
+    record Message(char type, ByteBuffer body) {
+        String string() {
+            int start = body.position();
+            int length = 0;
+            while (body.get() != 0) {
+                length++;
+            }
+            return UTF_8.decode(body.slice(start, length)).toString();
+        }
+
+        int count() {
+            return Short.toUnsignedInt(body.getShort());
+        }
+
+        /** Reads a count, and then as many format codes. */
+        int[] formats() {
+            int[] formats = new int[count()];
+            for (int i = 0; i < formats.length; i++) {
+                formats[i] = count();
+            }
+            return formats;
+        }
+
+        /** Reads a length and as many bytes; returns null for SQL's NULL. */
+        @Nullable
+        ByteBuffer value() {
+            int length = body.getInt();
+            if (length < 0) {
+                return null;
+            }
+            ByteBuffer value = body.slice(body.position(), length);
+            body.position(body.position() + length);
+            return value;
+        }
+    }
+
+    void add(byte[] bytes) {
+        if (unread.capacity() - unread.limit() < bytes.length) {
+            unread = ByteBuffer.allocate(2 * (unread.remaining() + bytes.length)).put(unread).flip();
+        }
+        int end = unread.limit();
+        unread.limit(end + bytes.length).put(end, bytes);
+    }
+
+    /** Skips one byte, if there is one. */
+    boolean skipByte() {
+        boolean hasByte = unread.hasRemaining();
+        unread.position(unread.position() + (hasByte ? 1 : 0));
+        return hasByte;
+    }
+
+    /** Returns the next message if it is complete. The first messages of a client have no type. */
+    @Nullable
+    Message next(boolean hasType) {
+        int lengthAt = unread.position() + (hasType ? 1 : 0);
+        if (unread.limit() - lengthAt < Integer.BYTES || unread.limit() - lengthAt < unread.getInt(lengthAt)) {
+            return null;
+        }
+        int length = unread.getInt(lengthAt);
+        var message = new Message(hasType ? (char) unread.get() : 0,
+                unread.slice(lengthAt + Integer.BYTES, length - Integer.BYTES));
+        unread.position(lengthAt + length);
+        return message;
+    }
+}

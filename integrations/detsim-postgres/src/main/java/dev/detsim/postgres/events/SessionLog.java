@@ -1,0 +1,214 @@
+package dev.detsim.postgres.events;
+
+import dev.detsim.postgres.events.Messages.Message;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Follows the messages of one connection, and describes its statements, lock waits and commits. */
+public final class SessionLog {
+    /** The codes of SSLRequest and GSSENCRequest. The server refuses each with a single byte. */
+    private static final Set<Integer> ENCRYPTION_REQUESTS = Set.of(80877103, 80877104);
+    private static final int[] NONE = {};
+
+    private final String session;
+    private final Overlaps overlaps;
+    private final Messages fromClient = new Messages();
+    private final Messages fromServer = new Messages();
+    // These maps are never iterated.
+    private final Map<String, String> sourcesByName = new HashMap<>();
+    private final Map<String, int[]> parameterTypesByName = new HashMap<>();
+    private final Map<String, int[]> columnTypesBySource = new HashMap<>();
+    private final Map<String, Statement> portals = new HashMap<>();
+    private final Deque<Request> pending = new ArrayDeque<>();
+    private final List<Event> events = new ArrayList<>();
+    private Overlaps.@Nullable Transaction transaction;
+    private @Nullable Statement waiting;
+    private String lastParsed = "";
+    private int unansweredEncryptionRequests;
+    private boolean hasStarted;
+    private boolean isBroken;
+
+    /**
+     * A request that the server has not finished.
+     *
+     * @param statement null for a Sync message
+     * @param endsBatch whether the server answers it with ReadyForQuery, as it does for Sync and for a simple query
+     */
+    private record Request(@Nullable Statement statement, boolean endsBatch) {
+    }
+
+    /** Creates the log of the session with this name. */
+    public SessionLog(String session, Overlaps overlaps) {
+        this.session = session;
+        this.overlaps = overlaps;
+    }
+
+    /** Returns the events of a step in which the backend got {@code input}, sent {@code output}, and then perhaps waited for a lock. */
+    public List<Event> step(byte[] input, byte[] output, String awaitedLock) {
+        events.clear();
+        try {
+            if (!isBroken) {
+                readClient(input);
+                readServer(output);
+                noteWait(awaitedLock);
+            }
+        } catch (RuntimeException malformed) {
+            isBroken = true;
+            events.add(new Event("statement",
+                    "has a message that cannot be decoded, so its later statements are not shown"));
+        }
+        return List.copyOf(events);
+    }
+
+    private void readClient(byte[] input) {
+        fromClient.add(input);
+        for (Message message = fromClient.next(hasStarted); message != null; message = fromClient.next(hasStarted)) {
+            if (hasStarted) {
+                onRequest(message);
+            } else if (ENCRYPTION_REQUESTS.contains(message.body().getInt())) {
+                unansweredEncryptionRequests++;
+            } else {
+                hasStarted = true;
+            }
+        }
+    }
+
+    private void onRequest(Message message) {
+        switch (message.type()) {
+            case 'Q' -> submit(new Request(new Statement(message.string(), List.of(), NONE), true));
+            case 'P' -> parse(message);
+            case 'B' -> bind(message);
+            case 'E' ->
+                submit(new Request(portals.getOrDefault(message.string(), new Statement("", List.of(), NONE)), false));
+            case 'S', 'F' -> pending.add(new Request(null, true));
+            default -> {
+                // Passwords, COPY data and requests for descriptions are not shown.
+            }
+        }
+    }
+
+    private void parse(Message message) {
+        String name = message.string();
+        lastParsed = message.string();
+        int[] types = new int[message.count()];
+        message.body().asIntBuffer().get(types);
+        sourcesByName.put(name, lastParsed);
+        parameterTypesByName.put(name, types);
+    }
+
+    private void bind(Message message) {
+        String portal = message.string();
+        String name = message.string();
+        List<String> parameters =
+                Values.read(message, message.formats(), parameterTypesByName.getOrDefault(name, NONE));
+        portals.put(portal, new Statement(sourcesByName.getOrDefault(name, ""), parameters, message.formats()));
+    }
+
+    private void submit(Request request) {
+        pending.add(request);
+        if (transaction == null) {
+            transaction = overlaps.begin(session);
+        }
+    }
+
+    private void readServer(byte[] output) {
+        fromServer.add(output);
+        while (unansweredEncryptionRequests > 0 && fromServer.skipByte()) {
+            unansweredEncryptionRequests--;
+        }
+        for (Message message = fromServer.next(true); message != null; message = fromServer.next(true)) {
+            Statement current = pending.isEmpty() ? null : pending.getFirst().statement;
+            if (message.type() == 'E') {
+                fail(current == null ? new Statement(pending.isEmpty() ? "" : lastParsed, List.of(), NONE) : current,
+                        message);
+            } else if (message.type() == 'Z') {
+                ready(message.body().get() == 'I');
+            } else if (current != null) {
+                onResult(current, message);
+            }
+        }
+    }
+
+    private void onResult(Statement current, Message message) {
+        if (message.type() == 'T') {
+            columnTypesBySource.put(current.source, columnTypes(message));
+        } else if (message.type() == 'D' && current.countRow()) {
+            current.firstRow(Values.read(message, current.resultFormats,
+                    columnTypesBySource.getOrDefault(current.source, NONE)));
+        } else if ("CIs".indexOf(message.type()) >= 0) { // complete, empty or suspended
+            current.completed(message.type() == 'C' ? message.string() : "");
+            if (!pending.getFirst().endsBatch) {
+                pending.removeFirst();
+                finish(current);
+            }
+        }
+    }
+
+    private static int[] columnTypes(Message description) {
+        int[] types = new int[description.count()];
+        for (int i = 0; i < types.length; i++) {
+            description.string();
+            var column = description.body();
+            types[i] = column.getInt(column.position() + 6); // after the table's ID and the column's number
+            column.position(column.position() + 18);
+        }
+        return types;
+    }
+
+    /** After an error, the server skips the rest of the batch. */
+    private void fail(Statement current, Message error) {
+        var fields = new HashMap<Character, String>();
+        for (byte field = error.body().get(); field != 0; field = error.body().get()) {
+            fields.put((char) field, error.string());
+        }
+        current.completed("ERROR " + fields.get('C') + ": " + fields.get('M'));
+        while (!pending.isEmpty() && !pending.getFirst().endsBatch) {
+            pending.removeFirst();
+        }
+        if (pending.isEmpty() || pending.getFirst().statement != current) {
+            finish(current);
+        }
+    }
+
+    private void ready(boolean isOutsideTransaction) {
+        Request last = pending.pollFirst();
+        if (last != null && last.statement != null) {
+            finish(last.statement);
+        }
+        if (isOutsideTransaction && transaction != null) {
+            overlaps.end(transaction).ifPresent(text -> events.add(new Event("overlap", text, true)));
+            transaction = pending.isEmpty() ? null : overlaps.begin(session);
+        }
+    }
+
+    private void finish(Statement statement) {
+        if (transaction != null) {
+            transaction.add(statement);
+        }
+        if (!statement.outcome().matches("BEGIN|SET|SHOW") && !statement.toString().isEmpty()) {
+            events.add(new Event(statement.outcome().matches("COMMIT|ROLLBACK") ? "commit" : "statement",
+                    statement.toString().strip()));
+        }
+    }
+
+    /** The server sends its results only at the end of a batch, so the exact statement is known only if the batch has just one. */
+    private void noteWait(String lock) {
+        var candidates = new ArrayList<Statement>();
+        for (Request request : pending) {
+            if (request.statement != null && !request.statement.sql().equalsIgnoreCase("BEGIN")) {
+                candidates.add(request.statement);
+            }
+        }
+        if (!lock.isEmpty() && !candidates.isEmpty() && candidates.get(0) != waiting) {
+            waiting = candidates.get(0);
+            events.add(new Event("lock wait", "waits for a lock (" + lock + ") in " + waiting.sql()
+                    + (candidates.size() > 1 ? " or a later statement of its batch" : "")));
+        }
+    }
+}

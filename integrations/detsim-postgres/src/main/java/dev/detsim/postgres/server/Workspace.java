@@ -1,0 +1,161 @@
+package dev.detsim.postgres.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/** The private directory of this JVM, with the library, the script, the templates and the data directory of each server. */
+public final class Workspace {
+    /** The database that clients use. */
+    public static final String DATABASE = "postgres";
+    /** The superuser. */
+    public static final String USER = "postgres";
+    /** The superuser's password. It protects nothing: the directory's permissions keep other users from the server's socket. */
+    public static final String PASSWORD = "postgres";
+    static final String SOCKET = ".s.PGSQL.5432";
+    /** Linux allows 107 bytes in the path of a socket. The rest is for the names of a data directory and of the socket. */
+    private static final int LONGEST_ROOT = 80;
+    /** PostgreSQL refuses to run as root, so it then runs as this user, which is usually called nobody. */
+    private static final int UNPRIVILEGED = 65534;
+    /** Deletes the directory once the JVM has ended, in whatever way. It retries while servers are still stopping. */
+    private static final String JANITOR =
+            "read -r _; for _ in 1 2 3 4 5 6 7 8 9 10; do rm -rf \"$0\" && break; sleep 1; done >/dev/null 2>&1";
+    private static @Nullable Workspace instance;
+
+    private final Path root;
+    private final boolean isRoot;
+    private final String token = UUID.randomUUID().toString();
+    private final AtomicInteger directories = new AtomicInteger();
+    private final Process janitor;
+    private final Installation installation;
+
+    private Workspace(Installations.Source source) throws IOException, InterruptedException {
+        root = Files.createTempDirectory("detsim-pg").toAbsolutePath();
+        janitor = startJanitor(root);
+        try {
+            if (root.toString().getBytes(UTF_8).length > LONGEST_ROOT || root.toString().matches(".*[ :].*")) {
+                throw new ServerException(
+                        "the temporary directory [" + root.getParent() + "] does not suit PostgreSQL: expected at most"
+                                + " 50 characters, without spaces or colons. Set java.io.tmpdir to another directory");
+            }
+            isRoot = Files.getAttribute(root, "unix:uid").equals(0);
+            installation = source.install(root);
+            copy(libraryName(), library());
+            copy("server.sh", script());
+            initialize();
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            janitor.getOutputStream().close();
+            janitor.waitFor();
+            throw e;
+        }
+    }
+
+    /** Returns the workspace of this JVM. The first call creates it, which takes seconds. */
+    public static synchronized Workspace get() throws IOException, InterruptedException {
+        if (instance == null) {
+            requirePlatform(System.getProperty("os.name"));
+            instance = new Workspace(Installations.ofThisMachine().find());
+        }
+        return instance;
+    }
+
+    static void requirePlatform(String system) throws ServerException {
+        if (!system.equals("Linux")) {
+            throw new ServerException("detsim-postgres does not run on [" + system
+                    + "]: expected Linux. Run the test in a Linux container");
+        }
+        if (Workspace.class.getResource(libraryName()) == null) {
+            throw new ServerException(
+                    "this jar of detsim-postgres has no library for the processor [" + System.getProperty("os.arch")
+                            + "]: build detsim on this machine with mvn -Pinstall");
+        }
+    }
+
+    private static String libraryName() {
+        return "lockstep-" + System.getProperty("os.arch") + ".so";
+    }
+
+    private static Process startJanitor(Path root) throws IOException {
+        try {
+            return new ProcessBuilder("setsid", "sh", "-c", JANITOR, root.toString()).start();
+        } catch (IOException e) {
+            Files.delete(root);
+            throw new ServerException(
+                    "cannot run [setsid], which detsim-postgres needs: install the package util-linux", e);
+        }
+    }
+
+    private static void copy(String resource, Path to) throws IOException {
+        try (InputStream in = Workspace.class.getResourceAsStream(resource)) {
+            Files.copy(in, to);
+        }
+    }
+
+    /** MD5 is the one method whose stored password has no random salt, so that a login is the same in every JVM. */
+    private void initialize() throws IOException, InterruptedException {
+        Files.writeString(root.resolve("password"), PASSWORD);
+        Files.writeString(root.resolve("detsim-token"), token);
+        if (isRoot) {
+            run(new ProcessBuilder("chown", "-R", UNPRIVILEGED + ":" + UNPRIVILEGED, root.toString())
+                    .redirectErrorStream(true).start());
+        }
+        run(start(List.of(installation.program("initdb"), "--pgdata=" + emptyTemplate(), "--username=" + USER,
+                "--pwfile=password",
+                "--auth=md5", "--encoding=UTF8", "--locale=C", "--wal-segsize=1", "--no-sync", "--no-instructions")));
+        run(start(List.of("mv", "detsim-token", emptyTemplate().toString())));
+    }
+
+    private void run(Process process) throws IOException, InterruptedException {
+        String output = Installation.output(process);
+        if (process.exitValue() != 0) {
+            throw new ServerException("cannot create a database with the PostgreSQL in [" + installation.bin() + "]. "
+                    + (isRoot ? "Under root, it runs as user " + UNPRIVILEGED
+                            + ", who must be able to read that directory and java.io.tmpdir. " : "")
+                    + "Fix this problem, or select another server with " + Installations.PROPERTY + ":\n"
+                    + output.strip());
+        }
+    }
+
+    /** Starts a program as the server's user. It gets a session of its own, so that Ctrl-C cannot keep it from cleaning up. */
+    Process start(List<String> program) throws IOException {
+        var command = new ArrayList<>(List.of("setsid"));
+        if (isRoot) {
+            command.addAll(List.of("setpriv", "--reuid=" + UNPRIVILEGED, "--regid=" + UNPRIVILEGED, "--clear-groups"));
+        }
+        command.addAll(program);
+        var builder = new ProcessBuilder(command).directory(root.toFile()).redirectErrorStream(true);
+        builder.environment().keySet().retainAll(List.of("PATH"));
+        builder.environment().put("TZ", "UTC");
+        builder.environment().put("LOCKSTEP_TOKEN", token);
+        return builder.start();
+    }
+
+    /** Returns a data directory with an empty database. */
+    public Path emptyTemplate() {
+        return root.resolve("empty");
+    }
+
+    Path newDirectory() {
+        return root.resolve(Integer.toString(directories.incrementAndGet()));
+    }
+
+    Path script() {
+        return root.resolve("server.sh");
+    }
+
+    Path library() {
+        return root.resolve("lockstep.so");
+    }
+
+    Installation installation() {
+        return installation;
+    }
+}

@@ -1,0 +1,2 @@
+create index on orders using gin (body);
+insert into orders (body) values ('{}');
