@@ -74,6 +74,7 @@ REPLACES pid_t waitpid(pid_t which, int *status, int options) {
 /* A negative ID stands for the process group of a backend. */
 REPLACES int kill(pid_t pid, int signal) {
     int index = abs(pid) - FIRST_ID;
+    if (backend_id && signal == SIGHUP) fail("pg_reload_conf is not supported. Change settings with SET or ALTER DATABASE instead");
     if (index <= 0) return REAL(kill)(pid, signal);
     pid_t real = index < MOST_BACKENDS && !backends[index].has_exited ? backends[index].real_pid : 0;
     if (!real) return errno = ESRCH, -1;

@@ -13,12 +13,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Selects the few events that fit on a console. Each event gets a rank, and the lowest ranks are shown: first faults and racing accesses,
+ * Selects the few events that fit on a console. Each event gets a rank, and the lowest ranks are shown: first an integration's highlight, faults and racing accesses,
  * then failed network calls and warnings, then the sends of a value that the failure names, and the events nearest to all those and to the failure. Noise gets no rank.
  */
 final class KeyEvents {
+    private static final int HIGHLIGHTED = -1;
     private static final int ESSENTIAL = 0;
     private static final int IMPORTANT = 1;
     private static final int CONTEXT = 2;
@@ -57,7 +59,10 @@ final class KeyEvents {
     }
 
     private void rankAll() {
-        var disturbances = last(TraceEvent::isDisturbance, 2 * MOST_ALIKE);
+        // In a run that could not be shrunk, hundreds of delays would push out the faults.
+        var disturbances = Stream.concat(last(TraceEvent::isDisturbance, 2 * MOST_ALIKE).stream(),
+                last(event -> event.isDisturbance() && event.kind() != Kind.HOLD_UP, MOST_ALIKE).stream()).distinct()
+                .toList();
         var sends = last(event -> event.payload() instanceof Payload.ValueSent, BEFORE);
         // A call that failed before the value existed is unrelated, such as a poll for a server that is still starting.
         var failedCalls = last(TraceEvent::isFailedCall, MOST_ALIKE).stream()
@@ -71,7 +76,7 @@ final class KeyEvents {
         failedCalls.forEach(i -> rank(i, IMPORTANT));
         last(event -> event.kind() == Kind.WRITE, Integer.MAX_VALUE).forEach(i -> rank(i, IMPORTANT));
         sends.forEach(i -> rank(i, CONTEXT));
-        last(KeyEvents::isHighlighted, 1).forEach(i -> rank(i, ESSENTIAL));
+        last(KeyEvents::isHighlighted, 1).forEach(i -> rank(i, HIGHLIGHTED));
         last(event -> event.kind() == Kind.INTEGRATION, MOST_ALIKE).forEach(i -> rank(i, CONTEXT + 1));
         last(event -> event.kind() == Kind.PROCESS, MOST_ALIKE).forEach(i -> rank(i, CONTEXT));
         int firstFault = disturbances.isEmpty() ? 0 : disturbances.getLast();

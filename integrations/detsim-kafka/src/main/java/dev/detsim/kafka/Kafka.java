@@ -46,7 +46,7 @@ public final class Kafka {
         return new Kafka(List.of(sim.node(name))).launch(sim, Map.of());
     }
 
-    /** Starts brokers on the new nodes {@code prefix1} to {@code prefixN}, and returns when all accept clients. */
+    /** Starts brokers on new nodes, which are named as by {@link Sim#nodes}, and returns when all accept clients. */
     public static Kafka start(Sim sim, String prefix, int brokers) throws InterruptedException {
         return start(sim, prefix, brokers, Map.of());
     }

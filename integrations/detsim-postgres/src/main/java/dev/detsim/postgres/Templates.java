@@ -40,6 +40,7 @@ final class Templates {
         }
     }
 
+    @SuppressWarnings("UnnamedVariable") // this module is compiled for Java 17
     private static synchronized FutureTask<Path> task(Migration migration) {
         Class<?> type = migration.getClass();
         if (Stream.of(type.getDeclaredFields()).anyMatch(field -> !Modifier.isStatic(field.getModifiers()))) {

@@ -34,7 +34,7 @@ class InstallationsTest {
         var usual = List.of(root.resolve("absent"), server("19beta1"), server("17.2"));
         var archive = Archive.onClassPath();
 
-        assertThat(new Installations(server("15.3").getParent().toString(), List.of(root), usual, archive).find()
+        assertThat(new Installations(server("15.3").resolve("..").toString(), List.of(root), usual, archive).find()
                 .version()).isEqualTo("15.3");
         assertThat(new Installations("", List.of(root), usual, archive).find().version()).isEqualTo("16.1");
         assertThat(new Installations("", List.of(), usual, archive).find().version()).isEqualTo("17.2");

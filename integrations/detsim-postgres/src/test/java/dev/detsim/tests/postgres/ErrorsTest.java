@@ -23,6 +23,7 @@ class ErrorsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             create database second | drop database second | such as DROP DATABASE, is not supported. Drop a schema instead
+            select 1 | select pg_reload_conf() | Change settings with SET
             select 1 | copy (select 1) to program 'true' | COPY with PROGRAM
             create extension "uuid-ossp" | select uuid_generate_v1() | Use version 4""")
     void whatCannotBeControlledFailsTheRun(String setUp, String statement, String message) {
@@ -50,7 +51,7 @@ class ErrorsTest {
     void aBackendThatDiesIsReportedWithTheLog() {
         assertThat(failureOf(sim -> {
             var connection = Postgres.start(sim, "db").connect();
-            // The link has the real process ID of the backend that reads it.
+            // This file starts with the real process ID of the backend that reads it.
             long backend =
                     Long.parseLong(run(connection, "select split_part(pg_read_file('/proc/self/stat'), ' ', 1)"));
             Detsim.escape("kill the backend", () -> ProcessHandle.of(backend).orElseThrow().destroyForcibly());

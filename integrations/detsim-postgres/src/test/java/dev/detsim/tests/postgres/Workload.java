@@ -60,7 +60,7 @@ record Workload(Sim sim, Postgres db) {
         apps.forEach(app -> app.main(() -> {
             var pool = Sql.pool(db, 2);
             for (int i = 0; i < 3; i++) {
-                Sql.inBackground(() -> forever(pool, work, apps.indexOf(app)));
+                new Thread(() -> forever(pool, work, apps.indexOf(app))).start();
             }
         }).start());
         sim.faults(faults, Stream.concat(apps.stream(), Stream.of(db.node())).toList());
@@ -70,14 +70,18 @@ record Workload(Sim sim, Postgres db) {
         sim.eventually("a running server", Duration.ofMinutes(1), this::answers);
     }
 
-    private int forever(DataSource pool, Work work, int client) throws InterruptedException {
+    private void forever(DataSource pool, Work work, int client) {
         for (int round = 0;; round++) {
-            Thread.sleep(ThreadLocalRandom.current().nextInt(100));
-            try (var connection = pool.getConnection()) {
-                work.run(connection, client, round);
-                sim.count("succeeded", 1);
+            try {
+                Thread.sleep(ThreadLocalRandom.current().nextInt(100));
+                try (var connection = pool.getConnection()) {
+                    work.run(connection, client, round);
+                    sim.count("succeeded", 1);
+                }
             } catch (SQLException e) {
                 sim.count("failed with " + e.getSQLState(), 1);
+            } catch (InterruptedException e) {
+                throw new IllegalStateException(e);
             }
         }
     }

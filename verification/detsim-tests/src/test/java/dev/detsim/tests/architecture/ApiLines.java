@@ -25,7 +25,8 @@ final class ApiLines {
     static final String DUTY = "users write ";
     /** What only detsim implements: these may get abstract methods. So may sealed interfaces. */
     private static final Set<Class<?>> IMPLEMENTED_BY_DETSIM =
-            Set.of(Sim.class, Node.class, Network.class, Traffic.class, Names.class, Mailbox.class, Fault.class, Integration.class);
+            Set.of(Sim.class, Node.class, Network.class, Traffic.class, Names.class, Mailbox.class, Fault.class,
+                    Integration.class);
 
     /** Said by the kind of the type. */
     private static final Set<String> METHODS_OF_ALL =

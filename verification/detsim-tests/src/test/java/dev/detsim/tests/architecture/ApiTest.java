@@ -34,7 +34,8 @@ class ApiTest {
 
     @Test
     void nothingPromisedIsGone() {
-        assertThat(promised).filteredOn(fact -> !isDuty(fact) && !today.contains(fact) && !OptionalModules.isMissing(fact))
+        assertThat(promised)
+                .filteredOn(fact -> !isDuty(fact) && !today.contains(fact) && !OptionalModules.isMissing(fact))
                 .as("what users may have written down, and would no longer compile, link or be understood:"
                         + " keep it, deprecated, and let it forward to what is new")
                 .isEmpty();
@@ -107,7 +108,8 @@ class ApiTest {
 
     private static Set<String> today() {
         var classes = Stream.concat(Product.CLASSES.stream().filter(type -> PACKAGES.contains(type.getPackageName()))
-                .<Class<?>>map(JavaClass::reflect), OptionalModules.classes()).filter(ApiTest::isOpen).flatMap(ApiLines::of);
+                .<Class<?>>map(JavaClass::reflect), OptionalModules.classes()).filter(ApiTest::isOpen)
+                .flatMap(ApiLines::of);
         var knobs = Stream.of(Knob.values()).flatMap(knob -> knob.keys().stream())
                 .map(key -> "knob: " + key + " " + Knob.variable(key));
         return Stream.concat(classes, knobs).collect(Collectors.toCollection(TreeSet::new));

@@ -38,9 +38,11 @@ final class OptionalModules {
 
     private static Stream<Class<?>> classes(String name) {
         try (var files = Files.list(output(name).resolve("dev/detsim/" + name))) {
-            var loader = new URLClassLoader(new URL[] {output(name).toUri().toURL()}, OptionalModules.class.getClassLoader());
+            var loader = new URLClassLoader(new URL[] {output(name).toUri().toURL()},
+                    OptionalModules.class.getClassLoader());
             var classes = new ArrayList<Class<?>>();
-            for (String file : files.map(path -> path.getFileName().toString()).filter(each -> each.endsWith(".class")).toList()) {
+            for (String file : files.map(path -> path.getFileName().toString()).filter(each -> each.endsWith(".class"))
+                    .toList()) {
                 classes.add(Class.forName("dev.detsim." + name + "." + file.replace(".class", ""), false, loader));
             }
             return classes.stream();

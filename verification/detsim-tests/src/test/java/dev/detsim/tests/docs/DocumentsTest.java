@@ -39,10 +39,12 @@ class DocumentsTest {
     @ParameterizedTest
     @ValueSource(strings = {"use-real-servers", "spring-boot"})
     void theCodeOfAPageIsThatOfATest(String page) {
-        String tests = Repository.sources().stream().filter(file -> file.toString().matches(".*/(services|example-orders)/.*"))
-                .map(Repository::text).collect(Collectors.joining()).replaceAll("\\s", "");
+        String tests =
+                Repository.sources().stream().filter(file -> file.toString().matches(".*/(services|example-orders)/.*"))
+                        .map(Repository::text).collect(Collectors.joining()).replaceAll("\\s", "");
 
-        assertThat(Pattern.compile("(?s)```java\n(.*?)```").matcher(Repository.text("docs/how-to/" + page + ".md")).results()
+        assertThat(Pattern.compile("(?s)```java\n(.*?)```").matcher(Repository.text("docs/how-to/" + page + ".md"))
+                .results()
                 .map(block -> block.group(1).replaceAll("\\s", ""))).isNotEmpty().allMatch(tests::contains);
     }
 
