@@ -12,7 +12,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -84,9 +86,11 @@ class KafkaTest {
         Kafka kafka = Kafka.start(sim, "kafka");
         send(kafka, VALUES.subList(0, 10));
         sim.faults(Faults.swarm().only(FaultKind.KILL, FaultKind.PARTITION).quorum(0), kafka.nodes());
-        Thread.sleep(2000);
-        sim.heal();
-        send(kafka, VALUES.subList(10, 20));
+        CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS).execute(sim::heal);
+        for (String value : VALUES.subList(10, 20)) {
+            Thread.sleep(200);
+            send(kafka, List.of(value));
+        }
         assertReadsAll(sim, kafka);
     }
 
