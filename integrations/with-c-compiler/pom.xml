@@ -17,7 +17,6 @@
     <license.directory>${project.basedir}/../..</license.directory>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <cc>/usr/bin/cc</cc>
   </properties>
   <build>
     <plugins>
@@ -32,7 +31,7 @@
             <configuration>
               <source>
                 if (project.getModules().isEmpty()) {
-                  log.warn("detsim-postgres is left out: it needs Linux and a C compiler at [${cc}]. Install gcc, or pass -Dcc=PATH");
+                  log.warn("detsim-postgres is left out: it needs Linux and a C compiler. Install one as /usr/bin/cc, or pass -Dcc=PATH");
                 }
               </source>
             </configuration>
@@ -43,7 +42,18 @@
   </build>
   <profiles>
     <profile>
-      <id>c-compiler</id>
+      <id>usual-compiler</id>
+      <activation>
+        <os><name>linux</name></os>
+        <property><name>!cc</name></property>
+        <file><exists>/usr/bin/cc</exists></file>
+      </activation>
+      <modules>
+        <module>../detsim-postgres</module>
+      </modules>
+    </profile>
+    <profile>
+      <id>named-compiler</id>
       <activation>
         <os><name>linux</name></os>
         <file><exists>${cc}</exists></file>
