@@ -107,7 +107,6 @@ final class WorldRun {
         options.printing().file().ifPresent(file -> world.appendOutputTo(Path.of(file)));
         List<Leftover> leftovers = ended ? world.leftovers() : List.of(stuck.running);
         if (leftovers.isEmpty()) {
-            world.releaseReferents();
             NativeMemory.free(world.hooks());
             if (world.drivers.disks() != null) {
                 world.drivers.disks().worldEnded();

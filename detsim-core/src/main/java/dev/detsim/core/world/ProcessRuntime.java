@@ -96,11 +96,6 @@ final class ProcessRuntime extends DetsimRuntime {
         retained.add(referent);
     }
 
-    /** Lets go of the referents after the run. A singleton of the JDK, such as the flight recorder's MBean, can keep the last world reachable. */
-    void release() {
-        retained.clear();
-    }
-
     @Override
     public void exit(int status, boolean runsHooks) {
         SimThread caller = requireNonNull(threads.running());
