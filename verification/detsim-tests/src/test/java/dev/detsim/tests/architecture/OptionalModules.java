@@ -29,7 +29,8 @@ final class OptionalModules {
     }
 
     private static boolean isBuilt(String name) {
-        return Files.isDirectory(output(name).resolve("dev/detsim/" + name));
+        String entryClass = Character.toUpperCase(name.charAt(0)) + name.substring(1) + ".class";
+        return Files.exists(output(name).resolve("dev/detsim/" + name).resolve(entryClass));
     }
 
     private static Path output(String name) {

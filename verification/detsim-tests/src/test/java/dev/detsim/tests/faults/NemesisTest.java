@@ -139,10 +139,10 @@ class NemesisTest {
         });
     }
 
-    /** Whatever the nodes do, the same faults strike. */
+    /** Whatever the nodes do, the same faults strike. Crashes are the exception, because they wait for a node's start-up. */
     @Test
     void planIsAFunctionOfTheSeed() {
-        Faults faults = Faults.swarm().quorum(QUORUM);
+        Faults faults = Faults.swarm().without(FaultKind.KILL, FaultKind.POWER_OFF).quorum(QUORUM);
         List<SortedMap<String, Long>> busy = sweep(10, faults).stream().map(NemesisTest::drawn).toList();
         List<SortedMap<String, Long>> idle = IntStream.range(0, 10).mapToObj(seed -> drawn(passed(seed, sim -> {
             List<Node> nodes = sim.nodes("n", NODES);
