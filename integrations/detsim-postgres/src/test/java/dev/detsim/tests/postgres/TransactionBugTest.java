@@ -35,7 +35,7 @@ class TransactionBugTest {
     void theReportNamesTheStatements(TransactionBug bug, String expected) {
         assertThatThrownBy(() -> SeedSweep.seeds(100).named(bug.name()).run(sim -> bug.simulate(sim, false)))
                 .asString().containsPattern("(?s)" + expected)
-                .containsPattern("Fingerprint: \\S+/postgres:\\S*\\d").contains("Replay verified");
+                .containsPattern("Fingerprint: \\S+/postgres:\\S*\\d").contains("Replay: verified");
     }
 
     @Tag("proof")
