@@ -32,6 +32,8 @@ final class KeyEvents {
     private static final Pattern BANNER = Pattern.compile("(?m)^[^\\p{L}\\p{N}\\n]{8,}$|^\\s*:: .* ::");
     private final List<TraceEvent> events;
     private final List<Integer> candidates;
+    /** The index of the last highlighted event, or -1. No other is shown, because each takes many lines. */
+    private final int highlighted;
     private final Map<Integer, Integer> ranks = new HashMap<>(); // sorted before use
 
     private KeyEvents(List<TraceEvent> events) {
@@ -39,8 +41,7 @@ final class KeyEvents {
         var started = new HashSet<String>();
         boolean isThreadsOnly = events.stream().allMatch(
                 event -> event.kind() == Kind.STEP || event.kind() == Kind.HOLD_UP || event.kind() == Kind.OUTPUT);
-        // Of the highlighted events only the last one is shown, because each takes many lines.
-        int highlighted = IntStream.range(0, events.size()).filter(i -> isHighlighted(events.get(i))).max().orElse(-1);
+        highlighted = IntStream.range(0, events.size()).filter(i -> isHighlighted(events.get(i))).max().orElse(-1);
         candidates = IntStream.range(0, events.size()).filter(i -> i == highlighted || !isHighlighted(events.get(i)))
                 .filter(i -> !isFirstStart(events.get(i), started))
                 .filter(i -> events.get(i).kind() == Kind.STEP ? isThreadsOnly : !isNoise(events.get(i))).boxed()
@@ -51,8 +52,7 @@ final class KeyEvents {
     static List<TraceEvent> select(List<TraceEvent> events, int most) {
         var key = new KeyEvents(events);
         key.rankAll();
-        long extraLines = key.last(KeyEvents::isHighlighted, 1).stream()
-                .mapToLong(i -> events.get(i).detail().lines().count() - 1).sum();
+        long extraLines = key.highlighted < 0 ? 0 : events.get(key.highlighted).detail().lines().count() - 1;
         return key.ranks.keySet().stream()
                 .sorted(Comparator.<Integer>comparingInt(key.ranks::get).thenComparing(Comparator.reverseOrder()))
                 .limit(Math.max(most - extraLines, Math.min(most, MOST_ALIKE))).sorted().map(events::get).toList();
@@ -72,13 +72,18 @@ final class KeyEvents {
         var faults = disturbances.stream().filter(i -> events.get(i).kind() != Kind.HOLD_UP).toList();
         var anchors = faults.isEmpty() ? disturbances : faults;
         disturbances.forEach(i -> rank(i, anchors.contains(i) || accesses.size() > 1 ? ESSENTIAL : CONTEXT + BEFORE));
-        accesses.forEach(i -> rank(i, ESSENTIAL));
+        // If faults alone cause the failure, the accesses are only its symptom.
+        boolean isFaultsOnly = !faults.isEmpty() && faults.size() == disturbances.size();
+        accesses.forEach(i -> rank(i, !isFaultsOnly || i.equals(accesses.getFirst()) ? ESSENTIAL : CONTEXT + BEFORE));
         failedCalls.forEach(i -> rank(i, IMPORTANT));
         last(event -> event.kind() == Kind.WRITE, Integer.MAX_VALUE).forEach(i -> rank(i, IMPORTANT));
         sends.forEach(i -> rank(i, CONTEXT));
-        last(KeyEvents::isHighlighted, 1).forEach(i -> rank(i, HIGHLIGHTED));
+        if (highlighted >= 0) {
+            rank(highlighted, HIGHLIGHTED);
+        }
         last(event -> event.kind() == Kind.INTEGRATION, MOST_ALIKE).forEach(i -> rank(i, CONTEXT + 1));
         last(event -> event.kind() == Kind.PROCESS, MOST_ALIKE).forEach(i -> rank(i, CONTEXT));
+        faults.forEach(this::rankWorkBefore);
         int firstFault = disturbances.isEmpty() ? 0 : disturbances.getLast();
         last(KeyEvents::isWarning, MOST_ALIKE).forEach(i -> rank(i, i > firstFault ? IMPORTANT : CONTEXT + AFTER));
         boolean isRace = !accesses.isEmpty() && faults.isEmpty();
@@ -100,6 +105,12 @@ final class KeyEvents {
         for (int i = Math.max(0, at - BEFORE); i < Math.min(near.size(), at + 1 + BEFORE); i++) {
             rank(near.get(i), rank + Math.abs(i - at));
         }
+    }
+
+    /** Ranks what a real server did last before a fault struck it, which is the work that the fault may have undone. */
+    private void rankWorkBefore(int fault) {
+        candidates.reversed().stream().filter(i -> i < fault && events.get(i).kind() == Kind.INTEGRATION
+                && events.get(i).node().equals(events.get(fault).node())).limit(2).forEach(i -> rank(i, IMPORTANT));
     }
 
     private void rank(int index, int rank) {

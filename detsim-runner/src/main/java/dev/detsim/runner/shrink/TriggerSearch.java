@@ -32,7 +32,7 @@ final class TriggerSearch {
 
     /** Returns a trigger from which no single part can be removed, unless the time has run out. */
     Trigger minimize(Trigger failing) {
-        return shrink(failing.delays().size() > MANY_DELAYS ? withFewDelays(failing) : failing);
+        return shrink(withFewDelays(failing));
     }
 
     private Trigger shrink(Trigger failing) {
@@ -51,7 +51,7 @@ final class TriggerSearch {
      * timing, and hardly any can be removed. Another schedule that fails earlier is then a better start.
      */
     Trigger minimizeCheap(Trigger failing) {
-        var start = failing.delays().size() > MANY_DELAYS ? withFewDelays(failing) : failing;
+        var start = withFewDelays(failing);
         for (int search = 0; search < RESTARTS && start.delays().size() > MANY_DELAYS; search++) {
             int delays = start.delays().size();
             start = isolator.searchAgain(failing.struckBy(List.of()), search * RUNS_PER_RESTART, RUNS_PER_RESTART)
@@ -61,6 +61,9 @@ final class TriggerSearch {
     }
 
     private Trigger withFewDelays(Trigger failing) {
+        if (failing.delays().size() <= MANY_DELAYS) {
+            return failing;
+        }
         var faults = new FaultIsolator(attempts);
         return attempts.failingVariant(failing.delayedBy(List.of()), failing.hasFaults() ? 2 : 1).orElseGet(() -> {
             var fewerFaults = faults.withoutLateFaults(failing);

@@ -11,6 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.CRC32;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The broker's jars, which this module carries as resources so that they stay off the test's class path. They are unpacked into detsim's cache
@@ -20,19 +21,27 @@ final class BrokerJars {
     static final String MAIN = "dev.detsim.kafka.broker.Broker";
     private static final String MAIN_FILE = MAIN.replace('.', '/') + ".class";
     private static final String LOGGING = "simplelogger.properties";
+    private static Path @Nullable [] unpacked;
 
     private BrokerJars() {
     }
 
     static Path[] classPath(Integration world) {
         try {
-            return world.call(() -> unpack(cacheDirectory(System.getenv())));
+            return world.call(BrokerJars::unpackOnce);
         } catch (Exception e) {
             throw new IllegalStateException(
                     "cannot unpack Kafka's jars: " + e
                             + ". Set DETSIM_AGENT_CACHE to a writable directory with 100 MB of free space",
                     e);
         }
+    }
+
+    private static synchronized Path[] unpackOnce() throws IOException {
+        if (unpacked == null) {
+            unpacked = unpack(cacheDirectory(System.getenv()));
+        }
+        return unpacked.clone();
     }
 
     private static Path cacheDirectory(Map<String, String> environment) {

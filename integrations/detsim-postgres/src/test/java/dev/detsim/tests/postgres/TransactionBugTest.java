@@ -24,14 +24,14 @@ class TransactionBugTest {
         Simulator.seed(first.seed()).run(sim -> bug.simulate(sim, true));
     }
 
-    /** The console report of the asynchronous commit shows its fault, but no statement. */
     @Tag("slow")
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
             LOST_UPDATE; (select balance from account where id = 1 -> \\d).*\\1.*update account set balance = \\d.*COMMIT
             WRITE_SKEW; (from doctor where on_call -> \\d).*\\1.*update doctor set on_call = false where id = \\d -> UPDATE 1
             OUTBOX_SENT_TWICE; (from outbox where not done order by id limit 1 -> \\d).*\\1.*insert into sent
-            INSERT_IF_ABSENT; both committed a write.*(insert into member select \\d).*\\1""")
+            INSERT_IF_ABSENT; both committed a write.*(insert into member select \\d).*\\1
+            ASYNCHRONOUS_COMMIT; insert into entry default values -> INSERT 0 1.* db +(is killed|loses power)""")
     void theReportNamesTheStatements(TransactionBug bug, String expected) {
         assertThatThrownBy(() -> SeedSweep.seeds(100).named(bug.name()).run(sim -> bug.simulate(sim, false)))
                 .asString().containsPattern("(?s)" + expected)
