@@ -342,6 +342,7 @@
         <module>verification/suites</module>
         <module>verification/example-spring</module>
         <module>verification/example-lint</module>
+        <module>verification/workloads</module>
         <module>integrations/with-c-compiler</module>
         <module>integrations/detsim-kafka</module>
         <module>verification/services</module>

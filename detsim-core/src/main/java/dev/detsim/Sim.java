@@ -123,6 +123,25 @@ public interface Sim {
     boolean operation(String name, Node.Main what) throws Exception;
 
     /**
+     * Runs {@code episode} this many times, so that a cluster that is slow to start is tried many times in one run:
+     *
+     * <pre>{@code
+     * sim.episodes(10, number -> {
+     *     sim.faults(Faults.swarm(), servers);
+     *     var orders = placeOrders("episode-" + number);
+     *     sim.heal();
+     *     verify(orders);
+     * });
+     * }</pre>
+     *
+     * <p>Each episode has its own fault kinds, delays and random numbers, and ends with {@link #heal}. A failure names its episode. Shrinking
+     * skips earlier episodes, so an episode must not rely on them.
+     *
+     * @throws Exception what an episode throws
+     */
+    void episodes(int count, Episode episode) throws Exception;
+
+    /**
      * Allows threads to end by an uncaught exception of this type or a subtype, on any node. Any other exception that reaches
      * the end of a thread, and for which the program has set no handler, fails the run, which ends there.
      */

@@ -9,6 +9,8 @@ public final class DetsimManagementHooks {
     private static final long MACHINE = 4L << 30;
     private static final int DESCRIPTORS = 64;
     private static final int MOST_DESCRIPTORS = 1 << 20;
+    /** The immutable description of the VM's diagnostic commands; null until it is first requested. */
+    private static volatile Object commands;
 
     private DetsimManagementHooks() {
     }
@@ -122,6 +124,17 @@ public final class DetsimManagementHooks {
     /** After {@code HotSpotDiagnosticMXBean.getVMOption}. */
     public static Object vmOption(Object real) {
         return DetsimMode.inWorld() ? beans().vmOption(real) : real;
+    }
+
+    /** Entry of {@code DiagnosticCommandImpl.getMBeanInfo}. Null lets the JDK's method run. */
+    public static Object cachedCommands(Object bean) {
+        return DetsimMode.inWorld() ? commands : null;
+    }
+
+    /** Result of the same method. */
+    public static Object cacheCommands(Object info) {
+        commands = info;
+        return info;
     }
 
     // notifications: none ever comes, so nobody need be remembered

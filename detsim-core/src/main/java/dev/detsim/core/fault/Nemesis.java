@@ -74,9 +74,9 @@ public final class Nemesis {
         names = targets.stream().map(SimNode::name).toList();
     }
 
-    private Iterator<FaultEvent> drawn(RunPlan run, Faults wishes) {
+    private Iterator<FaultEvent> drawn(RunPlan run, Faults wishes, String stream) {
         Faults allowed = hasFormat3 || wishes.kinds().size() < 2 ? wishes : wishes.without(FaultKind.SILENT_CONNECTION);
-        DrawnFaults drawn = new DrawnFaults(new Draws(run.key(), "faults"), scaled(allowed, run.settings().faultRate()),
+        DrawnFaults drawn = new DrawnFaults(new Draws(run.key(), stream), scaled(allowed, run.settings().faultRate()),
                 names, clock.now(), hasFormat3);
         drawn.impossible().ifPresent(kinds -> log.count(kinds, 1));
         guard = hasFormat3 ? new StartUpGuard() : null;
@@ -107,10 +107,10 @@ public final class Nemesis {
         return coming.stream().filter(e -> e.place().isEmpty()).iterator();
     }
 
-    /** The first fault will strike: one that the plan lists, or else one of the wishes. */
-    public void start(RunPlan run, Faults wishes) {
+    /** The first fault will strike: one that the plan lists, or else one of the wishes, chosen by the named random stream. */
+    public void start(RunPlan run, Faults wishes, String stream) {
         hasFormat3 = run.settings().hasFormat3();
-        plan = run.faults().map(this::listed).orElseGet(() -> drawn(run, wishes));
+        plan = run.faults().map(this::listed).orElseGet(() -> drawn(run, wishes, stream));
         placed.forEach(e -> effects.before(e, () -> {
             drawn(e);
             strike(e);

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 public record PlanSettings(int format, Map<Option, String> options) {
     /** The format that this release writes. */
-    public static final int FORMAT = 3;
+    public static final int FORMAT = 4;
     /** The current format with default options. */
     public static final PlanSettings DEFAULT = new PlanSettings(FORMAT, Map.of());
 
@@ -82,6 +82,11 @@ public record PlanSettings(int format, Map<Option, String> options) {
         return format >= 3;
     }
 
+    /** Returns whether a node's thread that computes alone has few scheduling points, as it does from format 4 on. */
+    public boolean hasSparsePoints() {
+        return format >= 4;
+    }
+
     /** Returns the factor by which randomly chosen faults are more frequent than the test asks for. */
     public double faultRate() {
         return get(Option.FAULTRATE).map(Double::parseDouble).orElse(1.0);
@@ -108,8 +113,8 @@ public record PlanSettings(int format, Map<Option, String> options) {
     /** Returns a copy that has also read a line that begins with {@code format} or {@code option}. */
     PlanSettings read(String line) {
         if (line.startsWith("format")) {
-            return new PlanSettings(Integer.parseInt(PlanReader.match(line, Pattern.compile("format ([123])"),
-                    "format 1, 2 or 3; a plan of a later format needs a later release of detsim").group(1)),
+            return new PlanSettings(Integer.parseInt(PlanReader.match(line, Pattern.compile("format ([1-4])"),
+                    "format 1, 2, 3 or 4; a plan of a later format needs a later release of detsim").group(1)),
                     options);
         }
         String[] words = line.split(" ", 3);

@@ -36,6 +36,11 @@ public record RunPlan(long seed, String test, Duration timeLimit, Optional<List<
                 StartDate.DEFAULT, Optional.empty(), Optional.empty(), PlanSettings.DEFAULT);
     }
 
+    /** Returns the name of the operation that stands for an episode. */
+    public static String episodeName(int number) {
+        return "episode " + number;
+    }
+
     /** The same with another seed. */
     public RunPlan seeded(long seed) {
         return new RunPlan(seed, test, timeLimit, faults, threads, disks, date, processors, operations, settings);

@@ -2,6 +2,7 @@ package dev.detsim.core.run;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.detsim.Episode;
 import dev.detsim.Faults;
 import dev.detsim.Integration;
 import dev.detsim.Network;
@@ -23,11 +24,13 @@ final class WorldSim implements Sim {
     private static final long POLL_MILLIS = 10;
     private final World world;
     private final SimNodes nodes;
+    private final Episodes episodes;
     private @Nullable Nemesis nemesis;
 
     WorldSim(World world) {
         this.world = world;
         nodes = world.nodes;
+        episodes = new Episodes(world, this::heal);
     }
 
     private World here() {
@@ -97,7 +100,7 @@ final class WorldSim implements Sim {
         requireNonNull(faults, "faults [null]: expected, for example, Faults.swarm()");
         Nemesis next = new Nemesis(world.clock, world.choices, world.effects, world.drivers, world.log, nodes,
                 nodes.checked(requireNonNull(targets, "fault targets [null]: expected a list of nodes")));
-        next.start(world.options.plan(), faults);
+        next.start(world.options.plan(), faults, episodes.nextFaultStream());
         nemesis = next;
     }
 
@@ -153,6 +156,12 @@ final class WorldSim implements Sim {
             what.run();
         }
         return runs;
+    }
+
+    @Override
+    public void episodes(int count, Episode episode) throws Exception {
+        here();
+        episodes.run(count, requireNonNull(episode, "episode is [null]: expected the code to run"));
     }
 
     @Override

@@ -33,7 +33,12 @@ public final class AccessRate {
      */
     public int next(long points, long drawn) {
         long mean = grows ? Math.min(rates.accesses(), grown(points)) : rates.accesses();
-        double unit = (drawn >>> 11) * 0x1.0p-53;
+        return exponential(mean, drawn);
+    }
+
+    /** Turns 64 random bits into an exponentially distributed number with this mean. */
+    static int exponential(long mean, long random) {
+        double unit = (random >>> 11) * 0x1.0p-53;
         return (int) (-Math.log(1 - unit) * mean);
     }
 

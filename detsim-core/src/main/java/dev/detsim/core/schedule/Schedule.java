@@ -16,9 +16,10 @@ import dev.detsim.core.random.Draws;
  * @param holdUps  when a thread waits for no reason of its own
  * @param sites    the same, by code site
  * @param busy     how fast time passes for threads that never wait
+ * @param sparse   when a thread has fewer scheduling points
  */
 public record Schedule(Strategy strategy, Pace pace, SwitchRates switches, NodeSpeeds speeds,
-        AccessRate accesses, HoldUpCounter holdUps, SiteDelays sites, BusyThreads busy) {
+        AccessRate accesses, HoldUpCounter holdUps, SiteDelays sites, BusyThreads busy, SparsePoints sparse) {
     /** The schedule of a plan: what it lists, and what its seed draws. */
     public static Schedule of(RunPlan plan) {
         ThreadPlan threads = plan.threads();
@@ -34,7 +35,8 @@ public record Schedule(Strategy strategy, Pace pace, SwitchRates switches, NodeS
         Schedule drawn = new Schedule(new RandomStrategy(switches, draws, new Draws(key, "carriers"), prefersYoung),
                 new DrawnPace(draws, speeds),
                 switches, speeds, new AccessRate(switches, !prefersYoung), holdUps, sites,
-                new BusyThreads(hasFormat3, sites.outlastsTimers()));
+                new BusyThreads(hasFormat3, sites.outlastsTimers()),
+ new SparsePoints(plan.settings().hasSparsePoints(), switches));
         if (threads.isCalm()) {
             CalmStrategy calm = new CalmStrategy(speeds);
             return drawn.by(calm, calm);
@@ -45,6 +47,6 @@ public record Schedule(Strategy strategy, Pace pace, SwitchRates switches, NodeS
 
     /** The same with another strategy and pace. */
     public Schedule by(Strategy other, Pace otherPace) {
-        return new Schedule(other, otherPace, switches, speeds, accesses, holdUps, sites, busy);
+        return new Schedule(other, otherPace, switches, speeds, accesses, holdUps, sites, busy, sparse);
     }
 }

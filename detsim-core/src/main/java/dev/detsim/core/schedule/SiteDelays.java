@@ -40,11 +40,17 @@ public final class SiteDelays {
     private static final long ALLOWANCE = 40_000_000;
     private static final long LONG_ALLOWANCE = 2_000_000_000;
 
-    private final long key;
-    /** The probability p in units of 2<sup>-32</sup>, or 0 if the seed chooses no delays. */
-    private final long threshold;
+    private final long runKey;
+    /** Whether the plan leaves the delays to the seed. */
+    private final boolean mayChoose;
+    private final boolean isVariant;
     private final boolean outlastsTimers;
-    private final Victims victims;
+    /** The key of the current episode's choices. */
+    private long key;
+    /** The probability p in units of 2<sup>-32</sup>, or 0 if the seed chooses no delays in this episode. */
+    private long threshold;
+    private Victims victims = Victims.ALL;
+    private boolean hasSearched;
     private final Map<String, SiteTable> tables = new TreeMap<>();
     private final Map<String, Map<Integer, List<HoldUp>>> listed = new TreeMap<>();
     /** The process of the test body, which has the first thread. */
@@ -57,30 +63,44 @@ public final class SiteDelays {
 
     /** Creates the delays of a plan. A variant of the schedule that leaves the delays to the seed always searches by site. */
     SiteDelays(RunPlan plan, long key, boolean prefersYoung) {
-        this.key = key;
+        runKey = key;
         ThreadPlan threads = plan.threads();
         // Listing the delays or changing the variant must not change the speed of busy threads, so this comes from the seed alone.
         double mode = new Draws(plan.key(), "search by site").unit();
         boolean isAllowed = plan.settings().hasFormat3() && threads.often() != Delays.NONE;
-        boolean searches = isAllowed && (mode < SEEDS && !prefersYoung || threads.variant() > 0);
+        mayChoose = isAllowed && threads.holdUps().isEmpty();
+        isVariant = threads.variant() > 0;
         outlastsTimers = isAllowed && mode < LONG_SEEDS;
-        Draws draws = new Draws(key, "delays by site");
-        victims = Victims.values()[draws.below(Victims.values().length)];
-        threshold = searches && threads.holdUps().isEmpty() ? 1L << 30 - 2 * draws.below(PROBABILITIES) : 0;
+        choose(key, mode < SEEDS && !prefersYoung);
         for (HoldUp delay : threads.holdUps().orElse(List.of())) {
             delay.visit().ifPresent(visit -> list(delay, visit.site()));
         }
     }
 
+    private void choose(long newKey, boolean searches) {
+        key = newKey;
+        Draws draws = new Draws(key, "delays by site");
+        victims = Victims.values()[draws.below(Victims.values().length)];
+        threshold = mayChoose && (searches || isVariant) ? 1L << 30 - 2 * draws.below(PROBABILITIES) : 0;
+        hasSearched |= threshold > 0;
+    }
+
+    /** Makes the choices of an episode, as if it were a run of its own. Each thread then needs a new {@linkplain #visitsOf tracker}. */
+    public void startEpisode(int episode) {
+        long episodeKey = Draws.key(runKey, "episode " + episode);
+        choose(episodeKey, new Draws(episodeKey, "search by site").chance(SEEDS));
+        tables.forEach((node, table) -> table.startEpisode(Draws.key(key, node)));
+    }
+
     private void list(HoldUp delay, int site) {
         SiteTable table = table(delay.who());
-        table.set(table.slot(site, 0), SiteTable.LISTED);
+        table.setListed(table.slot(site, 0));
         listed.computeIfAbsent(delay.who(), _ -> new TreeMap<>()).computeIfAbsent(site, _ -> new ArrayList<>())
                 .add(delay);
     }
 
     private SiteTable table(String node) {
-        return tables.computeIfAbsent(node, _ -> new SiteTable());
+        return tables.computeIfAbsent(node, _ -> new SiteTable(Draws.key(key, node)));
     }
 
     /** Returns whether the plan lists or the seed chooses any delays by site. Otherwise, visits need not be counted. */
@@ -98,9 +118,8 @@ public final class SiteDelays {
         if (test == null) {
             test = thread.process;
         }
-        String node = thread.process.host;
-        SiteVisits visits = new SiteVisits(this, table(node), Draws.key(key, node),
-                victims == Victims.NOT_THE_TEST && thread.number == 0);
+        boolean isSpared = victims == Victims.NOT_THE_TEST && thread.number == 0;
+        SiteVisits visits = new SiteVisits(table(thread.process.host), isSpared ? 0 : threshold);
         // Nodes are spared, because cluster tests often sleep for a moment to let one start.
         visits.outlastsTimers = outlastsTimers && thread.process == test;
         visits.allowance = fullAllowance(visits);
@@ -109,10 +128,6 @@ public final class SiteDelays {
 
     private static long fullAllowance(SiteVisits visits) {
         return visits.outlastsTimers ? LONG_ALLOWANCE : ALLOWANCE;
-    }
-
-    boolean chooses(long visitKey, int number) {
-        return (Draws.mix(visitKey) >>> 32) * number < threshold;
     }
 
     /** Returns the delays that the plan lists for the current visit of a thread on this node. */
@@ -165,10 +180,10 @@ public final class SiteDelays {
 
     /** Returns the instructions that the run has reached and delayed, if the seed has searched by site. */
     public SiteCoverage coverage() {
-        return threshold == 0 ? SiteCoverage.NONE : new SiteCoverage(points(0), points(SiteTable.DELAYED));
+        return hasSearched ? new SiteCoverage(points(false), points(true)) : SiteCoverage.NONE;
     }
 
-    private List<Integer> points(int flags) {
-        return tables.values().stream().flatMapToInt(table -> table.points(flags)).distinct().boxed().toList();
+    private List<Integer> points(boolean onlyDelayed) {
+        return tables.values().stream().flatMapToInt(table -> table.points(onlyDelayed)).distinct().boxed().toList();
     }
 }

@@ -2,79 +2,121 @@ package dev.detsim.core.schedule;
 
 import java.util.stream.IntStream;
 
-/** Counts the visits of one node to each site. It is an open-addressing hash table, because it is used at every access. */
+/**
+ * Counts the visits of one node to each site. It is an open-addressing hash table. A visit touches only one {@code long}, because it happens at
+ * every access, and most of its cost is the cache miss.
+ */
 final class SiteTable {
-    /** The flag of a site at which the plan lists a delay. */
-    static final int LISTED = 1;
-    /** The flag of a site at which a thread was delayed. */
-    static final int DELAYED = 2;
-
-    private static final int SITE = 0;
-    private static final int VISITS = 1;
-    private static final int FLAGS = 2;
-    private static final int POINT = 3;
-    private static final int WIDTH = 4;
-    private static final int USED = 4;
+    // An entry, from its low bits up: 32 bits of the site, two flags, and 30 bits of the visits in this episode.
+    private static final long USED = 1L << 32;
+    private static final long LISTED = 1L << 33;
+    private static final int VISITS = 34;
+    private static final long ONE_VISIT = 1L << VISITS;
     /** The largest number that a plan can name. */
     private static final int MOST_VISITS = 999_999_999;
 
+    /** The key of the node's random choices in this episode. */
+    long key;
     /** The virtual time at which the node's latest delay by site ends. */
     long delayedUntil;
 
-    private int[] slots = new int[64 * WIDTH];
+    private long[] entries = new long[64];
+    /** The instruction that each site belongs to, or 0. */
+    private int[] points = new int[entries.length];
+    private int[] earlierVisits = new int[entries.length];
+    private boolean[] wasDelayed = new boolean[entries.length];
     private int size;
+
+    SiteTable(long key) {
+        this.key = key;
+    }
 
     /** Returns the slot of a site, which is valid until the next call. {@code point} is the instruction that the site belongs to. */
     int slot(int site, int point) {
-        int slot = find(slots, site);
-        return slots[slot + FLAGS] != 0 ? slot : add(site, point);
+        int slot = find(entries, site);
+        return entries[slot] != 0 ? slot : add(site, point);
     }
 
-    private static int find(int[] slots, int site) {
-        int mask = slots.length - WIDTH;
-        int slot = site * WIDTH & mask;
-        while (slots[slot + SITE] != site && slots[slot + FLAGS] != 0) {
-            slot = slot + WIDTH & mask;
+    private static int find(long[] entries, int site) {
+        int mask = entries.length - 1;
+        int slot = site & mask;
+        while ((int) entries[slot] != site && entries[slot] != 0) {
+            slot = (slot + 1) & mask;
         }
         return slot;
     }
 
     private int add(int site, int point) {
-        if (++size * 2 * WIDTH > slots.length) {
-            int[] larger = new int[slots.length * 2];
-            for (int slot = 0; slot < slots.length; slot += WIDTH) {
-                if (slots[slot + FLAGS] != 0) {
-                    System.arraycopy(slots, slot, larger, find(larger, slots[slot + SITE]), WIDTH);
-                }
-            }
-            slots = larger;
+        if (++size * 2 > entries.length) {
+            grow();
         }
-        int slot = find(slots, site);
-        slots[slot + SITE] = site;
-        slots[slot + POINT] = point;
-        slots[slot + FLAGS] = USED;
+        int slot = find(entries, site);
+        entries[slot] = USED | Integer.toUnsignedLong(site);
+        points[slot] = point;
         return slot;
     }
 
-    /** Counts a visit, and returns its number from 1. */
+    private void grow() {
+        long[] oldEntries = entries;
+        int[] oldPoints = points;
+        int[] oldVisits = earlierVisits;
+        boolean[] oldDelayed = wasDelayed;
+        entries = new long[2 * oldEntries.length];
+        points = new int[entries.length];
+        earlierVisits = new int[entries.length];
+        wasDelayed = new boolean[entries.length];
+        for (int from = 0; from < oldEntries.length; from++) {
+            if (oldEntries[from] != 0) {
+                int to = find(entries, (int) oldEntries[from]);
+                entries[to] = oldEntries[from];
+                points[to] = oldPoints[from];
+                earlierVisits[to] = oldVisits[from];
+                wasDelayed[to] = oldDelayed[from];
+            }
+        }
+    }
+
+    /** Counts a visit, and returns its number within the episode, from 1. */
     int visit(int slot) {
-        int number = Math.min(slots[slot + VISITS] + 1, MOST_VISITS);
-        slots[slot + VISITS] = number;
-        return number;
+        long entry = entries[slot];
+        if (entry >>> VISITS < MOST_VISITS) {
+            entry += ONE_VISIT;
+            entries[slot] = entry;
+        }
+        return (int) (entry >>> VISITS);
     }
 
-    boolean has(int slot, int flag) {
-        return (slots[slot + FLAGS] & flag) != 0;
+    /** Turns the number of a visit within the episode into its number within the run. */
+    int inRun(int slot, int visit) {
+        return Math.min(earlierVisits[slot] + visit, MOST_VISITS);
     }
 
-    void set(int slot, int flag) {
-        slots[slot + FLAGS] |= flag;
+    /** Counts from 1 again, and makes the choices by another key. */
+    void startEpisode(long newKey) {
+        key = newKey;
+        delayedUntil = 0;
+        for (int slot = 0; slot < entries.length; slot++) {
+            earlierVisits[slot] = inRun(slot, (int) (entries[slot] >>> VISITS));
+            entries[slot] &= ONE_VISIT - 1;
+        }
     }
 
-    /** Returns the instructions of the sites that have all of these flags. An instruction can occur more than once. */
-    IntStream points(int flags) {
-        return IntStream.range(0, slots.length / WIDTH).map(index -> index * WIDTH)
-                .filter(slot -> slots[slot + POINT] != 0 && (slots[slot + FLAGS] & flags) == flags)
-                .map(slot -> slots[slot + POINT]);
+    /** Returns whether the plan lists a delay at a site. */
+    boolean isListed(int slot) {
+        return (entries[slot] & LISTED) != 0;
+    }
+
+    void setListed(int slot) {
+        entries[slot] |= LISTED;
+    }
+
+    void setDelayed(int slot) {
+        wasDelayed[slot] = true;
+    }
+
+    /** Returns the instructions of all sites, or of the delayed ones. An instruction can occur more than once. */
+    IntStream points(boolean onlyDelayed) {
+        return IntStream.range(0, points.length).filter(slot -> points[slot] != 0 && (wasDelayed[slot] || !onlyDelayed))
+                .map(slot -> points[slot]);
     }
 }

@@ -1,14 +1,14 @@
 package dev.detsim.core.schedule;
 
 import dev.detsim.core.plan.Visit;
+import dev.detsim.core.random.Draws;
 import dev.detsim.core.trace.Point;
 
 /** Follows one thread from site to site, and tells whether the plan or the seed has a delay for its current visit. */
 public final class SiteVisits {
-    private final SiteDelays delays;
     final SiteTable table;
-    private final long nodeKey;
-    private final boolean isSpared;
+    /** The probability that a first visit is delayed, in units of 2<sup>-32</sup>. */
+    private final long threshold;
     private int previous;
     private int point;
     private int site;
@@ -22,11 +22,9 @@ public final class SiteVisits {
     long allowance;
     long allowanceAt;
 
-    SiteVisits(SiteDelays delays, SiteTable table, long nodeKey, boolean isSpared) {
-        this.delays = delays;
+    SiteVisits(SiteTable table, long threshold) {
         this.table = table;
-        this.nodeKey = nodeKey;
-        this.isSpared = isSpared;
+        this.threshold = threshold;
     }
 
     /** Counts a visit to the point before an instruction, and returns whether the thread may be delayed there. */
@@ -48,24 +46,29 @@ public final class SiteVisits {
         point = instruction;
         int slot = table.slot(site, point);
         number = table.visit(slot);
-        isListed = table.has(slot, SiteTable.LISTED);
-        isChosen = !isSpared && delays.chooses(key(), number);
+        isListed = table.isListed(slot);
+        isChosen = (Draws.mix(key()) >>> 32) * number < threshold;
+        return isDue();
+    }
+
+    /** Returns whether the plan or the seed has a delay for the current visit. */
+    public boolean isDue() {
         return isListed || isChosen;
     }
 
     /** Returns the current visit. */
     public Visit current() {
-        return new Visit(site, number);
+        return new Visit(site, table.inRun(table.slot(site, point), number));
     }
 
     /** Notes that the thread is delayed at its current visit. */
     public void delayed() {
-        table.set(table.slot(site, point), SiteTable.DELAYED);
+        table.setDelayed(table.slot(site, point));
     }
 
     /** Returns the key of the random choices for the current visit. They do not depend on any other visit. */
     long key() {
-        return nodeKey + ((long) site << 32 | number);
+        return table.key + ((long) site << 32 | number);
     }
 
     boolean isListed() {

@@ -40,6 +40,8 @@ public class ThreadState {
     /** How many accesses to memory it has made in steps with many of them, since it last waited. */
     long computed;
 
+    /** The number of accesses that it has been granted since it last waited. */
+    long accessesSinceWait;
     /** How many accesses it has made while the test slept, since it last waited. */
     long spun;
     /** How often it was preempted since it last waited or woke another thread. */
@@ -67,6 +69,11 @@ public class ThreadState {
      */
     public long position() {
         return points;
+    }
+
+    /** Counts accesses that it has been granted. */
+    public final void granted(int accesses) {
+        accessesSinceWait += accesses;
     }
 
     /** It has come to a point that is no access. */
@@ -183,6 +190,7 @@ public class ThreadState {
     /** It goes on after it has waited: what it did before was no loop. */
     final void hasWaited() {
         spun = 0;
+        accessesSinceWait = 0;
         idleTurns = 0;
         vainCalls = 0;
         computed = 0;

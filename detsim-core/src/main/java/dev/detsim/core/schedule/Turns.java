@@ -299,6 +299,16 @@ public final class Turns {
 
     // a running thread
 
+    /** Returns whether no other thread of a running thread's process could run. */
+    boolean isAloneInProcess(ThreadState running) {
+        for (int i = 0; i < ready.size(); i++) {
+            if (ready.get(i).process == running.process && ready.get(i) != running) {
+                return false;
+            }
+        }
+        return !isAnyFreed();
+    }
+
     /** Whether a thread makes room at a scheduling point. It is there until it {@link ThreadState#goesOn goes on}. */
     public boolean makesRoom(ThreadState running, Point at) {
         if (ready.size() == 0 && !clock.isTimerDue() && !isAnyFreed()) {

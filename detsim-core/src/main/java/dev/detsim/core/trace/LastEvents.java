@@ -27,16 +27,17 @@ public final class LastEvents {
     /** One for each node. */
     private static final class Rings {
         private final Map<String, Ring> all = new LinkedHashMap<>();
-        private String node = "";
-        private @Nullable Ring last;
+        /** A direct-mapped cache, because nodes take turns and a lookup in the map costs as much as the event. */
+        private final @Nullable Ring[] recent = new Ring[16];
 
-        /** Mostly the one that was asked for last. */
         Ring of(String name) {
-            if (last == null || !name.equals(node)) {
-                node = name;
-                last = all.computeIfAbsent(name, _ -> new Ring(name));
+            int slot = name.hashCode() & (recent.length - 1);
+            Ring ring = recent[slot];
+            if (ring == null || !ring.node.equals(name)) {
+                ring = all.computeIfAbsent(name, Ring::new);
+                recent[slot] = ring;
             }
-            return last;
+            return ring;
         }
 
         Stream<Numbered> events() {

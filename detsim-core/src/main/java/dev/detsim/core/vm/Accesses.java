@@ -2,6 +2,8 @@ package dev.detsim.core.vm;
 
 import dev.detsim.core.schedule.AccessRate;
 import dev.detsim.core.schedule.BusyThreads;
+import dev.detsim.core.schedule.Schedule;
+import dev.detsim.core.schedule.SparsePoints;
 import dev.detsim.core.schedule.WaitingLoops;
 import dev.detsim.core.trace.Point;
 import org.jspecify.annotations.Nullable;
@@ -12,14 +14,16 @@ public final class Accesses {
     private final WaitingLoops loops;
     private final AccessRate rate;
     private final BusyThreads busy;
+    private final SparsePoints sparse;
     /** The thread of the test body, which is the first of the world. */
     private @Nullable SimThread test;
 
-    Accesses(Stepper stepper, AccessRate rate, BusyThreads busy) {
+    Accesses(Stepper stepper, Schedule schedule) {
         this.stepper = stepper;
         loops = stepper.turns.loops();
-        this.rate = rate;
-        this.busy = busy;
+        rate = schedule.accesses();
+        busy = schedule.busy();
+        sparse = schedule.sparse();
     }
 
     /** Grants a new thread its first accesses. */
@@ -35,10 +39,32 @@ public final class Accesses {
      * does.
      */
     private void grant(SimThread t) {
-        int next = busy.grant(t.state,
-                rate.next(t.drawn(DetsimRandom.ACCESSES) - t.earlierGrants, t.draw(DetsimRandom.ACCESSES)));
+        long points = t.drawn(DetsimRandom.ACCESSES) - t.earlierGrants;
+        long random = t.draw(DetsimRandom.ACCESSES);
+        t.hasSparsePoints = mayHaveSparsePoints(t);
+        int next = t.hasSparsePoints ? sparse.next(t.state, random) : busy.grant(t.state, rate.next(points, random));
+        t.state.granted(next + 1);
         t.granted += next - t.accesses;
         t.accesses = next;
+    }
+
+    /** The process of the test body is exempt, because most races are tested there and it is usually the only busy one. */
+    private boolean mayHaveSparsePoints(SimThread t) {
+        return sparse.appliesTo(t.state, stepper.turns) && test != null && t.process != test.process;
+    }
+
+    /** Gives a thread its usual points back if it has waited, or is no longer alone in its process. */
+    void review(SimThread t) {
+        if (t.hasSparsePoints && t.makesRoom() && !mayHaveSparsePoints(t)) {
+            grant(t);
+        }
+    }
+
+    private void grantAtPoint(SimThread t) {
+        grant(t);
+        if (t.hasSparsePoints) {
+            stepper.clock.passUpToTimer(t.accesses * SparsePoints.NANOS_PER_ACCESS);
+        }
     }
 
     /** Makes the thread's scheduling points as frequent as those of a new thread. */
@@ -53,7 +79,7 @@ public final class Accesses {
             visit(t, isSeen);
             return;
         }
-        grant(t);
+        grantAtPoint(t);
         if (t.state.isAnyOfProcessDelayed() || test != null && test.sleeps && t.process == test.process) {
             busy.accessedDuringSleep(t.state, site, t.accesses + 1, stepper.clock);
         }
@@ -71,7 +97,7 @@ public final class Accesses {
             visit(t, true);
             return;
         }
-        grant(t);
+        grantAtPoint(t);
         loops.plainAccesses(rate.weight(t.accesses));
         stepper.point(t, Point.ACCESS);
         endIfDead(t);

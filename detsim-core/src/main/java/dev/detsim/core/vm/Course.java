@@ -20,8 +20,11 @@ public interface Course {
     /** A running thread may be delayed at its current site, which is no scheduling point for the strategy. */
     void visits(SimThread t);
 
-    /** A running thread has come to a scheduling point, and may be held up there. */
-    void passes(SimThread t);
+    /** Returns the virtual time from which {@link #passes} must be called at every scheduling point, and not only where a delay is due. */
+    long watchesPointsFrom();
+
+    /** A running thread is at a scheduling point. {@code isDelayDue} tells whether a delay by the number of points is due. */
+    void passes(SimThread t, boolean isDelayDue);
 
     /** A thread from outside of the world has let one of its threads go on. */
     void wokenFromOutside();

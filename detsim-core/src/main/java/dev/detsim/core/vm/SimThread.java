@@ -6,6 +6,7 @@ import dev.detsim.core.random.Draws;
 import dev.detsim.core.schedule.SiteVisits;
 import dev.detsim.core.schedule.ThreadState;
 import dev.detsim.core.time.TimerEntry;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** A simulated thread: the continuation of its virtual thread, with all that a world knows of it. */
@@ -13,7 +14,7 @@ public final class SimThread extends DetsimContinuation {
     /** The process that it belongs to. */
     public final SimProcess process;
     /** The key of its random streams: f(seed, node, incarnation, number in the process). */
-    private final long key;
+    private long key;
     /** What its schedule knows of it. */
     public final ThreadState state;
     private final long[] draws = new long[DetsimRandom.PURPOSES];
@@ -35,6 +36,8 @@ public final class SimThread extends DetsimContinuation {
     long granted;
     /** Number of grants before {@link Accesses#restart}, which do not count towards its age. */
     long earlierGrants;
+    /** Whether its last grant of accesses was a {@linkplain dev.detsim.core.schedule.SparsePoints sparse} one. */
+    boolean hasSparsePoints;
     /** Its visits to sites; null if the run does not count them. */
     public @Nullable SiteVisits visits;
     /** Neighbours in the world's list of live threads. */
@@ -90,6 +93,14 @@ public final class SimThread extends DetsimContinuation {
             return initializer.draw(purpose);
         }
         return Draws.mix(key + (purpose + 3) * 0xD1342543DE82EF95L + ++draws[purpose] * 0x9E3779B97F4A7C15L);
+    }
+
+    /** Replaces its random streams by those of another key. */
+    void restartRandomStreams(long newKey) {
+        key = newKey;
+        Arrays.fill(draws, 0);
+        earlierGrants = 0;
+        DetsimRandom.seed(vehicle(), Draws.mix(key ^ 2));
     }
 
     /** How many numbers it has drawn for a purpose, outside of the JVM's initialisers. */

@@ -1,5 +1,6 @@
 package dev.detsim.core.vm;
 
+import dev.detsim.core.schedule.HoldUpCounter;
 import dev.detsim.core.schedule.Schedule;
 import dev.detsim.core.schedule.Turns;
 import dev.detsim.core.time.Clock;
@@ -32,6 +33,9 @@ public final class Stepper {
     private final Threads threads;
     private Course course;
     private final Inbox inbox = new Inbox();
+    private final HoldUpCounter delays;
+    /** The virtual time from which the course wants to hear of every scheduling point. */
+    private long watchedFrom;
     private final boolean plain;
     private final DeepCarriers deep;
     private final DetsimVirtualThreads kernel = DetsimVirtualThreads.get();
@@ -49,7 +53,8 @@ public final class Stepper {
         this.clock = clock;
         this.plain = plain;
         turns = new Turns(schedule, clock, trace, inbox::hasArrived);
-        accesses = new Accesses(this, schedule.accesses(), schedule.busy());
+        accesses = new Accesses(this, schedule);
+        delays = schedule.holdUps();
         baton = new Baton(this, threads);
         deep = new DeepCarriers(baton, this);
         unwinder = new Unwinder(this, threads);
@@ -58,6 +63,7 @@ public final class Stepper {
     /** Starts the first carrier. Each carrier that gets the baton runs {@code body}, which must call {@link #loop}. */
     public void start(Course course, String carrierName, Consumer<DetsimCarrier> body) {
         this.course = course;
+        watchedFrom = course.watchesPointsFrom();
         baton.start(carrierName, body);
     }
 
@@ -130,6 +136,7 @@ public final class Stepper {
      */
     void stepOf(DetsimCarrier me, SimThread t) {
         boolean endsHere = t.pinnedOn == null;
+        accesses.review(t);
         resume(me, t);
         while (t.state.isAtMonitor() && isKeptFromOutside(t) && awaitMonitor(me, t)) {
             resume(me, t);
@@ -240,14 +247,19 @@ public final class Stepper {
                 t.visits.at(at);
             }
         }
-        if (t.makesRoom() && !t.dead) {
-            course.passes(t);
+        if (!t.makesRoom() || t.dead) {
+            return;
         }
-        if (t.makesRoom() && !t.dead && turns.makesRoom(t.state, at)) {
+        boolean isDelayDue = delays.isDue(clock.now());
+        if (isDelayDue || clock.now() >= watchedFrom || t.visits != null && t.visits.isDue()) {
+            course.passes(t, isDelayDue);
+        }
+        if (!t.dead && turns.makesRoom(t.state, at)) {
             makeRoom(t);
             t.state.goesOn();
             mayStop(t);
         }
+        accesses.review(t);
     }
 
     /** Delays the thread if its current visit to a site has a delay. */

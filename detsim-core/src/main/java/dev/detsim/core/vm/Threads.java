@@ -2,8 +2,11 @@ package dev.detsim.core.vm;
 
 import dev.detsim.core.process.Numbers;
 import dev.detsim.core.process.SimProcess;
+import dev.detsim.core.random.Draws;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +22,9 @@ public final class Threads {
     private @Nullable SimThread tail;
     private int next;
     private int live;
+    /** The number of the latest episode, or 0, and the number of threads that each node has started since it began. */
+    private int episode;
+    private final Map<String, Integer> startedInEpisode = new TreeMap<>();
     /** Whether the virtual thread that is being made is the vehicle of a platform thread. */
     private boolean launching;
 
@@ -75,11 +81,26 @@ public final class Threads {
         SimThread t = new SimThread(world, vehicle, target,
                 new SimThread.Identity(next++, process, number, process.numbers().keyOf(number)));
         t.dead = !process.alive();
+        if (episode > 0) {
+            String node = process.host().name();
+            t.restartRandomStreams(episodeKey("new thread " + startedInEpisode.merge(node, 1, Integer::sum) + " of " + node));
+        }
         if (!launching) {
             t.state.runsOn(CarrierPool.of(process, processors));
         }
         link(t);
         return t;
+    }
+
+    /** Gives the live threads, and those that start from now on, random streams that do not depend on earlier episodes. */
+    public void startEpisode(int number) {
+        episode = number;
+        startedInEpisode.clear();
+        forEach(t -> t.restartRandomStreams(episodeKey("thread " + t.state.id())));
+    }
+
+    private long episodeKey(String thread) {
+        return Draws.key(seed, thread + " in episode " + episode);
     }
 
     /** Makes the vehicle of a platform thread and starts it. */

@@ -53,9 +53,14 @@ final class WorldCourse implements Course {
     }
 
     @Override
-    public void passes(SimThread t) {
+    public long watchesPointsFrom() {
+        return heldThreads.watchesAllPoints() ? 0 : livelock.samplesFrom();
+    }
+
+    @Override
+    public void passes(SimThread t, boolean isDelayDue) {
         livelock.sample(t);
-        heldThreads.pass(t);
+        heldThreads.pass(t, isDelayDue);
     }
 
     @Override

@@ -23,7 +23,7 @@ class PlanSettingsTest {
 
         assertThat(old.settings().isFormat1()).isTrue();
         assertThat(PlanText.of(old)).startsWith("seed 3\n");
-        assertThat(PlanText.of(RunPlan.of(3))).startsWith("format 3\nseed 3\n");
+        assertThat(PlanText.of(RunPlan.of(3))).startsWith("format 4\nseed 3\n");
     }
 
     @Test

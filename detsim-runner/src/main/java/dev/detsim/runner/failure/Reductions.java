@@ -60,8 +60,10 @@ final class Reductions {
             return Optional.empty();
         }
         trial.around().console().err().println(REDUCES.formatted(subject.spoken(), failed.seed()));
-        return new Reducer((less, recording) -> runner.run(subject,
-                recording.map(options::recorded).orElse(options).planned(less)), Failure::symptom, isOver)
-                .of(failed, plan);
+        var reducer = new Reducer((less, recording) -> runner.run(subject,
+                recording.map(options::recorded).orElse(options).planned(less)), Failure::symptom, isOver);
+        return new EpisodeSkipper(options, shorter -> runner.run(subject, shorter), isOver).skipEarlier(failed, plan)
+                .flatMap(shorter -> reducer.of(shorter.run(), shorter.plan())).map(found -> found.shrunkFrom(plan))
+                .or(() -> reducer.of(failed, plan));
     }
 }

@@ -57,7 +57,7 @@ public record Conditions(String name, List<String> arguments, Use use, Overrides
 
     private static final int MANY = Integer.MAX_VALUE;
     private static final int INTERPRETED = 12;
-    static final Pattern COLLECTOR = Pattern.compile("-XX:[+-]Use\\w*GC");
+    private static final Pattern COLLECTOR = Pattern.compile("-XX:[+-]Use\\w*GC");
     private static final Pattern COMPILER =
             Pattern.compile("-Xint|-Xcomp|-Xmixed|-XX:TieredStopAtLevel=.*|-XX:[+-]TieredCompilation");
 

@@ -2,6 +2,7 @@ package dev.detsim.runner.jvm;
 
 import dev.detsim.core.run.EarlyClasses;
 import dev.detsim.runner.launch.JvmArguments;
+import dev.detsim.runner.launch.JvmTuning;
 import dev.detsim.runner.option.Knob;
 import java.io.File;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ final class JvmCommand {
     /** All but the launcher itself. */
     static List<String> arguments(ThisJvm jvm, Conditions conditions, Class<?> main, String argument) {
         var command = new ArrayList<>(kept(jvm, conditions));
+        command.addAll(JvmTuning.options(String.join(" ", command), false));
         command.addAll(PRINTS);
         command.addAll(List.of("-cp", String.join(File.pathSeparator, jvm.classPath())));
         command.addAll(JvmArguments.mainClass(main));
@@ -40,8 +42,7 @@ final class JvmCommand {
         var properties = handedOn(jvm.properties()).stream()
                 .filter(name -> !JvmArguments.describesJdk(name) && !Knob.isMeantBy(name))
                 .map(name -> "-D" + name + "=" + jvm.properties().getProperty(name)).filter(one -> !kept.contains(one));
-        var collector = kept.stream().anyMatch(Conditions.COLLECTOR.asMatchPredicate()) ? Stream.<String>empty()
-                : Stream.of("-XX:+UseSerialGC");
+        var collector = JvmTuning.options(String.join(" ", kept), true).stream();
         return Stream.of(kept.stream(), collector, properties, settings.stream().map("-D"::concat),
                 Stream.of("-cp", String.join(File.pathSeparator, jvm.lastingClassPath()))).flatMap(part -> part)
                 .toList();

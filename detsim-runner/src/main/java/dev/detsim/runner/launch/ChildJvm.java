@@ -52,6 +52,8 @@ record ChildJvm(List<String> command) {
         }
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream().filter(JvmArguments::isInherited)
                 .filter(argument -> !OF_THIS_JDK.matcher(argument).matches()).forEach(command::add);
+        command.addAll(JvmTuning.options(String.join(" ", command),
+                JvmTuning.isShort(name -> System.getProperty(name, ""))));
         if (!DetsimAgent.isOnCommandLine()) {
             command.add("-javaagent:" + agent());
         }

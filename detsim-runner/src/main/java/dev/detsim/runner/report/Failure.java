@@ -1,6 +1,7 @@
 package dev.detsim.runner.report;
 
 import dev.detsim.RunResult;
+import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Recording;
 import dev.detsim.core.trace.TraceEvent;
@@ -147,7 +148,8 @@ public record Failure(Subject test, RunResult first, Again again, List<RunResult
     }
 
     static String verb(RunResult result) {
-        return LostSeed.is(result) ? "was lost" : "failed";
+        Long episode = result.counters().get(CounterNames.UNFINISHED_EPISODE);
+        return LostSeed.is(result) ? "was lost" : episode == null ? "failed" : "failed in episode " + episode;
     }
 
     /** What failed, in one line: the first of a message, and those after it as far as they belong to one sentence. */

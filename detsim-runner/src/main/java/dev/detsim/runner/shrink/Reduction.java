@@ -1,6 +1,8 @@
 package dev.detsim.runner.shrink;
 
 import dev.detsim.RunResult;
+import dev.detsim.core.plan.PlanText;
+import dev.detsim.core.trace.Disturbance;
 import dev.detsim.core.trace.TraceEvent;
 import java.util.List;
 
@@ -25,6 +27,13 @@ public record Reduction(int all, int needed, int switches, int allOperations, Li
     /** Whether it takes less than the whole run had. */
     public boolean isLess() {
         return needed < all || switches > 0 || operations.size() < allOperations;
+    }
+
+    /** Returns a copy that counts the faults, delays and operations of a larger plan, from which shrinking began. */
+    public Reduction shrunkFrom(String originalPlan) {
+        var parts = Part.allOf(PlanText.parseWithFirstTurns(originalPlan));
+        return new Reduction(Math.max(all, (int) Part.injected(parts, Disturbance.class).count()), needed, switches,
+                Part.operations(parts).size(), operations, faults, holdUps, run, plan, isDone);
     }
 
     /** The same as one test of the subject saw it. */

@@ -1,7 +1,11 @@
 package dev.detsim.maven;
 
+import dev.detsim.runner.launch.JvmArguments;
+import dev.detsim.runner.launch.JvmTuning;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -15,8 +19,6 @@ final class ArgLine {
     /** Compiled for Java 25: an older JaCoCo prints a stack trace for each. Nobody wants their coverage. */
     private static final String NOT_COVERED = "dev.detsim.*:java.*:javax.*:jdk.*:sun.*:com.sun.*";
 
-    /** For a single seed, which is over before C2 would pay. What the project says comes later, and so counts. */
-    private static final String QUICK = "-XX:TieredStopAtLevel=1";
 
     private ArgLine() {
     }
@@ -27,8 +29,15 @@ final class ArgLine {
                 project.getProperty(found.group(1), user.getProperty(found.group(1), ""))));
         var spared = JACOCO.matcher(late).replaceAll(found -> Matcher.quoteReplacement(spared(found.group(1),
                 Optional.ofNullable(found.group(2)))));
-        var all = spared.contains("detsim-agent") ? spared : ("\"-javaagent:" + agent + "\" " + spared).strip();
-        return user.containsKey("detsim.seed") ? QUICK + " " + all : all;
+        return spared.contains("detsim-agent") ? spared : ("\"-javaagent:" + agent + "\" " + spared).strip();
+    }
+
+    /** Puts a collector and a compiler before these options, unless they or the environment choose one. */
+    static String tuned(String options, Properties user, Map<String, String> environment) {
+        var given = new StringJoiner(" ").add(options);
+        JvmArguments.VARIABLES.forEach(name -> given.add(environment.getOrDefault(name, "")));
+        var tuning = JvmTuning.options(given.toString(), JvmTuning.isShort(name -> user.getProperty(name, "")));
+        return (String.join(" ", tuning) + " " + options).strip();
     }
 
     private static String spared(String jacoco, Optional<String> excludes) {

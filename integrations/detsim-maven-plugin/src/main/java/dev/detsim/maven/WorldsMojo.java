@@ -3,9 +3,12 @@ package dev.detsim.maven;
 import dev.detsim.agent.JdkVersion;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.maven.artifact.Artifact;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.plugin.AbstractMojo;
@@ -114,6 +117,10 @@ abstract class WorldsMojo extends AbstractMojo {
         var own = run.configuration();
         var argLine = ArgLine.of(agent(), text(Dom.value(own, "argLine").orElse("${argLine}")),
                 tested.getProperties(), session.getUserProperties());
+        var environment = new HashMap<>(System.getenv());
+        Optional.ofNullable(own.getChild("environmentVariables")).stream().flatMap(all -> Stream.of(all.getChildren()))
+                .forEach(variable -> environment.put(variable.getName(), String.valueOf(variable.getValue())));
+        argLine = ArgLine.tuned(argLine, session.getUserProperties(), environment);
         if (!text(Dom.value(own, RERUNS).orElse("${" + runner.prefix() + RERUNS + "}")).matches("0?")) {
             getLog().info(
                     "Ignoring " + RERUNS + ": a failing seed is reproducible, so failed tests are not retried");

@@ -2,6 +2,7 @@ package dev.detsim.maven;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +24,12 @@ class ArgLineTest {
     @Test
     void aSingleSeedRunsWithTheQuickCompiler() {
         user.setProperty("detsim.seed", "7");
-        assertThat(line("-Xmx1g")).isEqualTo("-XX:TieredStopAtLevel=1 " + AGENT + " -Xmx1g");
+        assertThat(ArgLine.tuned("-Xmx1g", user, Map.of())).isEqualTo("-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx1g");
+    }
+
+    @Test
+    void aCollectorInTheEnvironmentIsKept() {
+        assertThat(ArgLine.tuned("-Xmx1g", user, Map.of("JAVA_TOOL_OPTIONS", "-XX:+UseZGC"))).doesNotContain("GC");
     }
 
     @Test

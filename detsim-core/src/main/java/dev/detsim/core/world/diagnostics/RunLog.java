@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.time.Clock;
+import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.Ending;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Moment;
@@ -32,6 +33,7 @@ public final class RunLog {
     private final PrintedLines lines;
     private final Map<String, Sum> counters = new LinkedHashMap<>();
     private @Nullable Object lastLogged;
+    private int episode;
     private boolean closed;
 
     /** A counter's value. It is not boxed, because every TCP segment and disk access updates one. */
@@ -95,9 +97,17 @@ public final class RunLog {
         return delta -> sum.value += closed ? 0 : delta;
     }
 
+    /** Notes the number of the episode that is running, or 0 for none. */
+    public void inEpisode(int number) {
+        episode = number;
+    }
+
     Map<String, Long> counters() {
         Map<String, Long> copy = new TreeMap<>();
         counters.forEach((name, sum) -> copy.put(name, sum.value));
+        if (episode > 0) {
+            copy.put(CounterNames.UNFINISHED_EPISODE, (long) episode);
+        }
         return copy;
     }
 

@@ -42,7 +42,7 @@ public final class AimedHoldUps {
 
     /** A thread has come to a scheduling point: which hold-ups strike it there? */
     List<HoldUp> at(SimThread t) {
-        if (ofThreads.isEmpty() && moments.isOver() && unplaced == 0) {
+        if (isOver()) {
             return List.of();
         }
         if (++walks > MOST_WALKS) {
@@ -65,6 +65,11 @@ public final class AimedHoldUps {
             placed.removeAll(due);
         }
         return due;
+    }
+
+    /** Returns whether no delay is left to inject or to name. */
+    boolean isOver() {
+        return ofThreads.isEmpty() && moments.isOver() && unplaced == 0;
     }
 
     private static String node(SimThread t) {

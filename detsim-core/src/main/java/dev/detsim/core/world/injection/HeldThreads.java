@@ -2,6 +2,7 @@ package dev.detsim.core.world.injection;
 
 import dev.detsim.core.plan.HoldUp;
 import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.plan.Visit;
 import dev.detsim.core.process.SimProcess;
 import dev.detsim.core.schedule.HoldUpCounter;
 import dev.detsim.core.schedule.SiteDelays;
@@ -33,8 +34,8 @@ public final class HeldThreads {
     private final boolean isListed;
     private final HoldUpCounter holdUps;
     private final SiteDelays sites;
-    /** Whether visits are counted: for delays by site, or to name the other delays in the plan of the run. */
-    private final boolean countsVisits;
+    /** Whether visits are counted even without delays by site, to name the other delays in the plan of the run. */
+    private final boolean namesDelays;
     private final StackFinder witness;
     private final long placesFrom;
 
@@ -50,7 +51,7 @@ public final class HeldThreads {
         isFormat1 = options.plan().settings().isFormat1();
         holdUps = choices.schedule().holdUps();
         sites = choices.schedule().sites();
-        countsVisits = sites.areAny() || options.planFile().isPresent() && options.plan().settings().hasFormat3();
+        namesDelays = options.planFile().isPresent() && options.plan().settings().hasFormat3();
         isListed = options.plan().threads().holdUps().isPresent();
         witness = new StackFinder(threads);
         placesFrom = options.recording().map(plan -> plan.watch().traced().isPresent() ? 0 : plan.placesFrom())
@@ -59,16 +60,26 @@ public final class HeldThreads {
 
     /** Prepares a new thread. */
     public void created(SimThread t) {
-        if (countsVisits) {
-            t.visits = sites.visitsOf(t.state);
-            t.countsVisits = true;
-        }
+        t.countsVisits = namesDelays || sites.areAny();
+        t.visits = t.countsVisits ? sites.visitsOf(t.state) : null;
     }
 
-    /** The thread has come to a scheduling point, from which it could go on; most do at once. */
-    public void pass(SimThread t) {
+    /** Restarts the choice of delays for a new episode, so that it does not depend on the earlier ones. */
+    public void startEpisode(int episode) {
+        holdUps.restart(clock.now());
+        sites.startEpisode(episode);
+        threads.forEach(this::created);
+    }
+
+    /** Returns whether {@link #pass} must be called even at points where no delay is due. */
+    public boolean watchesAllPoints() {
+        return !aimedHoldUps.isOver();
+    }
+
+    /** Injects the delays of the scheduling point at which a thread is. */
+    public void pass(SimThread t, boolean isDelayDue) {
         List<HoldUp> aimed = aimedHoldUps.at(t);
-        if (holdUps.isDue(clock.now())) {
+        if (isDelayDue) {
             HoldUp due = holdUps.take(clock.now());
             hold(t, isListed ? due : byVisit(t, due));
         }
@@ -81,23 +92,25 @@ public final class HeldThreads {
     /** Injects the delays that the plan lists or the seed chooses for the current visit of a thread. */
     public void visit(SimThread t) {
         SiteVisits visits = t.visits;
-        if (visits == null) {
+        if (visits == null || !visits.isDue()) {
             return;
         }
+        Visit visit = visits.current(); // an episode that starts during a delay resets the counts
         for (HoldUp listed : sites.listedAt(t.process.host().name(), visits)) {
-            holdIfAlive(t, listed);
+            holdIfAlive(t, listed, visits, visit);
         }
         long nanos = sites.chosen(visits, clock, stepper.turns::isAnyReady);
         long next = nanos;
         for (int timers = 0; next > 0; timers++) {
-            holdIfAlive(t, new HoldUp(0, next));
+            holdIfAlive(t, new HoldUp(0, next), visits, visit);
             next = sites.extension(visits, clock, nanos, timers);
         }
     }
 
-    private void holdIfAlive(SimThread t, HoldUp holdUp) {
+    private void holdIfAlive(SimThread t, HoldUp holdUp, SiteVisits visits, Visit visit) {
         if (!t.dead) {
-            hold(t, byVisit(t, holdUp));
+            visits.delayed();
+            hold(t, holdUp.at(t.process.host().name(), visit));
         }
     }
 

@@ -28,6 +28,10 @@ public final class Invariants {
     private boolean isTearingDown;
 
     private record Invariant(String name, int every, BooleanSupplier holds) {
+        /** Avoids the division for the usual periods, because this runs after every step. */
+        boolean isDueAt(long step) {
+            return (Integer.bitCount(every) == 1 ? step & (every - 1) : step % every) == 0;
+        }
     }
 
     public Invariants(Clock clock, Threads threads, Stepper stepper, Processes processes, Outcome outcome) {
@@ -85,7 +89,7 @@ public final class Invariants {
         try {
             for (int i = 0; i < all.size() && violation == null; i++) {
                 Invariant invariant = all.get(i);
-                violation = ignoresPeriods || checked % invariant.every == 0 ? violation(invariant, isTornDown) : null;
+                violation = ignoresPeriods || invariant.isDueAt(checked) ? violation(invariant, isTornDown) : null;
             }
         } finally {
             me.exitWorld();

@@ -34,6 +34,11 @@ public final class Livelock {
         stacks = new StackFinder(threads);
     }
 
+    /** Returns the virtual time before which {@link #sample} does nothing. */
+    public long samplesFrom() {
+        return sampleFrom;
+    }
+
     /** Notes the line of a thread that is at a scheduling point, if that thread is busy and the time limit is near. */
     public void sample(SimThread thread) {
         if (clock.now() > sampleFrom && samples < SAMPLES && BusyThreads.isBusy(thread.state)) {

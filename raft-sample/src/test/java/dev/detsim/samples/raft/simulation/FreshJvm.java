@@ -22,6 +22,16 @@ final class FreshJvm {
 
     /** The same, with directories whose classes replace those of the sample. */
     static List<String> run(List<Path> replacements, String... simulations) throws IOException, InterruptedException {
+        return run(SimulationMain.class, replacements, simulations);
+    }
+
+    /** Runs another main class. */
+    static List<String> run(Class<?> main) throws IOException, InterruptedException {
+        return run(main, List.of());
+    }
+
+    private static List<String> run(Class<?> main, List<Path> replacements, String... simulations)
+            throws IOException, InterruptedException {
         String classPath = replacements.stream().map(directory -> directory + File.pathSeparator)
                 .collect(Collectors.joining("", "", System.getProperty("java.class.path")));
         List<String> command =
@@ -29,7 +39,7 @@ final class FreshJvm {
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream().filter(arg -> arg.startsWith("-javaagent:"))
                 .forEach(command::add);
         command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", classPath,
-                SimulationMain.class.getName()));
+                main.getName()));
         command.addAll(List.of(simulations));
         return output(new ProcessBuilder(command).redirectErrorStream(true));
     }

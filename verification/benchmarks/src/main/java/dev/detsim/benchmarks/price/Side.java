@@ -38,7 +38,10 @@ record Side(String name, List<String> options, List<String> last) {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(options);
         command.add("--add-exports=java.base/jdk.internal.vm=ALL-UNNAMED"); // for the bare switch of threads
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+        if (!options.contains("-cp")) {
+            command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+        }
+        command.add(main.getName());
         command.addAll(List.of(arguments));
         command.addAll(last);
         return command;

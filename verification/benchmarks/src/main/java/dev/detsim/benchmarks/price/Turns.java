@@ -40,14 +40,36 @@ final class Turns implements AutoCloseable {
         return Pairs.of(rounds, sides, side -> turn(jvms.get(side), order));
     }
 
-    /** One turn of all sides at the same moment, to warm up. */
-    void together(long order) throws IOException {
+    /** Runs one turn of all sides at the same time, and returns what each has measured. */
+    List<Measured> together(long order) throws IOException {
+        long begin = System.nanoTime();
         for (Process jvm : jvms) {
             tell(jvm, order);
         }
+        List<Measured> results = new ArrayList<>();
         for (Process jvm : jvms) {
-            answerOf(jvm);
+            List<String> lines = answerOf(jvm);
+            results.add(Measured.of((System.nanoTime() - begin) / 1e9, lines));
         }
+        return results;
+    }
+
+    /** Pins each JVM to a core of its own. The next round gives each one the next core. */
+    void pin(int round) throws IOException, InterruptedException {
+        for (int i = 0; i < jvms.size(); i++) {
+            String core = Integer.toString((i + round) % jvms.size());
+            // This fails if a thread of the JVM ends meanwhile, so it has several attempts.
+            for (int attempt = 1; !taskset(core, jvms.get(i)); attempt++) {
+                if (attempt == 10) {
+                    throw new IOException("taskset cannot pin a JVM to core [" + core + "]: expected cores 0 and 1");
+                }
+            }
+        }
+    }
+
+    private static boolean taskset(String core, Process jvm) throws IOException, InterruptedException {
+        return new ProcessBuilder("taskset", "-a", "-p", "-c", core, Long.toString(jvm.pid())).redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD).start().waitFor() == 0;
     }
 
     private static Measured turn(Process jvm, long order) throws IOException {

@@ -1,0 +1,56 @@
+package dev.detsim.core.run;
+
+import dev.detsim.Episode;
+import dev.detsim.core.plan.RunPlan;
+import dev.detsim.core.trace.CounterNames;
+import dev.detsim.core.world.World;
+
+/** Runs the episodes of a test. Each is an operation, so that a plan can leave it out. */
+final class Episodes {
+    private final World world;
+    private final Runnable heal;
+    /** The number of the latest episode. It continues across calls, so that no two episodes get the same random numbers. */
+    private int latest;
+    private boolean isRunning;
+    private int faultCalls;
+
+    Episodes(World world, Runnable heal) {
+        this.world = world;
+        this.heal = heal;
+    }
+
+    void run(int count, Episode episode) throws Exception {
+        if (count < 1) {
+            throw new IllegalArgumentException("the number of episodes is [" + count + "]: expected 1 or more");
+        }
+        if (isRunning) {
+            throw new IllegalStateException(
+                    "episodes was called during episode [" + latest + "]: episodes cannot be nested. Use a loop instead");
+        }
+        for (int i = 0; i < count; i++) {
+            if (world.choices.does(RunPlan.episodeName(++latest))) {
+                runLatest(episode);
+            }
+        }
+    }
+
+    private void runLatest(Episode episode) throws Exception {
+        isRunning = true;
+        faultCalls = 0;
+        world.log.count(CounterNames.EPISODES, 1);
+        world.log.inEpisode(latest);
+        world.startEpisode(latest);
+        try {
+            episode.run(latest);
+        } finally {
+            isRunning = false;
+        }
+        heal.run();
+        world.log.inEpisode(0);
+    }
+
+    /** Returns the name of the random stream for the next call of {@code Sim.faults}. */
+    String nextFaultStream() {
+        return isRunning ? "faults " + ++faultCalls + " of episode " + latest : "faults";
+    }
+}

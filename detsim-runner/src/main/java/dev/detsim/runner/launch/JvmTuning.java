@@ -1,0 +1,66 @@
+package dev.detsim.runner.launch;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+
+/**
+ * Chooses the collector and the compiler for a JVM that runs simulations, unless the user has. None of these options changes a run. The
+ * measurements are in {@code docs/contributing/benchmarks.md}.
+ */
+public final class JvmTuning {
+    /** With more processors, so many simulations may run at once that a single collector thread would hold them up. */
+    private static final int FEW_PROCESSORS = 4;
+    /** The optimizing compiler pays off after about 60 seeds, and a class often has several tests. */
+    private static final int FEW_SEEDS = 20;
+    /** Arguments that read further options from a file, which may hold anything. */
+    private static final String FILE = "(^|[\\s\"'])@|-XX:(Flags|VMOptionsFile)=";
+    private static final Pattern COLLECTOR = Pattern.compile(FILE + "|-XX:[+-]Use\\w*GC\\b|-XX:\\+AggressiveHeap");
+    private static final Pattern COMPILER = Pattern.compile(FILE + "|-X(int|comp|mixed)|-XX:[+-]?Tiered");
+    private static final Pattern PAGES = Pattern.compile(FILE + "|-XX:[+-]Use\\w*(Large|Huge)Pages");
+
+    private JvmTuning() {
+    }
+
+    /**
+     * Returns the options to add.
+     *
+     * @param given   the JVM's other options, including those from environment variables
+     * @param isShort whether the JVM will run only a few seeds
+     */
+    public static List<String> options(String given, boolean isShort) {
+        var options = new ArrayList<String>();
+        if (!COLLECTOR.matcher(given).find()) {
+            boolean isSerial = isShort || Runtime.getRuntime().availableProcessors() <= FEW_PROCESSORS;
+            options.add(isSerial ? "-XX:+UseSerialGC" : "-XX:+UseParallelGC");
+        }
+        if (isShort && !COMPILER.matcher(given).find()) {
+            options.add("-XX:TieredStopAtLevel=1");
+        }
+        if (!isShort && !PAGES.matcher(given).find() && offersHugePages()) {
+            options.add("-XX:+UseTransparentHugePages");
+        }
+        return options;
+    }
+
+    /** Returns whether these system properties select one seed, or a few seeds of one test class. Unknown properties are empty. */
+    public static boolean isShort(UnaryOperator<String> properties) {
+        String seeds = properties.apply("detsim.seeds").strip();
+        return !properties.apply("detsim.seed").isEmpty() || !properties.apply("detsim.plan").isEmpty()
+                || (seeds.matches("\\d{1,2}") && Integer.parseInt(seeds) <= FEW_SEEDS
+                        && properties.apply("test").matches("[\\w.$]+(#\\w+)?"));
+    }
+
+    /** Where Linux does not offer them on request, the option is needless or makes the JVM print a warning. */
+    private static boolean offersHugePages() {
+        try {
+            return Files.readString(Path.of("/sys/kernel/mm/transparent_hugepage/enabled")).contains("[madvise]");
+        } catch (IOException absent) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package dev.detsim.samples.raft.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.assertj.core.data.Percentage;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Guards against a creeping cost with counts that do not depend on the machine. The JVM runs without escape analysis, so allocation does not depend on
+ * when code is compiled. If a change is worth its cost, as {@code build/compare} measures it, or lowers the cost, update the figures.
+ */
+@Tag("slow")
+class CostTest {
+    private static final Map<String, Long> EXPECTED =
+            Map.of("raft steps", 1L, "raft kilobytes", 2L, "echo steps", 3L, "echo kilobytes", 4L);
+
+    @Test
+    void stepsAndAllocationStayWithinFivePercent() throws Exception {
+        Map<String, Long> counts = FreshJvm.run(CostMain.class).stream()
+                .filter(line -> line.matches("(raft|echo) \\w+ \\d+")).collect(Collectors.toMap(
+                        line -> line.replaceFirst(" \\d+", ""), line -> Long.valueOf(line.replaceAll("\\D", ""))));
+
+        EXPECTED.forEach((name, expected) -> assertThat(counts.get(name)).as(name + " in " + counts)
+                .isCloseTo(expected, Percentage.withPercentage(5)));
+    }
+}

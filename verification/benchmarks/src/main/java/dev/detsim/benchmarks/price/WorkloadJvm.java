@@ -1,0 +1,48 @@
+package dev.detsim.benchmarks.price;
+
+import dev.detsim.Sim;
+import dev.detsim.Simulator;
+import java.lang.reflect.Method;
+import java.time.Duration;
+
+/** Runs a workload under consecutive seeds, and prints the mean CPU time and steps of each batch. It uses only API that old commits have too. */
+final class WorkloadJvm {
+    private final Object workload;
+    private final Method method;
+    private long nextSeed;
+
+    private WorkloadJvm(String name, boolean isSimulated) throws ReflectiveOperationException {
+        String[] parts = name.split("#", 2);
+        Class<?> type = Class.forName(parts[0]);
+        var constructor = type.getDeclaredConstructor();
+        constructor.setAccessible(true);
+        workload = constructor.newInstance();
+        method = isSimulated ? type.getDeclaredMethod(parts[1], Sim.class) : type.getDeclaredMethod(parts[1]);
+        method.setAccessible(true);
+    }
+
+    /** Takes {@code class#method}, and {@code world} or {@code plain}. Each line of input is the number of seeds in a batch. */
+    public static void main(String[] arguments) throws Exception {
+        Turns.answer(new WorkloadJvm(arguments[0], arguments[1].equals("world"))::measure);
+        System.exit(0); // a plain workload may have left threads behind
+    }
+
+    private void measure(long seeds) throws ReflectiveOperationException {
+        double start = Measured.cpu();
+        long steps = 0;
+        for (long i = 0; i < seeds; i++) {
+            steps += run();
+        }
+        Measured.tell("millis", (Measured.cpu() - start) * 1_000 / (double) seeds);
+        Measured.tell("steps", steps / seeds);
+    }
+
+    private long run() throws ReflectiveOperationException {
+        if (method.getParameterCount() == 0) {
+            method.invoke(workload);
+            return 0;
+        }
+        return Simulator.seed(nextSeed++).timeLimit(Duration.ofHours(10)).watchdog(Duration.ofMinutes(2))
+                .run(sim -> method.invoke(workload, sim)).steps();
+    }
+}

@@ -1,0 +1,87 @@
+package dev.detsim.tests.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.detsim.Delays;
+import dev.detsim.Node;
+import dev.detsim.Sim;
+import dev.detsim.Simulator;
+import dev.detsim.core.plan.PlanText;
+import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.run.Worlds;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** A node's thread that computes alone is rarely preempted, but a second thread in its process brings the scheduling points back. */
+class SparsePointsTest {
+    private static final String SCHEDULE = "seed 1\nswitches accesses 2 starts 0 others 1\ndelays none";
+
+    private static void compute(int accesses) {
+        var sum = new AtomicInteger();
+        for (int i = 0; i < accesses; i++) {
+            sum.incrementAndGet();
+        }
+    }
+
+    private static void bootTogether(Sim sim) throws InterruptedException {
+        var booted = new CountDownLatch(3);
+        for (Node node : sim.nodes("n", 3)) {
+            node.main(() -> {
+                compute(100_000);
+                booted.countDown();
+            }).start();
+        }
+        booted.await();
+    }
+
+    @Test
+    void nodesThatBootTogetherTakeFewSteps() {
+        var run = Worlds.run(RunOptions.of(PlanText.parse("format 4\n" + SCHEDULE)), SparsePointsTest::bootTogether);
+
+        assertThat(run.failure()).isEmpty();
+        assertThat(run.steps()).isLessThan(6_000);
+    }
+
+    /** The numbers come from the last release that wrote format 3. */
+    @Test
+    void aPlanOfFormat3KeepsItsRun() {
+        var run = Worlds.run(RunOptions.of(PlanText.parse("format 3\n" + SCHEDULE)), SparsePointsTest::bootTogether);
+
+        assertThat(run.steps() + " " + Long.toHexString(run.hash())).isEqualTo("117553 81e1de2db99731c4");
+    }
+
+    /** Publishes a flag before its value, after a long computation during which the reader is ready to run. */
+    private static void publishLate(boolean isFixed) throws InterruptedException {
+        var isReady = new AtomicBoolean();
+        var value = new AtomicInteger();
+        var reader = Thread.ofPlatform().start(() -> {
+            while (!isReady.get()) {
+                Thread.yield();
+            }
+            assertThat(value).hasValue(1);
+        });
+        compute(20_000);
+        value.set(isFixed ? 1 : 0);
+        isReady.set(true);
+        value.set(1);
+        reader.join();
+    }
+
+    /** Delays are off, so that only preemptions can find the race. */
+    private static long failingSeeds(boolean isFixed, int seeds) {
+        return LongStream.range(0, seeds).filter(seed -> !Simulator.seed(seed).delays(Delays.NONE).result(sim -> {
+            Node node = sim.node("n").main(() -> publishLate(isFixed)).start();
+            sim.eventually("the node's exit", Duration.ofMinutes(1), () -> !node.isRunning());
+        }).passed()).count();
+    }
+
+    @Test
+    void aRaceAfterALongComputationIsFound() {
+        assertThat(failingSeeds(false, 60)).isGreaterThanOrEqualTo(3);
+        assertThat(failingSeeds(true, 10)).isZero();
+    }
+}
