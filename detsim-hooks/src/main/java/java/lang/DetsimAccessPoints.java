@@ -8,6 +8,7 @@ import jdk.internal.vm.annotation.ForceInline;
  * a number of accesses, and the world is asked when they are used up, so that all others cost a subtraction.
  *
  * <p>
+ * Only the test whether any world needs a hook is inlined. Inlining more makes the JIT compiler spend more time than the calls cost.
  * Each hook takes its site: a constant that identifies the instruction, and that is the same in every JVM.
  */
 public final class DetsimAccessPoints {
@@ -35,7 +36,14 @@ public final class DetsimAccessPoints {
     /** Before an access to a field or an array, before a monitor is entered, and before calls of what threads share. */
     @ForceInline
     public static void access(int site) {
-        if (DetsimMode.active != 0 && isDue(site)) {
+        if (DetsimMode.active != 0) {
+            countAccess(site);
+        }
+    }
+
+    @DontInline
+    private static void countAccess(int site) {
+        if (isDue(site)) {
             ask(site, true);
         }
     }
@@ -43,7 +51,14 @@ public final class DetsimAccessPoints {
     /** Before a call on an object that threads may share, such as a {@code Map}: it is a point if the object is made for that. */
     @ForceInline
     public static void call(Object target, int site) {
-        if (DetsimMode.active != 0 && isDue(site)) {
+        if (DetsimMode.active != 0) {
+            countCall(target, site);
+        }
+    }
+
+    @DontInline
+    private static void countCall(Object target, int site) {
+        if (isDue(site)) {
             ask(site, isShared(target));
         }
     }
@@ -143,8 +158,14 @@ public final class DetsimAccessPoints {
     /** The same as {@link #call} in code with plain-memory points, where the object may be a plain one. */
     @ForceInline
     public static void ownCall(Object target, int site) {
-        if (DetsimMode.active != 0 && Thread.currentCarrierThread() instanceof DetsimCarrier c && c.inside != null
-                && c.current != null) {
+        if (DetsimMode.active != 0) {
+            countOwnCall(target, site);
+        }
+    }
+
+    @DontInline
+    private static void countOwnCall(Object target, int site) {
+        if (Thread.currentCarrierThread() instanceof DetsimCarrier c && c.inside != null && c.current != null) {
             boolean isPlain = c.inside.hasPlainPointsAt(site);
             if (isPlain) {
                 c.current.called = target;
@@ -175,6 +196,7 @@ public final class DetsimAccessPoints {
         }
     }
 
+    @ForceInline
     private static boolean isDue(int site) {
         return Thread.currentCarrierThread() instanceof DetsimCarrier c && c.inside != null && c.current != null
                 && c.current.isDue(site);

@@ -24,7 +24,14 @@ public final class DetsimCallPoints {
     /** Called before a call that is a point under every seed. */
     @ForceInline
     public static void shared(int site) {
-        if (DetsimMode.active != 0 && running() != null) {
+        if (DetsimMode.active != 0) {
+            countShared(site);
+        }
+    }
+
+    @DontInline
+    private static void countShared(int site) {
+        if (running() != null) {
             DetsimAccessPoints.access(site);
         }
     }
@@ -33,14 +40,21 @@ public final class DetsimCallPoints {
     @ForceInline
     public static void frequent(int site) {
         if (DetsimMode.active != 0) {
-            countFrequent(running(), site);
+            countFrequent(site);
         }
     }
 
     /** Called before a call that accesses plain memory through its arguments, such as {@code System.arraycopy}. */
     @ForceInline
     public static void plain(int site) {
-        if (DetsimAccessPoints.plainWorlds != 0 && running() != null) {
+        if (DetsimAccessPoints.plainWorlds != 0) {
+            countPlain(site);
+        }
+    }
+
+    @DontInline
+    private static void countPlain(int site) {
+        if (running() != null) {
             DetsimAccessPoints.plain(site);
         }
     }
@@ -117,13 +131,15 @@ public final class DetsimCallPoints {
         if (kind == DetsimObjectKinds.THREAD_SAFE) {
             DetsimAccessPoints.access(site);
         } else if (kind == DetsimObjectKinds.FREQUENT) {
-            countFrequent(thread, site);
+            countFrequent(site);
         }
         return kind;
     }
 
     /** Calls in an initialiser that only the first world runs must not shift the count of later calls. */
-    private static void countFrequent(@Nullable DetsimContinuation thread, int site) {
+    @DontInline
+    private static void countFrequent(int site) {
+        DetsimContinuation thread = running();
         if (thread != null && thread.accesses < UNLIMITED
                 && (thread.world.hasPlainPoints || ++thread.frequentCalls % FREQUENT_CALLS == 0)) {
             DetsimAccessPoints.access(site);
