@@ -12,10 +12,15 @@ public final class DetsimMappedMemory {
     /** Address space, of which only what is touched becomes memory. */
     private static final long LEAST = 1L << 26;
     private static volatile DetsimMappedMemory all;
+    /** The number of mapped files that are shorter than they were. While it is 0, an access needs no check. */
+    static int truncated;
     private final DetsimMappedMemory next;
     private final long address;
     private final long capacity;
     private boolean taken = true;
+    /** The size of the file, rounded up to pages, and the largest that it has had. */
+    private long end;
+    private long largestEnd;
 
     private DetsimMappedMemory(long capacity) {
         this.capacity = capacity;
@@ -39,6 +44,35 @@ public final class DetsimMappedMemory {
     public void release() {
         synchronized (DetsimMappedMemory.class) {
             taken = false;
+            truncated -= end < largestEnd ? 1 : 0;
+            end = 0;
+            largestEnd = 0;
+        }
+    }
+
+    /** Notes the size of the file. */
+    public void resized(long size) {
+        long newEnd = (size + PAGE - 1) & -PAGE;
+        if (newEnd != end) {
+            DetsimMode.enterReal();
+            try {
+                synchronized (DetsimMappedMemory.class) {
+                    truncated += (newEnd < largestEnd ? 1 : 0) - (end < largestEnd ? 1 : 0);
+                    end = newEnd;
+                    largestEnd = Math.max(largestEnd, end);
+                }
+            } finally {
+                DetsimMode.exitReal();
+            }
+        }
+    }
+
+    /** Throws what the JVM makes of a SIGBUS if an address is in a page that was cut off its file. */
+    static void checkNotTruncated(long at) {
+        for (DetsimMappedMemory m = all; m != null; m = m.next) {
+            if (at >= m.address + m.end && at < m.address + Math.min(m.largestEnd, m.capacity)) {
+                throw new InternalError("a fault occurred in an unsafe memory access operation");
+            }
         }
     }
 

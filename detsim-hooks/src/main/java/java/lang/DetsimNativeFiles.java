@@ -22,11 +22,14 @@ public interface DetsimNativeFiles {
     /** {@code fsync(2)}. */
     int sync(int fd);
 
-    /** {@code mmap(2)} of a part that others see: the address. */
-    long map(int fd, boolean writable, long position, long length);
+    /** {@code mmap(2)} of a part: the address. Others do not see the writes to a private one. */
+    long map(int fd, boolean writable, boolean isPrivate, long position, long length);
 
     /** {@code fcntl(2)} with {@code F_SETLK}: takes a record lock. */
     int lock(int fd, long start, long length, boolean shared);
+
+    /** The same with {@code F_SETLKW}, which waits for the lock. */
+    int awaitLock(int fd, long start, long length, boolean shared);
 
     /** The same to give it back. */
     int unlock(int fd, long start, long length);

@@ -10,7 +10,6 @@ final class ConditionFunctions {
     private static final long SECOND = 1_000_000_000;
     private static final int ETIMEDOUT = 110;
     private static final int EAGAIN = 11;
-    private static final int ENOSYS = 38;
     // Numbers of system calls, and what a futex is asked for.
     private static final int SYS_GETTID = 186;
     private static final int SYS_FUTEX = 202;
@@ -18,6 +17,9 @@ final class ConditionFunctions {
     private static final long OPERATION = 0x7f;
     private static final int FUTEX_WAIT = 0;
     private static final int FUTEX_WAKE = 1;
+    private static final int FUTEX_WAIT_BITSET = 9;
+    private static final int FUTEX_WAKE_BITSET = 10;
+    private static final int FUTEX_CLOCK_REALTIME = 0x100;
     // States of a pthread_once_t.
     private static final int NEVER = 0;
     private static final int NOW = 1;
@@ -27,7 +29,7 @@ final class ConditionFunctions {
     }
 
     static int pthreadCondInit(long condition, long attributes) {
-        return 0;
+        return SharedMutexes.includes(condition) ? SystemFunctions.unknown("pthread_cond_init in a mapped file") : 0;
     }
 
     static int pthreadCondDestroy(long condition) {
@@ -50,7 +52,7 @@ final class ConditionFunctions {
         Waiters waiters = NativeProcess.current().waiters;
         Waiters.Waiter waiter = waiters.add(condition);
         MutexFunctions.pthreadMutexUnlock(mutex);
-        long time = U.getLong(until) * SECOND + U.getLong(until + 8);
+        long time = nanos(until);
         boolean woken = waiters.await(condition, waiter, time - TimeFunctions.now(clock));
         MutexFunctions.pthreadMutexLock(mutex);
         return woken ? 0 : ETIMEDOUT;
@@ -80,27 +82,39 @@ final class ConditionFunctions {
     }
 
     /** System calls for which old C libraries have no function. */
-    static long syscall(long number, long first, long second, long third) {
+    static long syscall(long number, long first, long second, long third, long fourth) {
         return switch ((int) number) {
             case SYS_GETTID -> ThreadFunctions.pthreadSelf();
-            case SYS_FUTEX -> futex(first, (int) (second & OPERATION), (int) third);
+            case SYS_FUTEX -> futex(first, (int) second, (int) third, fourth);
             case SYS_CLOCK_GETTIME -> TimeFunctions.clockGettime((int) first, second);
             default -> SystemFunctions.unknown("syscall(" + number + ")");
         };
     }
 
-    private static long futex(long address, int operation, int value) {
-        if (operation == FUTEX_WAKE) {
-            NativeProcess.current().waiters.wake(address, value);
-            return 0;
+    /** Bit sets are taken to match any waiter. That can only cause spurious wakeups, which callers must expect. */
+    private static long futex(long address, int flags, int value, long timeout) {
+        Waiters waiters =
+                SharedMutexes.includes(address) ? SharedMutexes.current().waiters : NativeProcess.current().waiters;
+        int operation = (int) (flags & OPERATION);
+        if (operation == FUTEX_WAKE || operation == FUTEX_WAKE_BITSET) {
+            return waiters.wake(address, value);
         }
-        if (operation != FUTEX_WAIT) {
-            return fail(ENOSYS);
+        if (operation != FUTEX_WAIT && operation != FUTEX_WAIT_BITSET) {
+            return SystemFunctions.unknown("futex operation " + operation);
         }
         if (U.getInt(address) != value) {
             return fail(EAGAIN);
         }
-        NativeProcess.current().waiters.add(address).await();
-        return 0;
+        if (timeout == 0) {
+            waiters.add(address).await();
+            return 0;
+        }
+        long start = operation == FUTEX_WAIT ? 0 : TimeFunctions.now((flags & FUTEX_CLOCK_REALTIME) != 0 ? 0 : 1);
+        return waiters.await(address, waiters.add(address), nanos(timeout) - start) ? 0 : fail(ETIMEDOUT);
+    }
+
+    /** Reads a {@code struct timespec}. Programs use the largest one for "never". */
+    private static long nanos(long timespec) {
+        return Math.min(U.getLong(timespec), Long.MAX_VALUE / SECOND / 2) * SECOND + U.getLong(timespec + 8);
     }
 }

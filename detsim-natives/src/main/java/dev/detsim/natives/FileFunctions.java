@@ -16,14 +16,24 @@ final class FileFunctions {
     private static final int PAGE = 4096;
     private static final int MAP_FAILED = -1;
     private static final int PROT_WRITE = 2;
+    private static final int MAP_PRIVATE = 2;
+    private static final int MAP_FIXED = 0x10;
+    private static final int MAP_ANONYMOUS = 0x20;
+    private static final int MADV_DONTNEED = 4;
+    private static final int O_APPEND = 0x400;
     // Where lseek(2) begins to count.
     private static final int SEEK_SET = 0;
     private static final int SEEK_CUR = 1;
     private static final int SEEK_END = 2;
     // Commands of fcntl(2), and kinds of locks.
+    private static final int F_GETFD = 1;
+    private static final int F_SETFD = 2;
     private static final int F_GETFL = 3;
+    private static final int F_SETFL = 4;
     private static final int F_GETLK = 5;
     private static final int F_SETLK = 6;
+    private static final int F_SETLKW = 7;
+    private static final int F_SET_RW_HINT = 1036;
     private static final short F_RDLCK = 0;
     private static final short F_WRLCK = 1;
     private static final short F_UNLCK = 2;
@@ -120,7 +130,11 @@ final class FileFunctions {
         return fail(ENOTTY);
     }
 
+    /** Advice changes no content, except that Linux drops anonymous memory that is not needed. */
     static int madvise(long address, long length, int advice) {
+        if (advice == MADV_DONTNEED && !DetsimMappedMemory.contains(address)) {
+            U.setMemory(address, length, (byte) 0);
+        }
         return 0;
     }
 
@@ -129,10 +143,13 @@ final class FileFunctions {
     }
 
     static long mmap(long wanted, long length, int protection, int flags, int fd, long position) {
-        if (fd == -1) {
+        if ((flags & MAP_FIXED) != 0) {
+            return SystemFunctions.unknown("mmap with MAP_FIXED");
+        }
+        if ((flags & MAP_ANONYMOUS) != 0) {
             return MemoryFunctions.alignedAlloc(PAGE, length);
         }
-        long address = files().map(fd, (protection & PROT_WRITE) != 0, position, length);
+        long address = files().map(fd, (protection & PROT_WRITE) != 0, (flags & MAP_PRIVATE) != 0, position, length);
         return address < 0 ? fail((int) -address) : address;
     }
 
@@ -146,22 +163,28 @@ final class FileFunctions {
         return MAP_FAILED;
     }
 
-    /** Locks; what else there is to set or to ask for is of no concern to a disk. */
+    /** Locks, and the flags and hints that make no difference to a simulated disk. */
     static int fcntl(int fd, int command, long argument) {
         return switch (command) {
-            case F_SETLK -> lock(fd, argument);
+            case F_SETLK, F_SETLKW -> lock(fd, argument, command == F_SETLKW);
             case F_GETLK -> findLock(fd, argument);
             case F_GETFL -> 2;
-            default -> 0;
+            case F_GETFD, F_SETFD, F_SET_RW_HINT -> 0;
+            case F_SETFL -> (argument & O_APPEND) == 0 ? 0 : SystemFunctions.unknown("fcntl(F_SETFL, O_APPEND)");
+            default -> SystemFunctions.unknown("fcntl(" + command + ")");
         };
     }
 
     /** By a {@code struct flock}: type (2 bytes), whence (2), start (8) and length (8), each where it is aligned. */
-    private static int lock(int fd, long lock) {
+    private static int lock(int fd, long lock, boolean waits) {
+        if (U.getShort(lock + 2) != SEEK_SET) {
+            return SystemFunctions.unknown("fcntl with a lock that is relative to a position");
+        }
         short type = U.getShort(lock);
         long length = lengthOf(lock);
         return (int) result(type == F_UNLCK ? files().unlock(fd, startOf(lock), length)
-                : files().lock(fd, startOf(lock), length, type == F_RDLCK));
+                : waits ? files().awaitLock(fd, startOf(lock), length, type == F_RDLCK)
+                        : files().lock(fd, startOf(lock), length, type == F_RDLCK));
     }
 
     /** Whether another process is in the way: what this one has there is no lock, or it would not ask. */

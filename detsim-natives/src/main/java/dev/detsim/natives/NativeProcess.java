@@ -37,6 +37,8 @@ final class NativeProcess {
         final Map<Integer, Long> specific = new HashMap<>();
         /** Whether it has come to its end, if C code has started it. */
         boolean hasEnded;
+        /** What its function has returned. */
+        long result;
 
         private NativeThread(long id) {
             this.id = id;

@@ -54,9 +54,14 @@ final class PathFunctions {
         return (int) result(paths().fchown(fd, user, group));
     }
 
-    /** Of a lock that is a file, which nobody asks for the time. */
+    /** Takes two {@code struct timeval}, or null for the present. */
     static int utimes(long path, long times) {
-        return 0;
+        return (int) result(paths().utimens(path(path), true, time(times, 0), time(times, 16)));
+    }
+
+    private static long time(long times, int offset) {
+        return times == 0 ? DetsimWorld.current().wallClock()
+                : U.getLong(times + offset) * SECOND + U.getLong(times + offset + 8) * 1_000;
     }
 
     static long readlink(long path, long to, long size) {

@@ -7,6 +7,7 @@ import jdk.internal.misc.Unsafe;
 /** What C code asks about its process, and what a world has not: other threads of C, and more libraries. */
 final class ProcessFunctions {
     private static final int USER = 1000;
+    private static final int EINVAL = 22;
     private static final int ENAMETOOLONG = 36;
     private static final int UTSNAME_TEXT = 65;
     // Names of sysconf(3).
@@ -45,6 +46,15 @@ final class ProcessFunctions {
 
     static int cxaThreadAtexitImpl(long function, long argument, long library) {
         return 0;
+    }
+
+    static int cxaThreadAtexit(long function, long argument, long library) {
+        return cxaThreadAtexitImpl(function, argument, library);
+    }
+
+    /** Fails as on a kernel that does not know the option. */
+    static int prctl(int option) {
+        return fail(EINVAL);
     }
 
     static int gethostname(long to, long size) {

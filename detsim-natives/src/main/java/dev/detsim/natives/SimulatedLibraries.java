@@ -29,6 +29,7 @@ public final class SimulatedLibraries implements DetsimNativeCalls.Libraries {
     static SimulatedLibrary open(byte[] file) {
         synchronized (SimulatedLibraries.class) {
             SimulatedLibrary library = SimulatedLibrary.load(file, new ElfFile(file).isCpp() ? ALL.cpp() : null);
+            library.checkImports();
             library.noteVariables();
             return library;
         }

@@ -54,6 +54,17 @@ final class SimulatedLibrary {
         MemoryFunctions.get(address, first);
     }
 
+    /** Adds a notice to the sweep's summary for each imported function that is not simulated, unless the tested versions import it too. */
+    void checkImports() {
+        file.imports().stream()
+                .filter(each -> each.isFunction() && !each.isOwn() && U.getLong(base + each.place()) != 0)
+                .map(ElfFile.Import::name).filter(SystemFunctions::isUnexpected)
+                .forEach(name -> DetsimClasses.gaps
+                        .add("a native library imports functions that are not simulated: %s. A call"
+                                + " of one fails the run. Use a version of the library that detsim was tested with\n"
+                                + name));
+    }
+
     private void link(ElfFile.Import each) {
         long place = base + each.place();
         long real = U.getLong(place);
@@ -94,7 +105,7 @@ final class SimulatedLibrary {
 
     private static long open(byte[] file) {
         try {
-            Path copy = Files.createTempFile("detsim", ".so");
+            Path copy = Files.createTempFile("detsim", ".so").toRealPath(); // the kernel lists real paths
             try {
                 Files.write(copy, file);
                 if (dlopen(copy.toString()) == 0) {

@@ -4,7 +4,7 @@ import jdk.internal.misc.Unsafe;
 
 /**
  * Streams of the C library ({@code FILE *}), without buffers. Each is a block of memory: a mark, the descriptor, whether its end was
- * reached, and the byte that was put back and 1. What is written to streams of others, as to {@code stderr}, goes nowhere.
+ * reached, the byte that was put back plus 1, and whether an error has occurred. What is written to {@code stdout} and {@code stderr} becomes the node's output.
  */
 final class StreamFunctions {
     private static final Unsafe U = Unsafe.getUnsafe();
@@ -12,6 +12,9 @@ final class StreamFunctions {
     private static final int BYTES = 24;
     private static final int END = 12;
     private static final int BACK = 16;
+    private static final int ERROR = 20;
+    /** Where glibc's own streams have their descriptor. */
+    private static final int REAL_DESCRIPTOR = 112;
     private static final int EOF = -1;
     // Flags of open(2).
     private static final int O_WRONLY = 1;
@@ -44,7 +47,7 @@ final class StreamFunctions {
     }
 
     static int fileno(long stream) {
-        return isOwn(stream) ? U.getInt(stream + 8) : 2;
+        return isOwn(stream) ? U.getInt(stream + 8) : U.getInt(stream + REAL_DESCRIPTOR);
     }
 
     static int fclose(long stream) {
@@ -58,10 +61,15 @@ final class StreamFunctions {
     }
 
     static long fwrite(long from, long size, long count, long stream) {
+        if (!isOwn(stream)) {
+            print(fileno(stream) == 1, MemoryFunctions.bytes(from, (int) (size * count)));
+            return count;
+        }
         long done = 0;
-        while (isOwn(stream) && done < size * count) {
+        while (done < size * count) {
             long n = FileFunctions.write(fileno(stream), from + done, size * count - done);
             if (n < 0) {
+                U.putInt(stream + ERROR, 1);
                 return done / size;
             }
             done += n;
@@ -69,13 +77,23 @@ final class StreamFunctions {
         return count;
     }
 
-    /** Messages for {@code stderr}. */
-    static int fprintf(long stream, long format) {
-        return 0;
+    private static void print(boolean isOut, byte[] bytes) {
+        (isOut ? System.out : System.err).write(bytes, 0, bytes.length);
     }
 
-    static int printf(long format) {
-        return 0;
+    static int fprintf(long stream, long format, long first, long second, long third, long fourth) {
+        long text = TextFunctions.formatted("fprintf", format, first, second, third, fourth);
+        int result = text == 0 || fputs(text, stream) == EOF ? EOF : (int) MemoryFunctions.length(text);
+        MemoryFunctions.free(text);
+        return result;
+    }
+
+    static int printf(long format, long first, long second, long third, long fourth) {
+        long text = TextFunctions.formatted("printf", format, first, second, third, fourth);
+        byte[] bytes = text == 0 ? new byte[0] : MemoryFunctions.bytes(text, (int) MemoryFunctions.length(text));
+        print(true, bytes);
+        MemoryFunctions.free(text);
+        return bytes.length;
     }
 
     static int fputc(int character, long stream) {
@@ -122,6 +140,7 @@ final class StreamFunctions {
         int next = n == 1 ? U.getByte(one) & 0xff : EOF;
         MemoryFunctions.free(one);
         U.putInt(stream + END, n == 0 ? 1 : 0);
+        U.putInt(stream + ERROR, n < 0 ? 1 : ferror(stream));
         return next;
     }
 
@@ -150,11 +169,14 @@ final class StreamFunctions {
     }
 
     static int ferror(long stream) {
-        return 0;
+        return isOwn(stream) ? U.getInt(stream + ERROR) : 0;
     }
 
     static int clearerr(long stream) {
-        U.putInt(stream + END, 0);
+        if (isOwn(stream)) {
+            U.putInt(stream + END, 0);
+            U.putInt(stream + ERROR, 0);
+        }
         return 0;
     }
 }

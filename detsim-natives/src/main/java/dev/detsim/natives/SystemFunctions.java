@@ -7,6 +7,7 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,7 @@ final class SystemFunctions {
     /** Those that depend on their arguments alone, those of C++, whose library is simulated, and what belongs to the loading of one. */
     private static final Pattern REAL =
             Pattern.compile("(a?(cos|sin|tan)h?|atan2|ceil|exp|floor|fmod|log|log10|log2|pow|sqrt"
-                    + "|trunc|ll?round|frexpl|fe[gs]etround|__isnan|mem\\w+|str(?!dup)\\w+|qsort|sig(add|empty|fill)set|__ctype_\\w+|getpagesize|is\\w+|to(low|upp)er"
+                    + "|trunc|ll?round|frexpl|fe[gs]etround|__isnan|mem\\w+|str(?!dup)\\w+|qsort(_r)?|sig(add|empty|fill)set|__ctype_\\w+|getpagesize|is\\w+|to(low|upp)er"
                     + "|wc\\w+|wmem\\w+|mb\\w+|btowc|wctob|\\w*locale|__\\w+_l|nl_langinfo|d?gettext|bind\\w*textdomain\\w*|iconv\\w*"
                     + "|v?sn?printf|sscanf|backtrace\\w*|__tls_get_addr|pthread_mutexattr_\\w+"
                     + "|__stack_chk_fail|__cxa_(?!atexit|thread_atexit)\\w+|__gmon_start__|_Jv_RegisterClasses|_ITM_\\w+|_ZGT\\w+"
@@ -37,6 +38,10 @@ final class SystemFunctions {
             "_ZNSo9_M_insertIPKvEERSoT_", "put_address");
     /** Functions that write texts which others may see. */
     private static final Set<String> FORMATTING = Set.of("snprintf", "vsnprintf");
+    /** Functions that the tested versions of the stores import, but call only for debugging or for features that need real processes. */
+    private static final Pattern RARELY_CALLED =
+            Pattern.compile("__getdelim|_?exit|dup2|execlp|fork|fseek|kill|mkostemp|mlock|mprotect|msync"
+                    + "|pclose|popen|raise|signal|sigwait|statfs|waitpid");
     private static final Unsafe U = Unsafe.getUnsafe();
     private static final Method UNKNOWN = method("unknown");
     private static final Map<String, Long> KNOWN = new HashMap<>();
@@ -66,6 +71,12 @@ final class SystemFunctions {
         return KNOWN.computeIfAbsent(symbol, name -> REAL.matcher(name).matches() ? 0 : make(name));
     }
 
+    /** Returns whether a library may well call this imported function, and would fail then. */
+    static boolean isUnexpected(String symbol) {
+        return !REAL.matcher(symbol).matches() && !RARELY_CALLED.matcher(symbol).matches()
+                && implementation(symbol).isEmpty();
+    }
+
     private static long make(String symbol) {
         return implementation(symbol).map(method -> make(method)).orElseGet(() -> make(UNKNOWN, symbol));
     }
@@ -75,7 +86,7 @@ final class SystemFunctions {
         String name = nameOf(symbol);
         for (Class<?> group : GROUPS) {
             for (Method method : group.getDeclaredMethods()) {
-                if (method.getName().equals(name)) {
+                if (method.getName().equals(name) && !Modifier.isPrivate(method.getModifiers())) {
                     return Optional.of(method);
                 }
             }

@@ -34,7 +34,7 @@ final class ThreadFunctions {
 
     private static void run(NativeProcess process, NativeThread thread, long start, long argument) {
         process.adopt(DetsimCarrier.current().current.number, thread);
-        SimulatedLibraries.call(start, argument, 0, 0);
+        thread.result = SimulatedLibraries.call(start, argument, 0, 0);
         thread.hasEnded = true;
         process.waiters.wake(endOf(thread.id), Integer.MAX_VALUE);
     }
@@ -48,6 +48,9 @@ final class ThreadFunctions {
         NativeProcess process = NativeProcess.current();
         while (!process.byId.get((int) thread - 1).hasEnded) {
             process.waiters.add(endOf(thread)).await();
+        }
+        if (result != 0) {
+            U.putLong(result, process.byId.get((int) thread - 1).result);
         }
         return 0;
     }

@@ -30,9 +30,9 @@ final class TimeFunctions {
         return 0;
     }
 
-    /** The wall clock is 0. */
+    /** The wall clocks are {@code CLOCK_REALTIME} and its coarse form. */
     static long now(int clock) {
-        return clock == 0 ? DetsimWorld.current().wallClock() : DetsimWorld.current().nanoTime();
+        return clock == 0 || clock == 5 ? DetsimWorld.current().wallClock() : DetsimWorld.current().nanoTime();
     }
 
     static long clock() {

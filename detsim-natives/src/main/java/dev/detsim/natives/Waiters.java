@@ -48,10 +48,11 @@ final class Waiters {
         }
     }
 
-    /** Wakes the first ones. */
-    void wake(long address, int most) {
+    /** Wakes the first ones, and returns their number. */
+    int wake(long address, int most) {
         ArrayDeque<Waiter> waiting = all.get(address);
-        for (int i = 0; i < most && waiting != null && !waiting.isEmpty(); i++) {
+        int woken = 0;
+        for (; woken < most && waiting != null && !waiting.isEmpty(); woken++) {
             Waiter first = waiting.remove();
             first.woken = true;
             if (waiting.isEmpty()) {
@@ -59,5 +60,6 @@ final class Waiters {
             }
             LockSupport.unpark(first.thread);
         }
+        return woken;
     }
 }

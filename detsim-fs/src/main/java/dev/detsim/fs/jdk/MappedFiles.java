@@ -71,6 +71,7 @@ final class MappedFiles {
         settle(file.inode());
         disks.looked(file);
         Mapped m = mapped(file, position + length);
+        m.memory.resized(file.inode().size());
         if (protection == WRITABLE) {
             m.file = file;
             m.from = Math.min(m.from, position);
@@ -144,6 +145,7 @@ final class MappedFiles {
     void changed(OpenFile by, long position, long end) {
         Mapped m = files.isEmpty() ? null : of(by.inode());
         if (m != null) {
+            m.memory.resized(by.inode().size());
             long most = Math.min(end, m.memory.capacity());
             copy(m.file, position, Math.max(0, most - position), m.memory, position);
         }

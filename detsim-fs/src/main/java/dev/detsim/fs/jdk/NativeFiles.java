@@ -15,6 +15,7 @@ record NativeFiles(DiskEffects effects, OpenFiles open) implements DetsimNativeF
     // Protections of sun.nio.ch.UnixFileDispatcherImpl.
     private static final int READ_ONLY = 0;
     private static final int WRITABLE = 1;
+    private static final int PRIVATE = 2;
 
     @Override
     public int read(int fd, ByteBuffer to, long position) {
@@ -43,12 +44,12 @@ record NativeFiles(DiskEffects effects, OpenFiles open) implements DetsimNativeF
     }
 
     @Override
-    public long map(int fd, boolean writable, long position, long length) {
+    public long map(int fd, boolean writable, boolean isPrivate, long position, long length) {
         effects.point("map", open.get(fd));
         OpenFile file = open.get(fd);
         try {
             return file == null ? -Errno.EBADF
-                    : open.mapped().map(file, writable ? WRITABLE : READ_ONLY, position, length);
+                    : open.mapped().map(file, !writable ? READ_ONLY : isPrivate ? PRIVATE : WRITABLE, position, length);
         } catch (IOException tooLarge) {
             return -Errno.ENOMEM;
         }
@@ -59,6 +60,17 @@ record NativeFiles(DiskEffects effects, OpenFiles open) implements DetsimNativeF
         effects.point("lock", open.get(fd));
         OpenFile file = open.get(fd);
         return file == null ? -Errno.EBADF : open.tryLock(file, start, length, shared) ? 0 : -Errno.EAGAIN;
+    }
+
+    @Override
+    public int awaitLock(int fd, long start, long length, boolean shared) {
+        int result = lock(fd, start, length, shared);
+        while (result == -Errno.EAGAIN) {
+            OpenFile file = open.get(fd);
+            boolean isDeadlock = file != null && !open.awaitUnlock(file, start, length, shared, false);
+            result = isDeadlock ? -Errno.EDEADLK : lock(fd, start, length, shared);
+        }
+        return result;
     }
 
     @Override

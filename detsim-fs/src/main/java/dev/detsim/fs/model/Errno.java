@@ -36,6 +36,8 @@ public final class Errno {
     public static final int ENOSPC = 28;
     /** Illegal seek. */
     public static final int ESPIPE = 29;
+    /** Resource deadlock avoided. */
+    public static final int EDEADLK = 35;
     /** File name too long. */
     public static final int ENAMETOOLONG = 36;
     /** Directory not empty. */
@@ -73,6 +75,7 @@ public final class Errno {
             case EFBIG -> "File too large";
             case ENOSPC -> "No space left on device";
             case ESPIPE -> "Illegal seek";
+            case EDEADLK -> "Resource deadlock avoided";
             case ENAMETOOLONG -> "File name too long";
             case ENOTEMPTY -> "Directory not empty";
             case ELOOP -> "Too many levels of symbolic links";

@@ -27,6 +27,12 @@ public final class RecordLocks {
         return true;
     }
 
+    /** Returns the other processes whose locks keep this one from being taken. */
+    public List<Object> blockers(Object process, long start, long length, boolean shared) {
+        return held.stream().filter(lock -> lock.process != process && lock.overlaps(start, end(start, length))
+                && !(shared && lock.shared)).map(RecordLock::process).toList();
+    }
+
     /** Gives back what the process holds in the range; parts outside of it stay locked. */
     public void release(Object process, long start, long length) {
         long end = end(start, length);

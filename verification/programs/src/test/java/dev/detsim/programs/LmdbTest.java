@@ -6,9 +6,14 @@ import dev.detsim.RunResult;
 import dev.detsim.SimBody;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.run.Worlds;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.lmdbjava.ByteArrayProxy;
+import org.lmdbjava.DbiFlags;
+import org.lmdbjava.Env;
 import org.lmdbjava.EnvFlags;
 
 /** LMDB's C code, and jffi's that calls it, are a part of the world. */
@@ -39,5 +44,36 @@ class LmdbTest {
     void aSeedIsARun() {
         SimBody body = sim -> new LmdbProgram().run(0);
         assertThat(run(1, body).hash()).isEqualTo(run(1, body).hash()).isNotEqualTo(run(2, body).hash());
+    }
+
+    private static int add(int times) throws Exception {
+        byte[] key = {1};
+        try (var env = Env.create(ByteArrayProxy.PROXY_BA).setMapSize(1 << 20).setMaxDbs(1)
+                .open(Files.createDirectories(Path.of("/db")).toFile())) {
+            var db = env.openDbi("counter", DbiFlags.MDB_CREATE);
+            int value = 0;
+            for (int i = 0; i < times; i++) {
+                try (var txn = env.txnWrite()) {
+                    byte[] old = db.get(txn, key);
+                    value = old == null ? 1 : old[0] + 1;
+                    Thread.sleep(100);
+                    db.put(txn, key, new byte[] {(byte) value});
+                    txn.commit();
+                }
+            }
+            return value;
+        }
+    }
+
+    @Test
+    void twoProcessesOnOneDiskLoseNoUpdate() {
+        assertThat(run(0, sim -> {
+            var first = sim.node("a").main(() -> add(10)).start();
+            Thread.sleep(250);
+            var second = sim.node("b").disk(first).main(() -> add(10)).start();
+            sim.eventually("the end of both", PATIENCE, () -> !first.isRunning() && !second.isRunning());
+
+            assertThat(second.main(() -> Thread.sleep(60_000)).start().call(() -> add(1))).isEqualTo(21);
+        }).failure()).isEmpty();
     }
 }
