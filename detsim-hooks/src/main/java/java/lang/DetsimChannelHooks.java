@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
+import jdk.internal.access.SharedSecrets;
 
 /** The hooks of {@code sun.nio.ch}, the layer under {@code FileChannel}. */
 public final class DetsimChannelHooks {
@@ -16,6 +17,22 @@ public final class DetsimChannelHooks {
 
     private static DetsimChannelCalls calls() {
         return DetsimFileHooks.disks().channels();
+    }
+
+    /** Result of {@code DirectByteBuffer.ix}: the address of an access. */
+    public static long accessed(long address) {
+        if (DetsimMappedMemory.truncated != 0) {
+            DetsimMappedMemory.checkNotTruncated(address);
+        }
+        return address;
+    }
+
+    /** Head of the methods of {@code ByteBuffer} that copy to or from an array. */
+    public static void copying(Object buffer, int index, byte[] array, int offset, int length) {
+        if (DetsimMappedMemory.truncated != 0 && length > 0 && ((ByteBuffer) buffer).isDirect()) {
+            DetsimMappedMemory.checkNotTruncated(
+                    SharedSecrets.getJavaNioAccess().getBufferAddress((ByteBuffer) buffer) + index + length - 1);
+        }
     }
 
     // ---- IOUtil: above the copies into native buffers, which take locks that all worlds of the JVM share

@@ -15,8 +15,11 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +66,9 @@ final class PostOffice {
         if (box != null && box.process.alive()) {
             context.emit(Kind.NETWORK, target.number(),
                     () -> new Payload.Message(false, letter.message.getClass().getSimpleName(), letter.from));
-            box.arrived.add(letter);
+            if (letter.answered == 0 || box.asked.contains(letter.answered)) {
+                box.arrived.add(letter);
+            }
             box.waiting.signalAll();
         }
     }
@@ -76,6 +81,8 @@ final class PostOffice {
     private final class Box implements Mailbox {
         private final Owner process;
         private final List<Mail> arrived = new ArrayList<>();
+        /** The requests for whose answers a thread still waits. Looked up, never iterated. */
+        private final Set<Long> asked = new HashSet<>();
         private final WaitQueue waiting = context.newWaitQueue();
 
         Box(Owner process) {
@@ -101,7 +108,7 @@ final class PostOffice {
         public <T> Mailbox.Letter<T> receive(Class<T> type, Duration patience)
                 throws InterruptedException, TimeoutException {
             return opened(type, inTime(take(letter -> letter.answered == 0 && type.isInstance(letter.message),
-                    context.now() + patience.toNanos()), type, patience));
+                    deadline(patience)), type, patience));
         }
 
         private static <T> Mailbox.Letter<T> opened(Class<T> type, Mail letter) {
@@ -112,9 +119,19 @@ final class PostOffice {
         public <T> T ask(String node, Object request, Class<T> type, Duration patience)
                 throws InterruptedException, TimeoutException {
             long number = ++requests;
-            long deadline = context.now() + patience.toNanos();
-            send(node, request, number, 0);
-            return type.cast(inTime(take(letter -> letter.answered == number, deadline), type, patience).message);
+            long deadline = deadline(patience);
+            asked.add(number);
+            try {
+                send(node, request, number, 0);
+                return type.cast(inTime(take(letter -> letter.answered == number, deadline), type, patience).message);
+            } finally {
+                asked.remove(number);
+                arrived.removeIf(letter -> letter.answered == number);
+            }
+        }
+
+        private long deadline(Duration patience) {
+            return context.now() + Math.min(TimeUnit.NANOSECONDS.convert(patience), Long.MAX_VALUE - context.now());
         }
 
         private static Mail inTime(@Nullable Mail letter, Class<?> type, Duration patience) throws TimeoutException {

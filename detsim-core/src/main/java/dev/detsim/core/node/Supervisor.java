@@ -118,6 +118,7 @@ final class Supervisor {
         note(NodeEvent.STARTED, incarnations == 1 ? "starts" : "restarts (run " + incarnations + ")");
         if (program != null) {
             log.fold(Kind.PROCESS, program.fingerprint());
+            process.fields().write("java/lang/ClassLoader.scl", program); // its system class loader
         }
         mainStatus = 0;
         loader = program;

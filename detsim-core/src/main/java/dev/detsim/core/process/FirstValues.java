@@ -8,12 +8,13 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.logging.LogManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocketFactory;
 import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
 
 /** The first values of the static fields of the JDK in a new process: those of a JVM that was just started. */
 final class FirstValues {
@@ -44,11 +45,11 @@ final class FirstValues {
                     "jdk/internal/net/http/common/SSLFlowDelegate.scount" ->
                 new AtomicInteger(FIRST_NUMBER);
             case "sun/net/www/protocol/http/AuthCacheImpl.caches" -> Collections.synchronizedMap(new WeakHashMap<>());
-            case "javax/net/ssl/SSLContext.defaultContext" -> SSLContext.getInstance("Default");
-            case "javax/net/ssl/SSLSocketFactory$DefaultFactoryHolder.defaultFactory" -> sockets();
-            case "javax/net/ssl/SSLServerSocketFactory$DefaultFactoryHolder.defaultFactory" -> serverSockets();
+            case "javax/net/ssl/SSLContext.defaultContext" -> orNull(() -> SSLContext.getInstance("Default"));
+            case "javax/net/ssl/SSLSocketFactory$DefaultFactoryHolder.defaultFactory" -> orNull(FirstValues::sockets);
+            case "javax/net/ssl/SSLServerSocketFactory$DefaultFactoryHolder.defaultFactory" ->
+                orNull(FirstValues::serverSockets);
             case "java/util/logging/LogManager.manager" -> Jdk.call("java.util.logging.LogManager", "initLogManager");
-            case "java/util/logging/Logging.logManager" -> LogManager.getLogManager();
             case "java/util/logging/Logger.global" -> Jdk.make("java.util.logging.Logger", "global");
             case "sun/nio/ch/SimpleAsynchronousFileChannelImpl$DefaultExecutorHolder.defaultExecutor" ->
                 Executors.newCachedThreadPool(FirstValues::daemon);
@@ -56,6 +57,15 @@ final class FirstValues {
                 Jdk.call("sun.nio.ch.ThreadPool", "createDefault");
             default -> throw new IllegalArgumentException("detsim has no initial value for this field");
         };
+    }
+
+    /** If the field stays null, the JDK tries again itself, and fails as it does on a real JVM. */
+    private static @Nullable Object orNull(Callable<Object> value) throws Exception {
+        try {
+            return value.call();
+        } catch (NoSuchAlgorithmException unusableKeyStore) {
+            return null;
+        }
     }
 
     private static Thread daemon(Runnable task) {

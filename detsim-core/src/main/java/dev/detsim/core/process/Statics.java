@@ -6,11 +6,13 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.logging.LogManager;
 
 /** The static fields of the JDK in one process, each from its first read or write on. */
 final class Statics extends DetsimStaticFields {
     private static final Object NULL = new Object();
     private static final String PROPERTIES = "java/lang/System.props";
+    private static final String MANAGER_OF_LOGGING_BEAN = "java/util/logging/Logging.logManager";
     /** Never iterated. */
     private final Map<String, Object> values = Collections.synchronizedMap(new HashMap<>());
     /** The classes whose initialisers have run again in this process, or run now. */
@@ -38,6 +40,9 @@ final class Statics extends DetsimStaticFields {
 
     @Override
     public Object read(String field, Object real, int begin) {
+        if (field.equals(MANAGER_OF_LOGGING_BEAN)) {
+            return LogManager.getLogManager(); // within make(), this would return the JVM's own
+        }
         Object value = begin == DetsimProcess.INITIAL ? initial(field, real) : values.get(field);
         if (value == null) {
             Object made = make(field, real, begin);

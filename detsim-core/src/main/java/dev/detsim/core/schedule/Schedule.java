@@ -36,7 +36,7 @@ public record Schedule(Strategy strategy, Pace pace, SwitchRates switches, NodeS
                 new DrawnPace(draws, speeds),
                 switches, speeds, new AccessRate(switches, !prefersYoung), holdUps, sites,
                 new BusyThreads(hasFormat3, sites.outlastsTimers()),
- new SparsePoints(plan.settings().hasSparsePoints(), switches));
+                new SparsePoints(plan.settings().hasFormat4(), switches));
         if (threads.isCalm()) {
             CalmStrategy calm = new CalmStrategy(speeds);
             return drawn.by(calm, calm);

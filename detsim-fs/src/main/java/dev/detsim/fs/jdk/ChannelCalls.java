@@ -17,8 +17,6 @@ final class ChannelCalls implements DetsimChannelCalls {
     private static final int LOCKED = 0;
     private static final int INTERRUPTED = 2;
     private static final int EOF = -1;
-    /** After that long a waiter for a lock looks whether its channel is open still, as after a signal. */
-    private static final long LOCK_WAIT = 10_000_000;
     private static final int TYPE = 0170000;
     private static final int CHARACTER_DEVICE = 020000;
     private final HostDisks disks;
@@ -157,7 +155,9 @@ final class ChannelCalls implements DetsimChannelCalls {
         if (!blocking) {
             return NO_LOCK;
         }
-        open.awaitUnlock(LOCK_WAIT);
+        if (!open.awaitUnlock(file(fd), position, size, shared, true)) {
+            throw new IOException(Errno.message(Errno.EDEADLK));
+        }
         OpenFile file = open.get(fd);
         return file != null && open.tryLock(file, position, size, shared) ? LOCKED : INTERRUPTED;
     }

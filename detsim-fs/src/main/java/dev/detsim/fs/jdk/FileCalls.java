@@ -91,6 +91,9 @@ final class FileCalls implements DetsimFileCalls {
 
     @Override
     public boolean create(String path) throws IOException {
+        if (path.isEmpty()) {
+            throw new IOException(Errno.message(Errno.ENOENT));
+        }
         String absolute = new File(path).getAbsolutePath();
         int flags = OpenFlags.O_RDWR | OpenFlags.O_CREAT | OpenFlags.O_EXCL;
         int fd = absolute.equals("/") ? -Errno.EEXIST : open.open(absolute, flags, 0666);

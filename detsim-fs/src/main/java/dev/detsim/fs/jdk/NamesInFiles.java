@@ -24,6 +24,8 @@ record NamesInFiles(HostTree tree, DriverContext world, Host host) implements Ho
     private static final String DIRECTORY = "/etc";
     /** Where Windows has it, below a directory that programs ask the environment for, with letters of any size. */
     private static final String ON_WINDOWS = "/system32/drivers/etc/hosts";
+    /** Nodes see these as directories, so that their paths are the same as on Linux. */
+    private static final List<String> LINKS_ON_MACOS = List.of(DIRECTORY, "/tmp", "/var");
     private static final List<String> NAMES = List.of("hostname", "hosts", "resolv.conf");
 
     /** What such a file says, else null. New hosts come last: bytes that were read before stay where they were. */
@@ -45,7 +47,8 @@ record NamesInFiles(HostTree tree, DriverContext world, Host host) implements Ho
     @Override
     public @Nullable HostEntry look(String path) {
         byte[] own = bytes(path);
-        return own == null ? tree.look(path) : new HostEntry.HostFile(own.length, false);
+        HostEntry entry = own == null ? tree.look(path) : new HostEntry.HostFile(own.length, false);
+        return entry instanceof HostEntry.HostLink && LINKS_ON_MACOS.contains(path) ? HostEntry.DIRECTORY : entry;
     }
 
     @Override

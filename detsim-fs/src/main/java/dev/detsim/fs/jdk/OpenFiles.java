@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class OpenFiles {
     private final HostDisks disks;
     private final DiskEffects effects;
-    private final WaitQueue lockers;
+    private final LockWaits lockers;
     private final Descriptors<OpenBy<OpenFile>> files;
     private final MappedFiles mapped;
     private final Forces forces;
@@ -27,7 +27,7 @@ final class OpenFiles {
     OpenFiles(HostDisks disks, DiskEffects effects, WaitQueue lockers, Descriptors<OpenBy<OpenFile>> files) {
         this.disks = disks;
         this.effects = effects;
-        this.lockers = lockers;
+        this.lockers = new LockWaits(lockers);
         this.files = files;
         mapped = new MappedFiles(disks, effects);
         forces = new Forces(disks, effects, mapped);
@@ -96,7 +96,7 @@ final class OpenFiles {
     private void closed(OpenBy<OpenFile> open, String why) {
         if (open.what().inode() instanceof RegularFile file && file.locks().releaseAll(open.process())) {
             effects.unlocked(open, why);
-            lockers.signalAll();
+            lockers.released();
         }
     }
 
@@ -226,16 +226,17 @@ final class OpenFiles {
         return locked;
     }
 
-    /** Waits a while for any lock to be given back. */
-    void awaitUnlock(long nanos) {
-        lockers.await(nanos, true);
+    /** Waits a while for any lock to be given back; false if the wait for this one would be a deadlock. */
+    boolean awaitUnlock(OpenFile file, long start, long length, boolean shared, boolean isInterruptible) {
+        return lockers.await(new LockWaits.Request(disks.process(), ((RegularFile) file.inode()).locks(), start, length,
+                shared), isInterruptible);
     }
 
     void unlock(OpenFile file, long start, long length) {
         if (file.inode() instanceof RegularFile regular) {
             regular.locks().release(disks.process(), start, length);
             effects.unlocked(new OpenBy<>(file, disks.process()), "");
-            lockers.signalAll();
+            lockers.released();
         }
     }
 }

@@ -59,6 +59,10 @@ public final class HostNames implements Names {
     }
 
     private List<InetAddress> addresses(String name) throws UnknownHostException {
+        List<InetAddress> listed = HostsFile.addresses(name);
+        if (!listed.isEmpty()) {
+            return listed;
+        }
         List<InetAddress> set = records.get(name.toLowerCase(Locale.ROOT));
         Host host = hostNamed(name);
         return set != null ? set : host == null ? List.of(literal(name)) : sockets.host(host).addresses();
@@ -73,6 +77,10 @@ public final class HostNames implements Names {
 
     /** The name of an address, or the address as text if it has none. */
     public String nameOf(InetAddress address) {
+        return HostsFile.name(address).orElseGet(() -> simulatedName(address));
+    }
+
+    private String simulatedName(InetAddress address) {
         if (address.isLoopbackAddress()) {
             return "localhost";
         }

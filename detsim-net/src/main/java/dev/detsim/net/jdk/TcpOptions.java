@@ -84,6 +84,9 @@ final class TcpOptions {
     }
 
     void set(SocketOption<?> option, Object value) throws SocketException {
+        if (option.name().equals("SO_OOBINLINE")) { // the JDK's constant for channels is not public
+            urgentInline = (Boolean) value;
+        }
         values.put(option, value instanceof Integer number ? limited(option, number) : value);
     }
 
@@ -130,6 +133,10 @@ final class TcpOptions {
         }
         if (option == SO_LINGER) {
             return Math.clamp(value, -1, 65535);
+        }
+        if (option == StandardSocketOptions.IP_MULTICAST_TTL) {
+            require(value >= 0 && value <= 255, "Invalid TTL/hop value");
+            return value;
         }
         if (option == IP_TOS) {
             require(value >= 0 && value <= 255, "Invalid IP_TOS value");

@@ -75,7 +75,8 @@ final class UdpSocket implements InetSocket {
     private void send(InetSocketAddress target, byte[] bytes) throws ErrnoException {
         if (target.getAddress().isMulticastAddress()) {
             bound().multicast(sockets.now(), target, bytes, multicastInterface == 0 ? ETHERNET : multicastInterface,
-                    options.get(StandardSocketOptions.IP_MULTICAST_LOOP));
+                    options.get(StandardSocketOptions.IP_MULTICAST_LOOP),
+                    options.get(StandardSocketOptions.IP_MULTICAST_TTL));
         } else if (bound().host().isBroadcast(target.getAddress())) {
             if (!options.get(StandardSocketOptions.SO_BROADCAST)) {
                 throw new ErrnoException(Errno.EACCES);

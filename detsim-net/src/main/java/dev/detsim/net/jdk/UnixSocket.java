@@ -185,7 +185,14 @@ final class UnixSocket implements StreamSocket {
         sockets.closed(process, this);
     }
 
-    /** As with TCP, bytes that were not read reset the peer. Who was not accepted is closed with the listener. */
+    private void abort() {
+        if (peer != null) {
+            peer.reset = true;
+        }
+        close();
+    }
+
+    /** As with TCP, bytes that were not read reset the peer. A connection that was not accepted is reset with the listener. */
     @Override
     public void processEnded(long now) {
         places = -1;
@@ -194,7 +201,7 @@ final class UnixSocket implements StreamSocket {
         }
         end(in);
         end(out);
-        backlog.forEach(UnixSocket::close);
+        backlog.forEach(UnixSocket::abort);
         backlog.clear();
         wakeWaiting();
     }

@@ -128,8 +128,8 @@ public final class HostStack {
     }
 
     /** The socket that listens at a TCP address: one bound to just this address before one bound to all; or null. */
-    public @Nullable Pollable listenerAt(InetSocketAddress target) {
-        return tcp.listenerAt(target);
+    public @Nullable Pollable listenerAt(InetSocketAddress target, InetSocketAddress source) {
+        return tcp.listenerAt(target, source);
     }
 
     /** The socket that gets datagrams for a UDP address, or null. */

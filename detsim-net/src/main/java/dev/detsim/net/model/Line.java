@@ -6,6 +6,8 @@ import dev.detsim.core.random.Draws;
 /** What all links from one host to another share: their stream of random numbers, and what has gone over them. */
 public final class Line {
     final Draws draws;
+    /** When the latest datagram within a host arrives. */
+    long lastArrival;
     private long packets;
     private long lost;
     private long bytes;

@@ -25,6 +25,9 @@ public final class Link {
     /** Ethernet's 1500 bytes less the headers; loopback's 64 KiB. */
     private static final int MSS = 1460;
     private static final int LOOPBACK_MSS = 65483;
+    /** The bytes of a datagram, its header included, that one IP fragment carries over Ethernet. */
+    private static final int FRAGMENT = 1480;
+    private static final int UDP_HEADER = 8;
 
     /** In place of the number of a host that does not exist. */
     private static final int NOWHERE = -1;
@@ -84,6 +87,10 @@ public final class Link {
     private void send(long now, int length, Verdict verdict, LongConsumer arrival) {
         for (int i = verdict.copies(); i > 0; i--) {
             long travel = latency() + verdict.nanos();
+            if (local() && network.hasFormat4) {
+                travel = Math.max(travel, line.lastArrival - now);
+                line.lastArrival = now + travel;
+            }
             note(now, length, travel, "");
             queue.at(now + travel, at -> arrive(at, arrival));
         }
@@ -225,7 +232,8 @@ public final class Link {
     }
 
     private Journey packet(long now, int length, boolean datagram, @Nullable Object message) {
-        return new Journey(now, from, to, way.source, way.target, length, datagram, message);
+        int fragments = datagram && network.hasFormat4 ? Math.ceilDiv(length + UDP_HEADER, FRAGMENT) : 1;
+        return new Journey(now, from, to, way.source, way.target, length, datagram, message, fragments);
     }
 
     /**

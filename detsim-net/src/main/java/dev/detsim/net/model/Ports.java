@@ -1,8 +1,10 @@
 package dev.detsim.net.model;
 
+import dev.detsim.core.random.Draws;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -97,6 +99,22 @@ final class Ports {
             wildcard = wildcard == null && ip.isAnyLocalAddress() ? each.listener() : wildcard;
         }
         return wildcard;
+    }
+
+    /** Returns the listener for a connection from a port. As in Linux, a hash spreads them over the sockets that share theirs with SO_REUSEPORT. */
+    @Nullable
+    Pollable listenerAt(InetSocketAddress target, InetSocketAddress source) {
+        Pollable first = listenerAt(target);
+        List<Binding> all = at(target.getPort());
+        if (first == null || all.size() == 1) {
+            return first;
+        }
+        InetSocketAddress bound =
+                all.stream().filter(each -> each.listener() == first).findFirst().orElseThrow().address();
+        List<Binding> sharing =
+                all.stream().filter(each -> each.listener() != null && each.address().equals(bound)).toList();
+        long hash = Draws.mix((long) Arrays.hashCode(source.getAddress().getAddress()) << 16 | source.getPort());
+        return sharing.get(Math.floorMod(hash, sharing.size())).listener();
     }
 
     /** Who gets what is sent to many at a port: those bound to all addresses, or to just this one. */

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param length   bytes of data in it; 0 for a bare acknowledgement
  * @param datagram whether it is UDP's, or a message's, which nobody sends again
  * @param message  the object that is sent without a socket, or null
+ * @param fragments the number of IP packets that it travels in
  */
 public record Journey(long begin, int from, int to, InetSocketAddress source, InetSocketAddress target, int length,
-        boolean datagram, @Nullable Object message) {
+        boolean datagram, @Nullable Object message, int fragments) {
 }

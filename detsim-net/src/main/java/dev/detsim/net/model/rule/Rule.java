@@ -66,7 +66,10 @@ public interface Rule {
     record Chance(String name, double rate, Verdict verdict) implements Rule {
         @Override
         public Verdict judge(Journey packet, Draws draws) {
-            return draws.chance(rate) ? verdict : Verdict.PASS;
+            // A datagram is lost with any of its fragments, but the kernel drops a fragment that comes twice.
+            boolean isPerFragment = packet.fragments() > 1 && verdict.copies() <= 1;
+            return draws.chance(isPerFragment ? 1 - StrictMath.pow(1 - rate, packet.fragments()) : rate) ? verdict
+                    : Verdict.PASS;
         }
     }
 

@@ -125,7 +125,7 @@ final class Handshake extends EventQueue.Event implements ControlBlock.Attempt {
         if (server != null && server.isWaiting()) {
             server.sendSynAck(now);
         } else if (client.isConnecting()) {
-            answer(now, target().listenerAt(client.remote));
+            answer(now, target().listenerAt(client.remote, client.local));
         }
     }
 

@@ -95,13 +95,13 @@ public final class DatagramEndpoint implements Pollable {
     }
 
     /** Sends a datagram to the members of a group, over an interface; on this host only over loopback, or if asked to {@code loop}. */
-    public void multicast(long now, InetSocketAddress group, byte[] bytes, int index, boolean loop)
+    public void multicast(long now, InetSocketAddress group, byte[] bytes, int index, boolean loop, int ttl)
             throws ErrnoException {
         raise();
         boolean inside = index == Groups.LOOPBACK;
         InetSocketAddress from = inside ? new InetSocketAddress(LOOPBACK, binding.address().getPort()) : source(group);
         for (HostStack each : List.copyOf(network.hosts())) {
-            if (each == host ? inside || loop : !inside) {
+            if (each == host ? inside || loop : !inside && ttl > 0) {
                 sendToAll(now, new Datagram(from, bytes), each, group,
                         member -> member.groups.take(group.getAddress(), index, from.getAddress()));
             }

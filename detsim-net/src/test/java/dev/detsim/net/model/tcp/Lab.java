@@ -32,7 +32,7 @@ final class Lab implements Tap {
     long lost;
 
     Lab(long seed) {
-        network = new Network(purpose -> new Draws(seed, purpose), this);
+        network = new Network(purpose -> new Draws(seed, purpose), this, true);
     }
 
     HostStack host(int number) {

@@ -72,6 +72,17 @@ class ClassPathTest {
     }
 
     @Test
+    void theSystemClassLoaderOfTheNodeHasItsClassPath() {
+        Path all = directory.resolve("lib/*");
+        Simulator.seed(1).run(sim -> {
+            var node = sim.node("n").classPath(all).main(() -> Thread.sleep(60_000)).start();
+
+            assertThat(node.call(() -> ClassLoader.getSystemClassLoader().loadClass(MAIN).getName())).isEqualTo(MAIN);
+            assertThat(ClassLoader.getSystemResource("text.txt")).isNull();
+        });
+    }
+
+    @Test
     void mistakesAreNamed() {
         Path lib = directory.resolve("lib/a.jar");
         assertThat(Simulator.seed(1).result(sim -> sim.node("n").classPath(Path.of("/no/such.jar"))).failure())
