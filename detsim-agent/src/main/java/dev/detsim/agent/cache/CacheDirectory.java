@@ -1,5 +1,7 @@
 package dev.detsim.agent.cache;
 
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
 import dev.detsim.agent.AgentException;
 import dev.detsim.agent.classfile.Relevance;
 import dev.detsim.agent.jdk.JdkNeeds;
@@ -7,6 +9,10 @@ import dev.detsim.agent.rewrite.ClassRewriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.UserPrincipal;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -32,9 +38,9 @@ public record CacheDirectory(Optional<Path> path) {
     /** The directory that the user named, or else the first usable one of the usual places. */
     public static CacheDirectory choose(@Nullable Path named, Map<String, String> environment) {
         if (named == null) {
-            Path home = home(environment);
-            return new CacheDirectory(isUsable(home) ? Optional.of(home)
-                    : Optional.of(temporary()).filter(CacheDirectory::isUsable).filter(CacheDirectory::isOwn));
+            return new CacheDirectory(
+                    home(environment, System.getProperty("user.home")).filter(CacheDirectory::isUsable)
+                            .or(() -> temporary(Path.of(System.getProperty("java.io.tmpdir")))));
         }
         if (!isUsable(named)) {
             throw new AgentException("cache directory [" + named + "] is not writable. Set a writable directory with"
@@ -43,14 +49,40 @@ public record CacheDirectory(Optional<Path> path) {
         return new CacheDirectory(Optional.of(named));
     }
 
-    private static Path home(Map<String, String> environment) {
-        String xdg = environment.getOrDefault("XDG_CACHE_HOME", "");
-        Path caches = xdg.isBlank() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(xdg);
-        return caches.resolve("detsim");
+    /** For a user ID without a name, the JDK gives the home directory as "?". */
+    static Optional<Path> home(Map<String, String> environment, String userHome) {
+        return Stream.of(Path.of(environment.getOrDefault("XDG_CACHE_HOME", "")), Path.of(userHome, ".cache"),
+                Path.of(environment.getOrDefault("HOME", ""), ".cache")).filter(Path::isAbsolute).findFirst()
+                .map(caches -> caches.resolve("detsim"));
     }
 
-    private static Path temporary() {
-        return Path.of(System.getProperty("java.io.tmpdir"), "detsim-" + System.getProperty("user.name"));
+    /**
+     * Returns this user's directory in one that all users share. It holds code that this JVM will run, so nobody else may own it or be
+     * able to write to it.
+     */
+    static Optional<Path> temporary(Path shared) {
+        try {
+            Path fresh = Files.createTempDirectory(shared, "detsim"); // only its owner can use it
+            try {
+                UserPrincipal user = Files.getOwner(fresh);
+                Path directory = shared.resolve("detsim-" + user.getName().replaceAll("[^\\w.-]", "_"));
+                if (!Files.exists(directory, NOFOLLOW_LINKS)) {
+                    fresh.toFile().renameTo(directory.toFile()); // fails only if another JVM was faster
+                }
+                return isPrivate(directory, user) ? Optional.of(directory) : Optional.empty();
+            } finally {
+                Files.deleteIfExists(fresh);
+            }
+        } catch (IOException unusable) {
+            return Optional.empty();
+        }
+    }
+
+    static boolean isPrivate(Path directory, UserPrincipal user) throws IOException {
+        var posix = Files.getFileAttributeView(directory, PosixFileAttributeView.class, NOFOLLOW_LINKS);
+        return Files.isDirectory(directory, NOFOLLOW_LINKS) && Files.getOwner(directory, NOFOLLOW_LINKS).equals(user)
+                && (posix == null || Collections.disjoint(posix.readAttributes().permissions(),
+                        List.of(PosixFilePermission.GROUP_WRITE, PosixFilePermission.OTHERS_WRITE)));
     }
 
     private static boolean isUsable(Path directory) {
@@ -62,27 +94,15 @@ public record CacheDirectory(Optional<Path> path) {
         }
     }
 
-    /**
-     * Whether the directory belongs to this user. It holds code that this JVM will run, so in a directory of all users
-     * it must not be somebody else's.
-     */
-    private static boolean isOwn(Path directory) {
-        try {
-            return Files.getOwner(directory).getName().endsWith(System.getProperty("user.name"));
-        } catch (IOException e) {
-            return false;
-        }
-    }
-
     /** The directory into which classes are dumped for debugging. */
     public Path debug() {
         return path.orElse(Path.of(System.getProperty("java.io.tmpdir"))).resolve("debug");
     }
 
-    /** The cache for the running JDK; empty if there is none, or if it is damaged. */
+    /** The cache for the running JDK; empty if there is none, or if it is damaged or unreadable. */
     public Optional<JdkCache> find(long agentDigest) throws IOException {
         CacheKey key = CacheKey.of(agentDigest);
-        Optional<Path> file = path.map(directory -> directory.resolve(key.fileName())).filter(Files::exists);
+        Optional<Path> file = path.map(directory -> directory.resolve(key.fileName())).filter(Files::isReadable);
         return file.isEmpty() ? Optional.empty() : CacheFormat.read(key.text(), Files.readAllBytes(file.get()));
     }
 

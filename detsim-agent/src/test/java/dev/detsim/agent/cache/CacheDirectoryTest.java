@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -26,6 +28,24 @@ class CacheDirectoryTest {
                 "jdk-25-05.cache");
         assertThat(names("statics-")).hasSize(64).startsWith("statics-02.cache").endsWith("statics-65.cache");
         assertThat(names("notes")).hasSize(1);
+    }
+
+    @Test
+    void aUserWithoutANameGetsNoCacheInTheProject() {
+        assertThat(CacheDirectory.home(Map.of(), "?")).isEmpty();
+        assertThat(CacheDirectory.home(Map.of("HOME", "/home/ci"), "?")).contains(Path.of("/home/ci/.cache/detsim"));
+    }
+
+    @Test
+    void theFallbackIsPrivateAndNotUsedOnceOthersCanWriteToIt() throws IOException {
+        Path fallback = CacheDirectory.temporary(directory).orElseThrow();
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(fallback))).isEqualTo("rwx------");
+        assertThat(CacheDirectory.temporary(directory)).contains(fallback);
+        assertThat(CacheDirectory.isPrivate(fallback, () -> "another user")).isFalse();
+
+        Files.setPosixFilePermissions(fallback, PosixFilePermissions.fromString("rwxrwxrwx"));
+        assertThat(CacheDirectory.temporary(directory)).isEmpty();
+        assertThat(directory.toFile().list()).hasSize(1);
     }
 
     /** The later, the newer. */
