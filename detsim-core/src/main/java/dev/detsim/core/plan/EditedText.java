@@ -11,6 +11,8 @@ import java.nio.file.Path;
 /** The text of a file that people edit: UTF-8, or what a byte-order mark at its beginning says. */
 public final class EditedText {
     private static final String MARK = "\uFEFF";
+    /** Earlier versions wrote plans of nearly 100 MB for long runs. */
+    private static final int MOST_MEGABYTES = 128;
     private static final int MOST_QUOTED = 500;
 
     private EditedText() {
@@ -22,6 +24,7 @@ public final class EditedText {
      * @throws IllegalArgumentException if it is in no encoding that can be told; the message names the file and the line
      */
     public static String read(Path file) throws IOException {
+        checkSize(file, Files.size(file));
         byte[] bytes = Files.readAllBytes(file);
         ByteBuffer in = ByteBuffer.wrap(bytes);
         CharBuffer out = CharBuffer.allocate(bytes.length);
@@ -33,6 +36,15 @@ public final class EditedText {
                     + "] is not valid UTF-8: save the file as UTF-8");
         }
         return text.startsWith(MARK) ? text.substring(MARK.length()) : text;
+    }
+
+    /** Throws if a plan or a report of so many bytes is larger than detsim reads. */
+    public static void checkSize(Path file, long bytes) {
+        if (bytes > (long) MOST_MEGABYTES << 20) {
+            throw new IllegalArgumentException(
+                    "[" + file + "] has " + (bytes >> 20) + " MB: expected a plan or report of at most "
+                            + MOST_MEGABYTES + " MB. Check that this is the right file, or move it away");
+        }
     }
 
     /** The beginning of a text that a message quotes: the whole may be a file in one line. */

@@ -82,8 +82,8 @@ public record PlanSettings(int format, Map<Option, String> options) {
         return format >= 3;
     }
 
-    /** Returns whether a node's thread that computes alone has few scheduling points, as it does from format 4 on. */
-    public boolean hasSparsePoints() {
+    /** Returns whether the plan has what format 4 has added: sparse points on busy nodes, fragments of datagrams, and their order on loopback. */
+    public boolean hasFormat4() {
         return format >= 4;
     }
 

@@ -25,7 +25,8 @@ final class Episodes {
         }
         if (isRunning) {
             throw new IllegalStateException(
-                    "episodes was called during episode [" + latest + "]: episodes cannot be nested. Use a loop instead");
+                    "episodes was called during episode [" + latest
+                            + "]: episodes cannot be nested. Use a loop instead");
         }
         for (int i = 0; i < count; i++) {
             if (world.choices.does(RunPlan.episodeName(++latest))) {

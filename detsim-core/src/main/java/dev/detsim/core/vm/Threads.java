@@ -83,7 +83,8 @@ public final class Threads {
         t.dead = !process.alive();
         if (episode > 0) {
             String node = process.host().name();
-            t.restartRandomStreams(episodeKey("new thread " + startedInEpisode.merge(node, 1, Integer::sum) + " of " + node));
+            t.restartRandomStreams(
+                    episodeKey("new thread " + startedInEpisode.merge(node, 1, Integer::sum) + " of " + node));
         }
         if (!launching) {
             t.state.runsOn(CarrierPool.of(process, processors));

@@ -1,5 +1,6 @@
 package dev.detsim.runner.fix;
 
+import dev.detsim.core.plan.EditedText;
 import dev.detsim.runner.report.ReportFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -45,6 +46,7 @@ public final class EarlierReport {
     }
 
     private List<Map<String, Object>> read() {
+        EditedText.checkSize(Path.of(file), Path.of(file).toFile().length());
         try {
             return ReportFile.read(Files.readString(Path.of(file)));
         } catch (NoSuchFileException e) {

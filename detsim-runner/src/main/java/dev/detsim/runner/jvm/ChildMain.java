@@ -9,6 +9,7 @@ import dev.detsim.core.world.diagnostics.Causes;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
@@ -22,6 +23,8 @@ final class ChildMain {
     /** How often it gives a sign of life. */
     static final Duration PULSE = Duration.ofMillis(500);
     private static final int OUT_OF_MEMORY = 3;
+    /** Bounds the walk through causes, which may form a cycle. */
+    private static final int MOST_CAUSES = 100;
     private static final String NOT_BEGUN = "the seed could not start in the forked JVM: ";
 
     private final Line line;
@@ -39,11 +42,20 @@ final class ChildMain {
 
     /** Serves the JVM that started this one and listens at the socket {@code args[0]}, and ends this one with it. */
     public static void main(String[] args) throws IOException, ClassNotFoundException {
-        var main = new ChildMain(new Line(SocketChannel.open(UnixDomainSocketAddress.of(args[0]))));
+        var main = new ChildMain(new Line(connect(Path.of(args[0]))));
         Thread.setDefaultUncaughtExceptionHandler((_, thrown) -> main.die(thrown));
         Thread.ofPlatform().daemon().name("detsim-pulse").start(main::pulse);
         main.line.listen(main::obey);
         main.leave();
+    }
+
+    /** Also deletes the directory of the socket and the arguments, because the other JVM may have been killed since it started this one. */
+    private static SocketChannel connect(Path socket) throws IOException {
+        try {
+            return SocketChannel.open(UnixDomainSocketAddress.of(socket));
+        } finally {
+            ChildProcesses.deleteFiles(socket);
+        }
     }
 
     /** Any thread may be the first to see that the other JVM has hung up. */
@@ -116,8 +128,8 @@ final class ChildMain {
     }
 
     /** After that, no other world of this JVM can be trusted. */
-    private static boolean isOutOfMemory(Throwable failure) {
-        return Stream.iterate(failure, thrown -> thrown != null, Throwable::getCause).limit(OUT_OF_MEMORY)
+    static boolean isOutOfMemory(Throwable failure) {
+        return Stream.iterate(failure, thrown -> thrown != null, Throwable::getCause).limit(MOST_CAUSES)
                 .anyMatch(OutOfMemoryError.class::isInstance);
     }
 

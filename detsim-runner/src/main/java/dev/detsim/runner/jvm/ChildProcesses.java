@@ -20,6 +20,7 @@ public final class ChildProcesses implements SeedProcesses {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     /** While a debugger holds it, it gives none. */
     private static final Duration A_DAY = Duration.ofDays(1);
+    private static final String ARGUMENTS = "args";
     private static final int LONGEST = 70;
     private static final String NOT_STARTED =
             """
@@ -67,7 +68,7 @@ public final class ChildProcesses implements SeedProcesses {
     /** The launcher reads its argument file before the JVM says anything: then the files go, at the latest with the process. */
     private ChildProcess process(ThisJvm here, Conditions conditions) throws IOException {
         var folder = Files.createTempDirectory(temporary(), "detsim");
-        var arguments = folder.resolve("args");
+        var arguments = folder.resolve(ARGUMENTS);
         var socket = folder.resolve("line");
         var door = ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(socket));
         Files.writeString(arguments,
@@ -76,7 +77,7 @@ public final class ChildProcesses implements SeedProcesses {
         var builder = new ProcessBuilder(here.java().toString(), "@" + arguments);
         builder.environment().keySet().removeAll(JvmArguments.VARIABLES);
         var process = builder.start();
-        Runnable cleanUp = () -> delete(arguments, socket, folder);
+        Runnable cleanUp = () -> deleteFiles(socket);
         process.onExit().thenRun(cleanUp);
         return new ChildProcess(process, door, cleanUp, conditions.isDebugged() ? A_DAY : PATIENCE,
                 conditions.use().printed() ? printed : Printed.NOWHERE);
@@ -88,7 +89,8 @@ public final class ChildProcesses implements SeedProcesses {
         return Path.of(usual.getBytes(StandardCharsets.UTF_8).length > LONGEST ? "/tmp" : usual);
     }
 
-    private static void delete(Path... files) {
-        Stream.of(files).forEach(file -> file.toFile().delete());
+    /** Deletes the socket of a child, its argument file, and their directory. */
+    static void deleteFiles(Path socket) {
+        Stream.of(socket.resolveSibling(ARGUMENTS), socket, socket.getParent()).forEach(file -> file.toFile().delete());
     }
 }

@@ -8,6 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InvalidClassException;
+import java.io.ObjectInputFilter;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.ObjectStreamClass;
@@ -15,8 +16,10 @@ import java.io.OutputStream;
 import java.io.Serializable;
 import java.io.StreamCorruptedException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.lang.reflect.RecordComponent;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +31,14 @@ import org.jspecify.annotations.Nullable;
 public final class Codec {
     /** Maximum number of events in the stored outline of a failed run. */
     private static final int STORED_EVENTS = 1 << 14;
+
+    /** The classes that a stored result can have, and arrays of them. */
+    private static final Pattern OF_RESULTS = Pattern.compile("\\[+[BCDFIJSZ]|(\\[+L)?("
+            + "dev\\.detsim\\.(?!.*\\$(Class|Method)Form)[\\w.$]+|java\\.time\\.Ser"
+            + "|java\\.lang\\.(Object|String|Number|Integer|Long|Short|Byte|Double|Float|Boolean|Character|Enum"
+            + "|StackTraceElement|Throwable|Error|AssertionError)"
+            + "|java\\.util\\.(CollSer|ArrayList|(Linked)?Hash(Map|Set)|Tree(Map|Set)|EnumMap|Arrays\\$ArrayList"
+            + "|Collections\\$(Empty|Unmodifiable|Singleton)\\w+));?");
 
     private Codec() {
     }
@@ -44,7 +55,19 @@ public final class Codec {
 
     /** The value of such bytes. */
     public static Object decoded(byte[] bytes) throws IOException, ClassNotFoundException {
-        try (var in = new Reader(bytes)) {
+        return decoded(bytes, false);
+    }
+
+    /** Returns the result in bytes from a file, which anybody may have written. Only the classes that a result consists of are accepted. */
+    public static RunResult storedResult(byte[] bytes) throws IOException, ClassNotFoundException {
+        if (decoded(bytes, true) instanceof RunResult result) {
+            return result;
+        }
+        throw new StreamCorruptedException("it is no result");
+    }
+
+    private static Object decoded(byte[] bytes, boolean isStored) throws IOException, ClassNotFoundException {
+        try (var in = new Reader(bytes, isStored)) {
             return in.readObject();
         } catch (EOFException cut) {
             throw new StreamCorruptedException("a message of " + bytes.length + " bytes that is cut off");
@@ -77,13 +100,36 @@ public final class Codec {
 
     /** Initialises no class. */
     private static final class Reader extends ObjectInputStream {
-        Reader(byte[] bytes) throws IOException {
+        private final boolean isStored;
+
+        Reader(byte[] bytes, boolean isStored) throws IOException {
             super(new ByteArrayInputStream(bytes));
+            this.isStored = isStored;
             enableResolveObject(true);
+            if (isStored) {
+                // Hash tables ask for up to four times their size in advance.
+                setObjectInputFilter(
+                        ObjectInputFilter.Config.createFilter("maxdepth=1000;maxarray=" + 4L * bytes.length));
+            }
+        }
+
+        private void check(String type) throws InvalidClassException {
+            if (isStored && !OF_RESULTS.matcher(type).matches()) {
+                throw new InvalidClassException("the class [" + type + "] is not allowed in a result");
+            }
+        }
+
+        @Override
+        protected Class<?> resolveProxyClass(String[] interfaces) throws IOException, ClassNotFoundException {
+            check(Proxy.class.getName());
+            return super.resolveProxyClass(interfaces);
         }
 
         @Override
         protected Object resolveObject(Object read) throws InvalidClassException {
+            if (read instanceof RecordForm record) {
+                check(record.type);
+            }
             try {
                 return read instanceof Form form ? form.value() : read;
             } catch (ReflectiveOperationException other) {
@@ -93,6 +139,7 @@ public final class Codec {
 
         @Override
         protected Class<?> resolveClass(ObjectStreamClass type) throws IOException, ClassNotFoundException {
+            check(type.getName());
             try {
                 return named(type.getName());
             } catch (ClassNotFoundException primitive) {

@@ -23,6 +23,10 @@ public final class HuntTable {
      * @param plain  what it does on a plain JVM
      */
     public record Row(String test, long seed, String kind, long failed, long seeds, String plain) {
+        /** Returns a copy whose name begins with that of a class. */
+        public Row in(String type) {
+            return new Row(type + "." + test, seed, kind, failed, seeds, plain);
+        }
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.detsim.runner.report;
 
+import dev.detsim.core.plan.EditedText;
 import dev.detsim.runner.json.JsonReader;
 import dev.detsim.runner.json.JsonWriter;
 import dev.detsim.runner.report.TestReport.Verdict;
@@ -48,6 +49,7 @@ public final class ReportFile {
         synchronized (OWN) {
             try (var open = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ,
                     StandardOpenOption.WRITE); var _ = open.lock()) {
+                EditedText.checkSize(file, open.size());
                 var old = new String(Channels.newInputStream(open).readAllBytes(), StandardCharsets.UTF_8);
                 write(open, text(old, reports));
             } catch (IOException e) {

@@ -7,6 +7,7 @@ import dev.detsim.core.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -21,6 +22,7 @@ final class Steps {
     private static final int MOST_EVENTS = 24;
     private static final Pattern FRAME = Pattern.compile("(?:[\\w$]+\\.)*([\\w$]+\\.[\\w$<>]+)\\(([^()]*)\\)");
 
+    private static final Pattern CODE_OR_TAG = Pattern.compile("\\\\`|`[^`]*`|<");
     private final List<TraceEvent> events;
     private final List<String> steps = new ArrayList<>();
 
@@ -34,7 +36,7 @@ final class Steps {
                 : failure.keyEvents(MOST_EVENTS));
         steps.addAll();
         var place = failure.shown().failure().flatMap(Frames::origin).map(frame -> " at " + frame).orElse("");
-        steps.steps.add(plain("The test fails%s: %s".formatted(place, Failure.headline(failure.shown()))));
+        steps.steps.add(plain("The test fails%s: %s".formatted(place, literal(Failure.headline(failure.shown())))));
         return steps.steps;
     }
 
@@ -66,7 +68,7 @@ final class Steps {
     }
 
     private static String turn(TraceEvent event, Optional<String> end) {
-        return name(event) + " " + event.detail() + end.map(place -> ", and runs " + place).orElse("");
+        return name(event) + " " + literal(event.detail()) + end.map(place -> ", and runs " + place).orElse("");
     }
 
     private static String other(TraceEvent event) {
@@ -74,20 +76,31 @@ final class Steps {
             case HOLD_UP, ACCESS, PROCESS, TIMEOUT, WAKE_UP -> name(event) + " " + first(event.detail());
             case OUTPUT -> "%s prints: %s".formatted(name(event), first(event.detail()));
             case FAULT ->
-                (event.place().isEmpty() ? "" : name(event) + ": ") + Plain.line(event.detail().replace('\n', ' '));
+                (event.place().isEmpty() ? "" : name(event) + ": ") + first(event.detail().replace('\n', ' '));
             default -> event.place().isEmpty() ? first(event.detail())
                     : "%s: %s".formatted(name(event), first(event.detail()));
         };
     }
 
     private static String first(String text) {
-        return text.lines().findFirst().map(Plain::line).orElse("");
+        return text.lines().findFirst().map(Plain::line).map(Steps::literal).orElse("");
+    }
+
+    /** Keeps a backtick of the program from opening a code span. */
+    private static String literal(String text) {
+        return text.replace("`", "\\`");
+    }
+
+    /** Keeps text outside of code spans from being taken for HTML. */
+    static String withoutHtml(String step) {
+        return CODE_OR_TAG.matcher(step)
+                .replaceAll(found -> Matcher.quoteReplacement(found.group().equals("<") ? "&lt;" : found.group()));
     }
 
     /** Whoever has one node only need not know of it. */
     private static String name(TraceEvent event) {
         var name = event.place().startsWith(TEST) ? event.place().substring(TEST.length()) : event.place();
-        return "`" + Plain.name(name) + "`";
+        return "`" + Plain.name(name).replace('`', '\'') + "`";
     }
 
     /** Methods without their packages, before the line. */
@@ -110,7 +123,7 @@ final class Steps {
     }
 
     private static String numbered(List<String> steps) {
-        return IntStream.range(0, steps.size()).mapToObj(i -> "%d. %s".formatted(i + 1, steps.get(i)))
+        return IntStream.range(0, steps.size()).mapToObj(i -> "%d. %s".formatted(i + 1, withoutHtml(steps.get(i))))
                 .collect(Collectors.joining("\n"));
     }
 }

@@ -42,9 +42,11 @@ record Shards(Trial trial, Sharding sharding) {
 
     /** Judges the results of all shards. */
     Verdicts merge(Resources resources, Predicate<Tally> enough) {
-        var merged = new MergedUnits(results(), name(), trial.plan().seeds(), sharding.count());
-        var plan = trial.plan().dated(trial.plan().dates().but(merged.dates()));
-        return new SweepRun(trial.with(plan), resources, enough).merge(merged).verdicts();
+        try (var merged = new MergedUnits(results(), name(), trial.plan().seeds(), sharding.count(),
+                seed -> trial.plan().options(seed).plan().date())) {
+            var plan = trial.plan().dated(trial.plan().dates().but(merged.dates()));
+            return new SweepRun(trial.with(plan), resources, enough).merge(merged).verdicts();
+        }
     }
 
     private Results results() {

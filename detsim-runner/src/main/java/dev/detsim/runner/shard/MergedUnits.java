@@ -1,5 +1,7 @@
 package dev.detsim.runner.shard;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.detsim.RunResult;
 import dev.detsim.SimBody;
 import dev.detsim.core.plan.RunOptions;
@@ -9,41 +11,39 @@ import dev.detsim.runner.sweep.SeedRunner;
 import dev.detsim.runner.sweep.Seeds;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.opentest4j.AssertionFailedError;
 
 /**
  * The results of the units of a sweep, in place of its worlds: whoever asks for its seeds in their order gets what one JVM would have
  * found, at the cost that all jobs had together. Only units whose seeds are asked for need to be there.
  */
-public final class MergedUnits implements SeedRunner, RealClocks {
+public final class MergedUnits implements SeedRunner, RealClocks, AutoCloseable {
     private static final int MOST_NAMED = 20;
 
     private final Map<Integer, UnitFile> files = new TreeMap<>();
-    private final List<Integer> units = new ArrayList<>();
+    private final Seeds seeds;
     private final int count;
-    private Map<Long, RunResult> runs = Map.of();
-    private int asked;
+    private UnitFile.@Nullable Runs runs;
+    /** The number of seeds of the current shard that have not been asked for. */
+    private int left;
     private int current = -1;
     private Instant began = Instant.MAX;
     private Instant ended = Instant.MIN;
     private long cpuNanos;
 
     /** Those that are there. They must be of the sweep of this name, with these seeds in so many units. */
-    public MergedUnits(Results results, SweepName name, Seeds seeds, int count) {
+    public MergedUnits(Results results, SweepName name, Seeds seeds, int count, LongFunction<Instant> dates) {
         this.count = count;
-        Unit.all(count).forEach(unit -> {
-            for (var i = 0; i < unit.of(seeds).count(); i++) {
-                units.add(unit.index());
-            }
-        });
-        results.entries().forEach(entry -> add(entry.unit(), UnitFile.read(entry.path()), name));
+        this.seeds = seeds;
+        results.entries().forEach(entry -> add(entry.unit(), UnitFile.read(entry.path(), dates), name));
     }
 
     private void add(int unit, UnitFile file, SweepName name) {
@@ -60,7 +60,7 @@ public final class MergedUnits implements SeedRunner, RealClocks {
         }
     }
 
-    /** When the worlds of those seeds began that have not just passed. */
+    /** When the worlds of seeds began, where that is not what this JVM would assume. */
     public Map<Long, Instant> dates() {
         var dates = new HashMap<Long, Instant>();
         files.values().forEach(file -> dates.putAll(file.dates()));
@@ -69,25 +69,35 @@ public final class MergedUnits implements SeedRunner, RealClocks {
 
     @Override
     public synchronized RunResult run(RunOptions options, SimBody body) {
-        var unit = units.get(asked++);
-        if (unit != current) {
-            open(unit);
+        if (left == 0) {
+            open(Stream.iterate(current + 1, index -> index + 1).map(index -> new Unit(index, count))
+                    .filter(this::hasSeeds).findFirst().orElseThrow());
         }
-        var run = runs.get(options.seed());
-        if (run == null) {
-            throw new IllegalStateException(
-                    "seed [%d] is missing from the results of shard %d: delete its result file and run the shard again"
-                            .formatted(options.seed(), unit));
-        }
-        return run;
+        left--;
+        return requireNonNull(runs).of(options.seed()).orElseThrow(() -> new IllegalStateException(
+                "seed [%d] is missing from the results of shard %d: delete its result file and run the shard again"
+                        .formatted(options.seed(), current)));
     }
 
-    private void open(int unit) {
-        var file = files.get(unit);
+    private boolean hasSeeds(Unit unit) {
+        return unit.of(seeds).count() > 0;
+    }
+
+    @Override
+    public synchronized void close() {
+        if (runs != null) {
+            runs.close();
+        }
+    }
+
+    private void open(Unit unit) {
+        var file = files.get(unit.index());
         if (file == null) {
             throw missing();
         }
-        current = unit;
+        close();
+        current = unit.index();
+        left = unit.of(seeds).count();
         runs = file.runs();
         AssertionPlaces.learn(file.ending().places());
         began = began.isBefore(file.ending().began()) ? began : file.ending().began();
@@ -96,7 +106,8 @@ public final class MergedUnits implements SeedRunner, RealClocks {
     }
 
     private IllegalStateException missing() {
-        var missing = units.stream().distinct().filter(unit -> !files.containsKey(unit)).toList();
+        var missing = Unit.all(count).stream().filter(this::hasSeeds).map(Unit::index)
+                .filter(unit -> !files.containsKey(unit)).toList();
         return new IllegalStateException(
                 """
                         %d of %d shards have no results yet: %s%s. Expected results from all shards. Run each missing shard \

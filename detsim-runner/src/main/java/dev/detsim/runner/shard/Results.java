@@ -5,7 +5,6 @@ import dev.detsim.runner.sweep.FileNames;
 import dev.detsim.runner.sweep.Subject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -13,7 +12,6 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
@@ -107,33 +105,6 @@ public final class Results {
 
     /** The date of the sweep: that of the unit which has asked first. Where units share no directory, each has its own. */
     public static Instant date(String directory, Instant now) {
-        var file = Path.of(directory).toAbsolutePath().resolve(DATE);
-        try {
-            Files.createDirectories(file.getParent());
-            if (!Files.exists(file)) {
-                putIfAbsent(file, now.toString());
-            }
-            return Instant.parse(Files.readString(file).strip());
-        } catch (IOException e) {
-            throw new UncheckedIOException(
-                    "detsim.results [%s]: expected a writable directory; check the path and its permissions"
-                            .formatted(directory),
-                    e);
-        }
-    }
-
-    /** A link is made at once or not at all, also by machines that share a file system. */
-    private static void putIfAbsent(Path file, String text) throws IOException {
-        var part = file.resolveSibling(UUID.randomUUID() + ".part");
-        try {
-            Files.writeString(part, text);
-            Files.createLink(file, part);
-        } catch (FileAlreadyExistsException another) {
-            // That one counts.
-        } catch (UnsupportedOperationException noLinks) {
-            Files.move(part, file);
-        } finally {
-            Files.deleteIfExists(part);
-        }
+        return SweepDate.in(Path.of(directory).toAbsolutePath().resolve(DATE), now, Files::createLink);
     }
 }

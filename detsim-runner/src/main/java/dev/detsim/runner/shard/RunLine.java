@@ -107,11 +107,11 @@ final class RunLine {
     private static Optional<RunResult> whole(String line) {
         try {
             return line.startsWith(WHOLE)
-                    ? Optional.of((RunResult) Codec.decoded(Base64.getDecoder().decode(line.split(" ")[3])))
+                    ? Optional.of(Codec.storedResult(Base64.getDecoder().decode(line.split(" ")[3])))
                     : Optional.empty();
         } catch (IOException | ClassNotFoundException other) {
             throw new IllegalArgumentException(
-                    "the result was written by a different version of detsim or of the tests", other);
+                    "the result was not written by this version of detsim (" + other.getMessage() + ")", other);
         }
     }
 

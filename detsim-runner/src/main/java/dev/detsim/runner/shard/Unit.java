@@ -16,7 +16,7 @@ public record Unit(int index, int count) {
         if (index < 0 || index >= count) {
             throw new IllegalArgumentException(
                     """
-                            there is no shard [%d]: expected 0 to %d, because detsim.shards is %d; start exactly one job per shard\
+                            there is no shard [%d]: expected 0 to %d, because detsim.shards is %d; start exactly one job per shard, with array indexes that begin at 0\
                             """
                             .formatted(index, count - 1, count));
         }

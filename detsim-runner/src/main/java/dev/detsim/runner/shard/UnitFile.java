@@ -1,20 +1,15 @@
 package dev.detsim.runner.shard;
 
 import dev.detsim.RunResult;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -22,59 +17,90 @@ import java.util.stream.Stream;
  *
  * @param path   the file
  * @param name   what it must have in common with others
- * @param dates  when the worlds of those seeds began that have not just passed
+ * @param dates  when the worlds of seeds began, where that is not what the merging JVM would assume
  * @param ending what it says at its end
  */
 record UnitFile(Path path, SweepName name, Map<Long, Instant> dates, Ending ending) {
-    static UnitFile read(Path path) {
+    /** Reads a file. It keeps only the dates that differ from those which {@code usualDates} gives for the seeds. */
+    static UnitFile read(Path path, LongFunction<Instant> usualDates) {
         var dates = new HashMap<Long, Instant>();
         var ending = new Ending.Reader();
-        var head = reading(path, lines -> lines.lines().limit(SweepName.LINES).toList());
-        try {
-            each(path, line -> {
-                dates.putAll(RunLine.date(line));
+        var head = new ArrayList<String>();
+        try (var lines = new ResultLines(path)) {
+            for (String line = lines.next(); line != null; line = lines.next()) {
+                if (head.size() < SweepName.LINES) {
+                    head.add(line);
+                }
+                RunLine.date(line).entrySet().stream()
+                        .filter(date -> !date.getValue().equals(usualDates.apply(date.getKey())))
+                        .forEach(date -> dates.put(date.getKey(), date.getValue()));
                 ending.read(line);
-            });
+            }
             return new UnitFile(path, SweepName.parse(head), dates, ending.ending());
         } catch (IllegalArgumentException | IndexOutOfBoundsException | DateTimeException broken) {
-            throw new IllegalArgumentException("detsim.results: [%s]: %s; delete the file and run its shard again"
-                    .formatted(path, broken.getMessage()), broken);
+            throw damaged(path, broken);
         }
     }
 
-    private static void each(Path path, Consumer<String> reader) {
-        reading(path, lines -> {
-            lines.lines().forEach(reader);
-            return List.of();
-        });
+    private static IllegalArgumentException damaged(Path path, RuntimeException cause) {
+        return new IllegalArgumentException(
+                "detsim.results: [%s]: %s; delete the file and run its shard again".formatted(path, cause.getMessage()),
+                cause);
     }
 
-    private static <T> T reading(Path path, Function<BufferedReader, T> reader) {
-        try (var lines = Files.newBufferedReader(path)) {
-            return reader.apply(lines);
-        } catch (IOException e) {
-            throw new UncheckedIOException("detsim.results: cannot read [%s]; check its permissions".formatted(path),
-                    e);
+    /** Opens the file to read its runs. */
+    Runs runs() {
+        return new Runs(path);
+    }
+
+    /** The runs of a file. They are asked for in about the order in which they were written, so few of them are in memory at a time. */
+    static final class Runs implements AutoCloseable {
+        private final Path path;
+        private final RunLine.Reader reader = new RunLine.Reader();
+        private final ResultLines lines;
+        private final Map<Long, RunResult> skipped = new HashMap<>();
+
+        private Runs(Path path) {
+            this.path = path;
+            lines = new ResultLines(path);
         }
-    }
 
-    /** All runs, by their seeds. */
-    Map<Long, RunResult> runs() {
-        var reader = new RunLine.Reader();
-        var runs = new HashMap<Long, RunResult>();
-        each(path, line -> reader.read(line).ifPresent(run -> runs.put(run.seed(), run)));
-        return runs;
+        /** Returns the run of a seed that has not been asked for before. */
+        Optional<RunResult> of(long seed) {
+            var run = Optional.ofNullable(skipped.remove(seed)).or(this::next);
+            for (; run.isPresent() && run.get().seed() != seed; run = next()) {
+                skipped.put(run.get().seed(), run.get());
+            }
+            return run;
+        }
+
+        private Optional<RunResult> next() {
+            try {
+                return Stream.generate(lines::next).takeWhile(Objects::nonNull)
+                        .flatMap(line -> reader.read(line).stream())
+                        .findFirst();
+            } catch (IllegalArgumentException | IndexOutOfBoundsException broken) {
+                throw damaged(path, broken);
+            }
+        }
+
+        @Override
+        public void close() {
+            lines.close();
+        }
     }
 
     /** The first seed that took another course in another run of the unit; empty if all took the same. */
     Optional<String> difference(UnitFile other) {
-        var here = new TreeMap<>(runs());
-        var there = other.runs();
-        return here.values().stream().flatMap(run -> Stream.ofNullable(there.get(run.seed()))
-                .filter(again -> !run.isSameAs(again))
-                .map(again -> "seed %d %s in one run, and %s in the other".formatted(run.seed(), course(run),
-                        course(again))))
-                .findFirst();
+        try (var here = runs(); var there = other.runs()) {
+            return Stream.generate(here::next).takeWhile(Optional::isPresent).map(Optional::get)
+                    .flatMap(run -> there.of(run.seed()).filter(again -> !run.isSameAs(again))
+                            .map(again -> "seed %d %s in one run, and %s in the other".formatted(run.seed(),
+                                    course(run),
+                                    course(again)))
+                            .stream())
+                    .findFirst();
+        }
     }
 
     private static String course(RunResult run) {

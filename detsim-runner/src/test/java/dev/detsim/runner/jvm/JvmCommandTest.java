@@ -30,7 +30,8 @@ class JvmCommandTest {
     @Test
     void argumentsAreKeptInOrder() {
         assertThat(arguments(Conditions.SAME, "-Xmx1g", "-javaagent:/x/detsim-agent.jar=cache=/c", "-Da=b c", "-ea"))
-                .containsExactly("-Xmx1g", "-javaagent:/x/detsim-agent.jar=cache=/c", "-Da=b c", "-ea",
+                .filteredOn(argument -> !argument.startsWith("-XX:+Use")).containsExactly("-Xmx1g",
+                        "-javaagent:/x/detsim-agent.jar=cache=/c", "-Da=b c", "-ea",
                         "-Dstdout.encoding=UTF-8", "-Dstderr.encoding=UTF-8", "-cp", PATH,
                         JvmCommandTest.class.getName(),
                         "/tmp/line");
@@ -42,7 +43,16 @@ class JvmCommandTest {
                 "-javaagent:/idea/lib/idea_rt.jar=1", "-Dcom.sun.management.jmxremote.port=9", "-Xlog:gc*:file=gc.log",
                 "+UseSerialGC", "-XX:AOTCacheOutput=app.aot",
                 "-Xlog:gc:gc.log:time", "-Xlog:gc", "-Xlog:gc:stdout:time", "-Xmx1g"))
+                .filteredOn(argument -> !argument.startsWith("-XX:+Use"))
                 .startsWith("-Xlog:gc", "-Xlog:gc:stdout:time", "-Xmx1g", "-Dstdout.encoding=UTF-8");
+    }
+
+    @Test
+    void aCollectorIsChosenOnlyIfNoneIsGiven() {
+        assertThat(arguments(Conditions.SAME)).filteredOn(argument -> argument.endsWith("GC")).singleElement()
+                .isIn("-XX:+UseSerialGC", "-XX:+UseParallelGC");
+        assertThat(arguments(Conditions.SAME, "-XX:+UseZGC")).filteredOn(argument -> argument.endsWith("GC"))
+                .hasSize(1);
     }
 
     @Test

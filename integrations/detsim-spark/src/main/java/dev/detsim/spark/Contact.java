@@ -34,7 +34,8 @@ public final class Contact implements SparkPlugin {
         SparkConf conf = new SparkConf();
         String others = conf.get(PLUGINS, "");
         return conf.set(PLUGINS, (others.isEmpty() ? "" : others + ",") + Contact.class.getName())
-                .set(DIRECTORY, results.directory().toString());
+                // The limit applies to the sum over all tasks, although the driver writes each result to disk and forgets it.
+                .setIfMissing("spark.driver.maxResultSize", "0").set(DIRECTORY, results.directory().toString());
     }
 
     /** Has the driver print a line of a unit, unless it is empty. Returns {@link Results#failedBefore} of that unit. To be called by tasks. */
