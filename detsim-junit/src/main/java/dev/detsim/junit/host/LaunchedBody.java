@@ -96,7 +96,7 @@ final class LaunchedBody implements HostedBody {
         var selector = subject.selector().isEmpty() ? subject.test().selector()
                 : DiscoverySelectors.selectUniqueId(subject.selector());
         var outcome = new Outcome();
-        WorldLauncher.of(engine.getConstructor().newInstance()).execute(
+        WorldLauncher.withSession(engine.getConstructor().newInstance()).execute(
                 WorldLauncher.request(List.of(selector), once, subject.parameters(), more),
                 WorldLauncher.listeners(outcome, subject.parameters()));
         outcome.throwUnlessPassed();

@@ -40,11 +40,20 @@ public final class WorldLauncher {
 
     /** Returns a launcher that has only this engine, and no listeners. */
     public static Launcher of(TestEngine engine) {
-        return LauncherFactory.create(LauncherConfig.builder().enableLauncherSessionListenerAutoRegistration(false)
+        return LauncherFactory.create(config(engine).build());
+    }
+
+    /** Returns such a launcher for running tests, with the listeners that fill the session's store. */
+    public static Launcher withSession(TestEngine engine) {
+        return LauncherFactory.create(config(engine).addLauncherSessionListeners(SessionListeners.create()).build());
+    }
+
+    private static LauncherConfig.Builder config(TestEngine engine) {
+        return LauncherConfig.builder().enableLauncherSessionListenerAutoRegistration(false)
                 .enableLauncherDiscoveryListenerAutoRegistration(false)
                 .enableTestExecutionListenerAutoRegistration(false)
                 .enableTestEngineAutoRegistration(false).enablePostDiscoveryFilterAutoRegistration(false)
-                .addTestEngines(engine).build());
+                .addTestEngines(engine);
     }
 
     /** Returns a request with the project's parameters, overridden by {@code more}. */

@@ -29,8 +29,8 @@ final class Hunt {
     private final RealClocks clocks = RealClocks.real();
     private final Duration budget;
     private OptionalLong end = OptionalLong.empty();
-    private final List<HuntTable.Row> rows = new ArrayList<>();
-    private final Map<String, HuntTable.Worlds> worlds = new LinkedHashMap<>();
+    private final List<Map.Entry<Class<?>, HuntTable.Row>> rows = new ArrayList<>();
+    private final Map<Class<?>, HuntTable.Worlds> worlds = new LinkedHashMap<>();
 
     /** A hunt that begins with its first class. */
     Hunt(Duration budget, SubjectRunner runner) {
@@ -60,7 +60,7 @@ final class Hunt {
         var end = clocks.nanos() + share;
         var verdicts = runner.run(suite, ENDLESS,
                 seen -> seen.seeds() > 0 && clocks.nanos() >= end || seen.seeds() >= SEEDS_TO_SEE && isAlone(seen));
-        worlds.merge(suite.type().getSimpleName(), new HuntTable.Worlds(verdicts.seeds(), isAlone(verdicts)),
+        worlds.merge(suite.type(), new HuntTable.Worlds(verdicts.seeds(), isAlone(verdicts)),
                 HuntTable.Worlds::and);
         if (verdicts.hasFailedTest()) {
             var plain = PlainRun.failures(suite, share);
@@ -85,14 +85,23 @@ final class Hunt {
 
     private void note(SuiteClass suite, long seeds, Verdict verdict, String plain) {
         if (verdict.outcome().isFailed()) {
-            var name = suite.type().getSimpleName() + "." + ((About) verdict.about()).names().legacy();
+            var name = ((About) verdict.about()).names().legacy();
             var kind = FailureCategory.of(verdict.run().failure().orElseThrow()).toString();
-            rows.add(new HuntTable.Row(name, verdict.run().seed(), kind, verdict.failed(), seeds, plain));
+            rows.add(Map.entry(suite.type(),
+                    new HuntTable.Row(name, verdict.run().seed(), kind, verdict.failed(), seeds, plain)));
         }
     }
 
     /** Prints the table. */
     void print() {
-        runner.print(HuntTable.of(worlds, rows));
+        var named = new LinkedHashMap<String, HuntTable.Worlds>();
+        worlds.forEach((type, had) -> named.merge(name(type), had, HuntTable.Worlds::and));
+        runner.print(HuntTable.of(named, rows.stream().map(row -> row.getValue().in(name(row.getKey()))).toList()));
+    }
+
+    /** Returns the simple name of a class, unless another class has it too. */
+    private String name(Class<?> type) {
+        return worlds.keySet().stream().filter(other -> other.getSimpleName().equals(type.getSimpleName())).count() > 1
+                ? type.getName() : type.getSimpleName();
     }
 }

@@ -62,7 +62,7 @@ record SuiteBody(SuiteClass suite) implements HostedBody {
 
     /** Runs the tests here and now, with these parameters besides their own. */
     void run(TestExecutionListener listener, Map<String, String> more) {
-        WorldLauncher.of(suite.framework().engine()).execute(request(more),
+        WorldLauncher.withSession(suite.framework().engine()).execute(request(more),
                 WorldLauncher.listeners(listener, suite.parameters()));
     }
 

@@ -29,6 +29,20 @@ class HuntTest {
         assertThat(table).containsPattern("  runs of Alone: \\d \\(single-threaded\\)");
     }
 
+    @Test
+    void classesWithTheSameSimpleNameAreCountedApart() {
+        var table = Run.printed(() -> Run.of(Map.of("detsim.hunt", "30s"),
+                List.of(selectClass(Alone.class), selectClass(Elsewhere.Alone.class))));
+
+        assertThat(table).contains("runs of " + Alone.class.getName() + ":",
+                "runs of " + Elsewhere.Alone.class.getName() + ":");
+    }
+
+    interface Elsewhere {
+        class Alone extends HuntTest.Alone {
+        }
+    }
+
     /** No test by its name. */
     static class Alone {
         @Test
