@@ -53,8 +53,17 @@ public final class DetsimPlugin implements Plugin<Project> {
 
     /** By what the project asks for, since Gradle looks for installed JDKs as late as it can. */
     private static boolean isOnJdk(Project project) {
+        return requestedJdk(project).canCompileOrRun(JDK);
+    }
+
+    /** Returns the project's JDK if worlds can run on it, and otherwise the oldest one that they can. */
+    static JavaLanguageVersion jdkOfWorlds(Project project) {
+        return isOnJdk(project) ? requestedJdk(project) : JDK;
+    }
+
+    private static JavaLanguageVersion requestedJdk(Project project) {
         return project.getExtensions().getByType(JavaPluginExtension.class).getToolchain().getLanguageVersion()
-                .getOrElse(JavaLanguageVersion.of(JavaVersion.current().getMajorVersion())).equals(JDK);
+                .getOrElse(JavaLanguageVersion.of(JavaVersion.current().getMajorVersion()));
     }
 
     /** A failure is a report, and what a sweep has done is what it prints. */

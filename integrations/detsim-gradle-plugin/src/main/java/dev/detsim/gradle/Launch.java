@@ -2,6 +2,7 @@ package dev.detsim.gradle;
 
 import java.io.File;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.gradle.api.Action;
 import org.gradle.api.Project;
@@ -34,6 +35,10 @@ final class Launch implements Action<Task> {
         task.getOutputs().upToDateWhen(same -> variables.get().isEmpty() && properties.get().isEmpty());
         task.getOutputs().doNotCacheIf("detsim options are set",
                 same -> !variables.get().isEmpty() || !properties.get().isEmpty());
+        // The configuration cache would keep the inherited variables for later builds. Those that the build file sets after this are kept.
+        var environment = new HashMap<>(task.getEnvironment());
+        environment.keySet().removeIf(name -> name.startsWith("DETSIM_"));
+        task.setEnvironment(environment);
         task.doFirst(new Launch(gradle + task.getPath(), variables, properties));
     }
 
@@ -44,18 +49,29 @@ final class Launch implements Action<Task> {
                 .ifPresent(agent -> start(test, agent));
     }
 
+    /** Chooses the collector and the compiler for a single seed or a sweep in worlds, unless the build has. */
+    private void tune(Test test) {
+        var given = test.getAllJvmArgs() + " " + test.getEnvironment().entrySet().stream()
+                .filter(variable -> variable.getKey().matches(".*JAVA_.*OPTIONS")).toList();
+        boolean isOneSeed = variables.get().containsKey("DETSIM_SEED") || properties.get().containsKey("detsim.seed");
+        if (given.contains("@") || given.contains("-XX:") || !(isOneSeed || test.getName().equals(WorldsTest.NAME))) {
+            return;
+        }
+        test.jvmArgs(
+                isOneSeed ? List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1") : List.of("-XX:+UseParallelGC"));
+    }
+
     private void start(Test test, File agent) {
         // On an older JDK, the engine starts a child JVM with the agent.
         if (test.getJavaLauncher().get().getMetadata().getLanguageVersion().canCompileOrRun(DetsimPlugin.JDK)) {
             test.jvmArgs("-javaagent:" + agent);
         }
+        tune(test);
         test.getSystemProperties().putIfAbsent("detsim.command", command);
         test.systemProperties(properties.get());
-        // Gradle keeps the environment of an earlier build in its configuration cache.
         var environment = new HashMap<>(test.getEnvironment());
-        environment.keySet().removeIf(name -> name.startsWith("DETSIM_"));
         if (test.getName().equals(WorldsTest.NAME)) {
-            environment.put("DETSIM_ALL", "true");
+            environment.putIfAbsent("DETSIM_ALL", "true");
         }
         environment.putAll(variables.get());
         test.setEnvironment(environment);

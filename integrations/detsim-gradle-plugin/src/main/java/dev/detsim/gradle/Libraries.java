@@ -42,8 +42,12 @@ final class Libraries {
 
     /** Adds them, when the build file has said what the project has; also for {@code test}, if that can use them. */
     void add(boolean forTest) {
-        usual.getAttributes().keySet().forEach(this::take);
-        worlds.getAttributes().attribute(TargetJvmVersion.TARGET_JVM_VERSION_ATTRIBUTE, DetsimPlugin.JDK.asInt());
+        // Reading the JVM version would make Gradle look for the toolchain, which may be missing and not needed.
+        usual.getAttributes().keySet().stream()
+                .filter(attribute -> !attribute.equals(TargetJvmVersion.TARGET_JVM_VERSION_ATTRIBUTE))
+                .forEach(this::take);
+        worlds.getAttributes().attribute(TargetJvmVersion.TARGET_JVM_VERSION_ATTRIBUTE,
+                DetsimPlugin.jdkOfWorlds(project).asInt());
         worlds.getDependencies().addAll(needed());
         worlds.getDependencyConstraints().add(project.getDependencies().getConstraints().create(JUNIT_4));
         align(worlds);

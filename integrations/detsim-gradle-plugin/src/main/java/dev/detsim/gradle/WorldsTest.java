@@ -18,7 +18,8 @@ final class WorldsTest {
         task.setGroup(JavaBasePlugin.VERIFICATION_GROUP);
         task.setDescription("Runs the tests in a simulation, with many seeds.");
         task.getJavaLauncher().set(project.getExtensions().getByType(JavaToolchainService.class)
-                .launcherFor(jdk -> jdk.getLanguageVersion().set(DetsimPlugin.JDK)));
+                .launcherFor(jdk -> jdk.getLanguageVersion()
+                        .set(project.provider(() -> DetsimPlugin.jdkOfWorlds(project)))));
         task.setClasspath(classPath);
     }
 
@@ -38,6 +39,13 @@ final class WorldsTest {
         from.getFilter().getExcludePatterns().forEach(to.getFilter()::excludeTestsMatching);
         to.setSystemProperties(from.getSystemProperties());
         to.setJvmArgs(from.getJvmArgs());
+        // JaCoCo gives each task an agent of its own.
+        from.getJvmArgumentProviders().stream().filter(provider -> !provider.getClass().getName().contains("Jacoco"))
+                .forEach(to.getJvmArgumentProviders()::add);
+        to.environment(from.getEnvironment());
+        if (to.getWorkingDir().equals(to.getProject().getProjectDir())) {
+            to.setWorkingDir(from.getWorkingDir());
+        }
         to.setMinHeapSize(from.getMinHeapSize());
         to.setMaxHeapSize(from.getMaxHeapSize());
     }

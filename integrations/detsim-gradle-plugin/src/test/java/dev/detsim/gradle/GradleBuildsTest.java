@@ -87,6 +87,17 @@ class GradleBuildsTest {
         assertThat(folder.resolve("none/build/test-results/test/TEST-NewTest.xml")).exists();
     }
 
+    @ParameterizedTest
+    @MethodSource("gradles")
+    void theSettingsOfTestApplyAndOtherToolchainsAreNotNeeded(String gradle, @TempDir Path folder) throws Exception {
+        var build = new Shell(copy("settings", folder, gradle));
+
+        assertThat(build.run("./gradlew :configured:test :configured:detsimTest")).contains("BUILD SUCCESSFUL",
+                "SettingsTest.countsSeeds: ran 3 of 3 seeds", "SettingsTest: ran 3 of 3 seeds");
+        assertThat(build.run("DETSIM_SEEDS=2 ./gradlew :configured:test")).contains("ran 2 of 2 seeds");
+        assertThat(build.run("./gradlew :configured:test")).doesNotContain("ran 2 of 2 seeds");
+    }
+
     private static String first(Pattern pattern, String text) {
         return pattern.matcher(text).results().findFirst().orElseThrow(() -> new AssertionError(text)).group(1);
     }
