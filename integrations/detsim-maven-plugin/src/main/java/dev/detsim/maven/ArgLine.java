@@ -19,7 +19,6 @@ final class ArgLine {
     /** Compiled for Java 25: an older JaCoCo prints a stack trace for each. Nobody wants their coverage. */
     private static final String NOT_COVERED = "dev.detsim.*:java.*:javax.*:jdk.*:sun.*:com.sun.*";
 
-
     private ArgLine() {
     }
 

@@ -24,7 +24,8 @@ class ArgLineTest {
     @Test
     void aSingleSeedRunsWithTheQuickCompiler() {
         user.setProperty("detsim.seed", "7");
-        assertThat(ArgLine.tuned("-Xmx1g", user, Map.of())).isEqualTo("-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx1g");
+        assertThat(ArgLine.tuned("-Xmx1g", user, Map.of()))
+                .isEqualTo("-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx1g");
     }
 
     @Test

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class CostTest {
     private static final Map<String, Long> EXPECTED =
-            Map.of("raft steps", 1L, "raft kilobytes", 2L, "echo steps", 3L, "echo kilobytes", 4L);
+            Map.of("raft steps", 21_805L, "raft kilobytes", 29_658L, "echo steps", 21_154L, "echo kilobytes", 6_069L);
 
     @Test
     void stepsAndAllocationStayWithinFivePercent() throws Exception {

@@ -55,7 +55,8 @@ class EpisodesTest {
             assertThat(nodes).allMatch(Node::isRunning);
         });
         assertThat(run.failure()).isEmpty();
-        assertThat(run.counters()).containsEntry("episodes", (long) seen.size()).doesNotContainKey("unfinished episode");
+        assertThat(run.counters()).containsEntry("episodes", (long) seen.size())
+                .doesNotContainKey("unfinished episode");
         return seen;
     }
 
@@ -139,7 +140,8 @@ class EpisodesTest {
     @Test
     void aFailureNamesItsEpisodeAndShrinkingSkipsTheEarlierOnes() {
         assertThatThrownBy(() -> SeedSweep.seeds(20).run(EpisodesTest::failsInEpisode7IfANodeIsDown)).asString()
-                .contains("failed in episode 7: ", "Minimal trigger: 1 fault, 1 operation", "7 operations)", "starts episode 7")
+                .contains("failed in episode 7: ", "Minimal trigger: 1 fault, 1 operation", "7 operations)",
+                        "starts episode 7")
                 .doesNotContain("starts episode 6");
     }
 
