@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.Collections;
 import java.util.Comparator;
@@ -62,10 +63,11 @@ public record CacheDirectory(Optional<Path> path) {
      */
     static Optional<Path> temporary(Path shared) {
         try {
-            Path fresh = Files.createTempDirectory(shared, "detsim"); // only its owner can use it
+            Path fresh = createPrivate(shared.resolve("detsim." + System.nanoTime()));
             try {
                 UserPrincipal user = Files.getOwner(fresh);
-                Path directory = shared.resolve("detsim-" + user.getName().replaceAll("[^\\w.-]", "_"));
+                // No regular expression: it would give classes a hash that the cache would mistake for one from the JDK's archive.
+                Path directory = shared.resolve("detsim-" + user.getName().replace('\\', '_'));
                 if (!Files.exists(directory, NOFOLLOW_LINKS)) {
                     fresh.toFile().renameTo(directory.toFile()); // fails only if another JVM was faster
                 }
@@ -76,6 +78,14 @@ public record CacheDirectory(Optional<Path> path) {
         } catch (IOException unusable) {
             return Optional.empty();
         }
+    }
+
+    /** {@code Files.createTempDirectory} would start the security providers before the agent has rewritten them. */
+    private static Path createPrivate(Path directory) throws IOException {
+        return directory.getFileSystem().supportedFileAttributeViews().contains("posix")
+                ? Files.createDirectory(directory,
+                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")))
+                : Files.createDirectory(directory);
     }
 
     static boolean isPrivate(Path directory, UserPrincipal user) throws IOException {

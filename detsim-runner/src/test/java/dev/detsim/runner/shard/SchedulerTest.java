@@ -51,6 +51,6 @@ class SchedulerTest {
     void aJobTooManyIsRefused() {
         assertThatThrownBy(() -> new Unit(4, 4))
                 .hasMessage("there is no shard [4]: expected 0 to 3, because detsim.shards is 4;"
-                        + " start exactly one job per shard");
+                        + " start exactly one job per shard, with array indexes that begin at 0");
     }
 }

@@ -11,6 +11,7 @@ final class Echo {
     private static final int PORT = 7000;
     private static final int BYTES = 16;
 
+    @SuppressWarnings("AddressSelection") // a node has one address
     void roundTrips(Sim sim) throws Exception {
         sim.node("server").main(Echo::serve).start();
         Thread.sleep(1_000);

@@ -36,6 +36,7 @@ final class CostMain {
         return LongStream.range(0, SEEDS).map(seed -> Simulator.seed(seed).run(body).steps()).sum();
     }
 
+    @SuppressWarnings("AddressSelection") // a node has one address
     private static void echo(Sim sim) throws Exception {
         sim.node("server").main(() -> {
             try (var listener = new ServerSocket(7000); var socket = listener.accept()) {
