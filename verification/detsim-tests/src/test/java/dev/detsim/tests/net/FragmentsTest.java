@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A large datagram is lost with any of its IP fragments, except under plans that were saved before that was simulated. */
+@SuppressWarnings("AddressSelection") // a node has one address
 class FragmentsTest {
     /** With a loss of 5%, a datagram of 41 fragments arrives with a probability of 12%. */
     @ParameterizedTest

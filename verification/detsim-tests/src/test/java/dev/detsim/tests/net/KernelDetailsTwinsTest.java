@@ -1,7 +1,5 @@
 package dev.detsim.tests.net;
 
-import static dev.detsim.tests.net.Channels.of;
-
 import dev.detsim.tests.twin.Seen;
 import dev.detsim.tests.twin.TwinTest;
 import java.io.IOException;
@@ -27,7 +25,7 @@ class KernelDetailsTwinsTest {
     void aMulticastTtlIsFrom0To255(Seen seen) throws IOException {
         try (var socket = new MulticastSocket(null)) {
             for (int ttl : new int[] {0, 255, 256, -1}) {
-                seen.answer(of(() -> socket.setOption(StandardSocketOptions.IP_MULTICAST_TTL, ttl)
+                seen.answer(Channels.of(() -> socket.setOption(StandardSocketOptions.IP_MULTICAST_TTL, ttl)
                         .getOption(StandardSocketOptions.IP_MULTICAST_TTL)));
             }
         }
@@ -65,7 +63,7 @@ class KernelDetailsTwinsTest {
         var server = ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(address);
         try (var client = SocketChannel.open(address)) {
             server.close();
-            seen.answer(of(() -> client.read(ByteBuffer.allocate(1))));
+            seen.answer(Channels.of(() -> client.read(ByteBuffer.allocate(1))));
         } finally {
             Files.delete(address.getPath());
             Files.delete(directory);

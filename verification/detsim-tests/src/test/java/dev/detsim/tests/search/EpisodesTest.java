@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Episodes have their own faults, delays and random numbers, which do not depend on the episodes before them. */
+@SuppressWarnings("UnnecessaryAsync") // an atomic variable provides scheduling points
 class EpisodesTest {
     private static List<Node> idleNodes(Sim sim) {
         List<Node> nodes = sim.nodes("n", 3);

@@ -17,6 +17,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** A node's thread that computes alone is rarely preempted, but a second thread in its process brings the scheduling points back. */
+@SuppressWarnings({"UnnecessaryAsync", "ThreadPriorityCheck"}) // these calls provide scheduling points
 class SparsePointsTest {
     private static final String SCHEDULE = "seed 1\nswitches accesses 2 starts 0 others 1\ndelays none";
 
