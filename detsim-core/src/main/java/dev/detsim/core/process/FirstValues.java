@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.WeakHashMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocketFactory;
@@ -52,7 +53,7 @@ final class FirstValues {
             case "java/util/logging/LogManager.manager" -> Jdk.call("java.util.logging.LogManager", "initLogManager");
             case "java/util/logging/Logger.global" -> Jdk.make("java.util.logging.Logger", "global");
             case "sun/nio/ch/SimpleAsynchronousFileChannelImpl$DefaultExecutorHolder.defaultExecutor" ->
-                Executors.newCachedThreadPool(FirstValues::daemon);
+                Executors.newCachedThreadPool(fileThreads());
             case "sun/nio/ch/ThreadPool$DefaultThreadPoolHolder.defaultThreadPool" ->
                 Jdk.call("sun.nio.ch.ThreadPool", "createDefault");
             default -> throw new IllegalArgumentException("detsim has no initial value for this field");
@@ -66,6 +67,12 @@ final class FirstValues {
         } catch (NoSuchAlgorithmException unusableKeyStore) {
             return null;
         }
+    }
+
+    /** Returns the factory that the process has configured for asynchronous channels, or else one for daemon threads. */
+    private static ThreadFactory fileThreads() {
+        return System.getProperty("java.nio.channels.DefaultThreadPool.threadFactory") == null ? FirstValues::daemon
+                : (ThreadFactory) Jdk.call("sun.nio.ch.ThreadPool", "getDefaultThreadPoolThreadFactory");
     }
 
     private static Thread daemon(Runnable task) {

@@ -7,10 +7,16 @@ import dev.detsim.Simulator;
 import java.lang.management.ManagementFactory;
 import java.lang.management.PlatformLoggingMXBean;
 import java.net.InetAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.AsynchronousFileChannel;
+import java.nio.channels.CompletionHandler;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadFactory;
 import java.util.logging.Logger;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
@@ -52,6 +58,49 @@ class JdkSettingsTest {
             assertThat(loggers()).contains(name);
             assertThat(other.call(JdkSettingsTest::loggers)).doesNotContain(name);
         });
+    }
+
+    @Test
+    void theThreadFactoryOfAsynchronousChannelsBelongsToItsProcess() {
+        Simulator.seed(0).run(sim -> {
+            String property = "java.nio.channels.DefaultThreadPool.threadFactory";
+            var broken = sim.node("broken").property(property, "NoSuchFactory");
+            var named = sim.node("named").property(property, NamedThreads.class.getName());
+            var other = sim.node("other");
+            List.of(broken, named, other).forEach(node -> node.main(() -> Thread.sleep(Long.MAX_VALUE)).start());
+
+            assertThatThrownBy(() -> broken.call(JdkSettingsTest::writingThread))
+                    .hasStackTraceContaining("NoSuchFactory");
+            assertThat(named.call(JdkSettingsTest::writingThread)).isEqualTo("writer");
+            assertThat(other.call(JdkSettingsTest::writingThread)).isNotEqualTo("writer");
+        });
+    }
+
+    /** The JDK creates this factory by its name. */
+    public static final class NamedThreads implements ThreadFactory {
+        @Override
+        public Thread newThread(Runnable task) {
+            return Thread.ofPlatform().daemon().name("writer").unstarted(task);
+        }
+    }
+
+    private static String writingThread() throws Exception {
+        var name = new CompletableFuture<String>();
+        try (var file = AsynchronousFileChannel.open(Path.of("/data"), StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE)) {
+            file.write(ByteBuffer.allocate(1), 0, name, new CompletionHandler<>() {
+                @Override
+                public void completed(Integer bytes, CompletableFuture<String> result) {
+                    result.complete(Thread.currentThread().getName());
+                }
+
+                @Override
+                public void failed(Throwable failure, CompletableFuture<String> result) {
+                    result.completeExceptionally(failure);
+                }
+            });
+            return name.get();
+        }
     }
 
     private static List<String> loggers() {
