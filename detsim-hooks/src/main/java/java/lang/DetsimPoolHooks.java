@@ -13,6 +13,8 @@ public final class DetsimPoolHooks {
     private static final Unsafe U = Unsafe.getUnsafe();
     private static final long PARALLELISM = U.objectFieldOffset(ForkJoinPool.class, "parallelism");
     private static final long QUEUES = U.objectFieldOffset(ForkJoinPool.class, "queues");
+    private static final long FACTORY = U.objectFieldOffset(ForkJoinPool.class, "factory");
+    private static final long HANDLER = U.objectFieldOffset(ForkJoinPool.class, "ueh");
     private static final int LEAST_QUEUES = 1 << 4;
 
     private DetsimPoolHooks() {
@@ -32,6 +34,26 @@ public final class DetsimPoolHooks {
     /** As many as {@code ForkJoinPool} makes; the number decides in which order threads look for work. */
     private static int queuesOf(int parallelism) {
         return Math.max(LEAST_QUEUES, 1 << 33 - Integer.numberOfLeadingZeros(parallelism - 1));
+    }
+
+    /** Gives a new common pool the thread factory and the exception handler that the current process names in its properties. */
+    public static ForkJoinPool configured(ForkJoinPool pool) {
+        try {
+            if (create("threadFactory") instanceof ForkJoinPool.ForkJoinWorkerThreadFactory factory) {
+                U.putReference(pool, FACTORY, factory);
+            }
+            if (create("exceptionHandler") instanceof Thread.UncaughtExceptionHandler handler) {
+                U.putReference(pool, HANDLER, handler);
+            }
+            return pool;
+        } catch (ReflectiveOperationException unusable) {
+            return pool; // The JDK ignores such a class, too.
+        }
+    }
+
+    private static Object create(String property) throws ReflectiveOperationException {
+        String name = System.getProperty("java.util.concurrent.ForkJoinPool.common.".concat(property));
+        return name == null ? null : ClassLoader.getSystemClassLoader().loadClass(name).getConstructor().newInstance();
     }
 
     /** A pool made as the JDK makes the common one of a machine where that has so many threads, whatever this machine has. */

@@ -38,7 +38,7 @@ public final class Settings {
     private static final Set<String> OF_THE_JVM = Set.of("java.locale.providers",
             "java.nio.channels.spi.AsynchronousChannelProvider", "java.nio.channels.spi.SelectorProvider",
             "java.nio.file.spi.DefaultFileSystemProvider", "java.util.Arrays.useLegacyMergeSort",
-            "jdk.charset.GB18030", "jdk.net.hosts.file", "jdk.nio.maxCachedBufferSize");
+            "jdk.charset.GB18030", "jdk.nio.maxCachedBufferSize");
     private final Region region;
     private final Map<String, String> properties = new LinkedHashMap<>();
     private final Map<String, String> environment = new TreeMap<>();

@@ -67,7 +67,11 @@ final class ProcessRuntime extends DetsimRuntime {
         SimProcess process = processes.current();
         if (process.pool() == null) {
             int wanted = Integer.getInteger(PARALLELISM, Math.max(1, processors - 1));
-            process.pool(DetsimPoolHooks.newCommonPool(wanted > 0 ? wanted : MIN_ASYNC_PARALLELISM));
+            var pool = DetsimPoolHooks
+                    .configured(DetsimPoolHooks.newCommonPool(wanted > 0 ? wanted : MIN_ASYNC_PARALLELISM));
+            if (process.pool() == null) { // The constructor of a factory or handler may have let another thread run.
+                process.pool(pool);
+            }
         }
         return process.pool();
     }

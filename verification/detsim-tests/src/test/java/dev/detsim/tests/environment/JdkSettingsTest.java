@@ -15,7 +15,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.ThreadFactory;
 import java.util.logging.Logger;
 import javax.net.ssl.SSLContext;
@@ -82,6 +85,34 @@ class JdkSettingsTest {
         public Thread newThread(Runnable task) {
             return Thread.ofPlatform().daemon().name("writer").unstarted(task);
         }
+    }
+
+    @Test
+    void theCommonPoolUsesTheThreadFactoryOfItsProcess() {
+        Simulator.seed(0).run(sim -> {
+            var named = sim.node("named")
+                    .property("java.util.concurrent.ForkJoinPool.common.threadFactory", NamedWorkers.class.getName())
+                    .main(() -> Thread.sleep(Long.MAX_VALUE)).start();
+
+            assertThat(named.call(JdkSettingsTest::workingThread)).isEqualTo("worker");
+            assertThat(workingThread()).startsWith("ForkJoinPool.commonPool");
+        });
+    }
+
+    /** The JDK creates this factory by its name. */
+    public static final class NamedWorkers implements ForkJoinPool.ForkJoinWorkerThreadFactory {
+        @Override
+        public ForkJoinWorkerThread newThread(ForkJoinPool pool) {
+            var thread = ForkJoinPool.defaultForkJoinWorkerThreadFactory.newThread(pool);
+            thread.setName("worker");
+            return thread;
+        }
+    }
+
+    private static String workingThread() throws InterruptedException {
+        var names = new ArrayBlockingQueue<String>(1);
+        ForkJoinPool.commonPool().execute(() -> names.add(Thread.currentThread().getName()));
+        return names.take();
     }
 
     private static String writingThread() throws Exception {

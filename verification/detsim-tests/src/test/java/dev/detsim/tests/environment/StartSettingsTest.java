@@ -120,9 +120,9 @@ class StartSettingsTest {
     void aNodeCannotSetWhatTheWholeJvmReadsOnce() {
         World.run(1, sim -> {
             Node node = sim.node("n");
-            assertThatThrownBy(() -> node.property("jdk.net.hosts.file", "hosts")).hasMessage(
-                    "system property [jdk.net.hosts.file] is [hosts]: it cannot be set per node, because the JDK"
-                            + " reads it only once. Start the JVM with -Djdk.net.hosts.file=hosts");
+            assertThatThrownBy(() -> node.property("java.locale.providers", "SPI")).hasMessage(
+                    "system property [java.locale.providers] is [SPI]: it cannot be set per node, because the JDK"
+                            + " reads it only once. Start the JVM with -Djava.locale.providers=SPI");
         });
     }
 }
