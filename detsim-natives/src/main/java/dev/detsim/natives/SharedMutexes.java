@@ -46,7 +46,7 @@ final class SharedMutexes {
     }
 
     boolean isOfCallingProcess(long mutex) {
-        return caller().equals(owners.get(mutex));
+        return owners.get(mutex) == caller();
     }
 
     /** Returns whether a locked mutex can be taken over, because it is robust and the process of its owner has ended. */

@@ -33,7 +33,8 @@ class CacheDirectoryTest {
     @Test
     void aUserWithoutANameGetsNoCacheInTheProject() {
         assertThat(CacheDirectory.home(Map.of(), "?")).isEmpty();
-        assertThat(CacheDirectory.home(Map.of("HOME", "/home/ci"), "?")).contains(Path.of("/home/ci/.cache/detsim"));
+        assertThat(CacheDirectory.home(Map.of("HOME", "/home/user"), "?"))
+                .contains(Path.of("/home/user/.cache/detsim"));
     }
 
     @Test

@@ -3,19 +3,25 @@ package dev.detsim.core.run;
 import dev.detsim.Episode;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.trace.CounterNames;
-import dev.detsim.core.world.World;
+import dev.detsim.core.world.diagnostics.RunLog;
+import dev.detsim.core.world.injection.Choices;
+import java.util.function.IntConsumer;
 
 /** Runs the episodes of a test. Each is an operation, so that a plan can leave it out. */
 final class Episodes {
-    private final World world;
+    private final Choices choices;
+    private final RunLog log;
+    private final IntConsumer start;
     private final Runnable heal;
     /** The number of the latest episode. It continues across calls, so that no two episodes get the same random numbers. */
     private int latest;
     private boolean isRunning;
     private int faultCalls;
 
-    Episodes(World world, Runnable heal) {
-        this.world = world;
+    Episodes(Choices choices, RunLog log, IntConsumer start, Runnable heal) {
+        this.choices = choices;
+        this.log = log;
+        this.start = start;
         this.heal = heal;
     }
 
@@ -29,7 +35,7 @@ final class Episodes {
                             + "]: episodes cannot be nested. Use a loop instead");
         }
         for (int i = 0; i < count; i++) {
-            if (world.choices.does(RunPlan.episodeName(++latest))) {
+            if (choices.does(RunPlan.episodeName(++latest))) {
                 runLatest(episode);
             }
         }
@@ -38,16 +44,16 @@ final class Episodes {
     private void runLatest(Episode episode) throws Exception {
         isRunning = true;
         faultCalls = 0;
-        world.log.count(CounterNames.EPISODES, 1);
-        world.log.inEpisode(latest);
-        world.startEpisode(latest);
+        log.count(CounterNames.EPISODES, 1);
+        log.inEpisode(latest);
+        start.accept(latest);
         try {
             episode.run(latest);
         } finally {
             isRunning = false;
         }
         heal.run();
-        world.log.inEpisode(0);
+        log.inEpisode(0);
     }
 
     /** Returns the name of the random stream for the next call of {@code Sim.faults}. */

@@ -30,7 +30,7 @@ final class WorldSim implements Sim {
     WorldSim(World world) {
         this.world = world;
         nodes = world.nodes;
-        episodes = new Episodes(world, this::heal);
+        episodes = new Episodes(world.choices, world.log, world::startEpisode, this::heal);
     }
 
     private World here() {

@@ -1,8 +1,6 @@
 package dev.detsim.junit.host;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import dev.detsim.agent.ClassFileReader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.ServiceLoader;
@@ -29,12 +27,9 @@ final class SessionListeners {
     }
 
     private static boolean usesStore(Class<?> type) {
-        try (InputStream in = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
-            return in != null && new String(in.readAllBytes(), StandardCharsets.ISO_8859_1)
-                    .contains("NamespacedHierarchicalStore");
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the class file of [" + type.getName() + "]", e);
-        }
+        byte[] classFile = ClassFileReader.read(type);
+        return classFile != null
+                && new String(classFile, StandardCharsets.ISO_8859_1).contains("NamespacedHierarchicalStore");
     }
 
     /** Returns a new instance of each. */

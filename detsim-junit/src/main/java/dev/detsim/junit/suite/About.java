@@ -5,6 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestSource;
+import org.junit.platform.engine.support.descriptor.ClassSource;
+import org.junit.platform.engine.support.descriptor.MethodSource;
 
 /**
  * What is known of a test or container only where it ran.
@@ -18,6 +20,16 @@ import org.junit.platform.engine.TestSource;
  */
 record About(Names names, TestDescriptor.Type type, Optional<TestSource> source, Optional<String> skipped,
         boolean alone, List<Reported> reported) {
+    /** Returns an equal source that holds no {@code Class}. A result file may not name a serializable class of the tests. */
+    static TestSource byName(TestSource source) {
+        return switch (source) {
+            case ClassSource type -> ClassSource.from(type.getClassName(), type.getPosition().orElse(null));
+            case MethodSource method ->
+                MethodSource.from(method.getClassName(), method.getMethodName(), method.getMethodParameterTypes());
+            default -> source;
+        };
+    }
+
     /**
      * The names of a test.
      *

@@ -33,7 +33,7 @@ final class TestRecorder implements TestExecutionListener {
 
         About about(Optional<String> skipped, boolean alone) {
             return new About(new About.Names(test.getDisplayName(), test.getLegacyReportingName()), test.getType(),
-                    test.getSource(), skipped, alone, reported);
+                    test.getSource().map(About::byName), skipped, alone, reported);
         }
     }
 

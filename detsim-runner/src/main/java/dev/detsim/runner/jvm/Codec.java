@@ -34,7 +34,8 @@ public final class Codec {
 
     /** The classes that a stored result can have, and arrays of them. */
     private static final Pattern OF_RESULTS = Pattern.compile("\\[+[BCDFIJSZ]|(\\[+L)?("
-            + "dev\\.detsim\\.(?!.*\\$(Class|Method)Form)[\\w.$]+|java\\.time\\.Ser"
+            + "dev\\.detsim\\.(?!.*\\$(Class|Method)Form)[\\w.$]+|java\\.time\\.Ser|java\\.io\\.File|java\\.net\\.URI"
+            + "|org\\.junit\\.platform\\.engine\\.(TestDescriptor\\$Type|support\\.descriptor\\.\\w+)"
             + "|java\\.lang\\.(Object|String|Number|Integer|Long|Short|Byte|Double|Float|Boolean|Character|Enum"
             + "|StackTraceElement|Throwable|Error|AssertionError)"
             + "|java\\.util\\.(CollSer|ArrayList|(Linked)?Hash(Map|Set)|Tree(Map|Set)|EnumMap|Arrays\\$ArrayList"
@@ -139,10 +140,15 @@ public final class Codec {
 
         @Override
         protected Class<?> resolveClass(ObjectStreamClass type) throws IOException, ClassNotFoundException {
-            check(type.getName());
             try {
-                return named(type.getName());
+                Class<?> found = named(type.getName());
+                // Other classes can be named, as the source of a test does, but have no instances in a stream.
+                if (Serializable.class.isAssignableFrom(found)) {
+                    check(type.getName());
+                }
+                return found;
             } catch (ClassNotFoundException primitive) {
+                check(type.getName());
                 return super.resolveClass(type);
             }
         }

@@ -59,11 +59,15 @@ class DeterminismRulesTest {
                 .check(Product.CLASSES);
     }
 
-    /** One line says that the agent was attached late, before any world; {@code SharedOutput} stands before the real streams. */
+    /**
+     * One line says that the agent was attached late, before any world; {@code SharedOutput} stands before the real streams.
+     * {@code StreamFunctions} prints for C code, to the streams of its process.
+     */
     @Test
     void nothingPrints() {
         noClasses().that(resideInAnyPackage(SIMULATOR).and(not(named("dev.detsim.core.run.Agents")))
-                .and(not(named("dev.detsim.core.world.output.SharedOutput")))).should()
+                .and(not(named("dev.detsim.core.world.output.SharedOutput")))
+                .and(not(named("dev.detsim.natives.StreamFunctions")))).should()
                 .accessField(System.class, "out")
                 .orShould().accessField(System.class, "err").check(Product.CLASSES);
     }
