@@ -42,7 +42,6 @@ final class Libraries {
 
     /** Adds them, when the build file has said what the project has; also for {@code test}, if that can use them. */
     void add(boolean forTest) {
-        // Reading the JVM version would make Gradle look for the toolchain, which may be missing and not needed.
         usual.getAttributes().keySet().stream()
                 .filter(attribute -> !attribute.equals(TargetJvmVersion.TARGET_JVM_VERSION_ATTRIBUTE))
                 .forEach(this::take);
@@ -62,7 +61,9 @@ final class Libraries {
 
     /** Which variant of a library is wanted, as Kotlin's plugin says it. */
     private <T> void take(Attribute<T> attribute) {
-        worlds.getAttributes().attribute(attribute, usual.getAttributes().getAttribute(attribute));
+        // Reading any attribute makes Gradle look for the toolchain, which may be missing and not needed.
+        worlds.getAttributes().attributeProvider(attribute,
+                project.provider(() -> usual.getAttributes().getAttribute(attribute)));
     }
 
     private List<Dependency> needed() {
