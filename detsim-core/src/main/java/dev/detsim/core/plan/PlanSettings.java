@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 public record PlanSettings(int format, Map<Option, String> options) {
     /** The format that this release writes. */
-    public static final int FORMAT = 4;
+    public static final int FORMAT = 5;
     /** The current format with default options. */
     public static final PlanSettings DEFAULT = new PlanSettings(FORMAT, Map.of());
 
@@ -87,6 +87,11 @@ public record PlanSettings(int format, Map<Option, String> options) {
         return format >= 4;
     }
 
+    /** Returns whether the plan has what format 5 has added: faster time in timed loops, and more of the JDK's behavior for each process. */
+    public boolean hasFormat5() {
+        return format >= 5;
+    }
+
     /** Returns the factor by which randomly chosen faults are more frequent than the test asks for. */
     public double faultRate() {
         return get(Option.FAULTRATE).map(Double::parseDouble).orElse(1.0);
@@ -113,8 +118,8 @@ public record PlanSettings(int format, Map<Option, String> options) {
     /** Returns a copy that has also read a line that begins with {@code format} or {@code option}. */
     PlanSettings read(String line) {
         if (line.startsWith("format")) {
-            return new PlanSettings(Integer.parseInt(PlanReader.match(line, Pattern.compile("format ([1-4])"),
-                    "format 1, 2, 3 or 4; a plan of a later format needs a later release of detsim").group(1)),
+            return new PlanSettings(Integer.parseInt(PlanReader.match(line, Pattern.compile("format ([1-5])"),
+                    "format 1, 2, 3, 4 or 5; a plan of a later format needs a later release of detsim").group(1)),
                     options);
         }
         String[] words = line.split(" ", 3);

@@ -17,9 +17,10 @@ import dev.detsim.core.random.Draws;
  * @param sites    the same, by code site
  * @param busy     how fast time passes for threads that never wait
  * @param sparse   when a thread has fewer scheduling points
+ * @param timed    how fast time passes in stress tests that run by the clock
  */
 public record Schedule(Strategy strategy, Pace pace, SwitchRates switches, NodeSpeeds speeds,
-        AccessRate accesses, HoldUpCounter holdUps, SiteDelays sites, BusyThreads busy, SparsePoints sparse) {
+        AccessRate accesses, HoldUpCounter holdUps, SiteDelays sites, BusyThreads busy, SparsePoints sparse, TimedLoops timed) {
     /** The schedule of a plan: what it lists, and what its seed draws. */
     public static Schedule of(RunPlan plan) {
         ThreadPlan threads = plan.threads();
@@ -36,7 +37,7 @@ public record Schedule(Strategy strategy, Pace pace, SwitchRates switches, NodeS
                 new DrawnPace(draws, speeds),
                 switches, speeds, new AccessRate(switches, !prefersYoung), holdUps, sites,
                 new BusyThreads(hasFormat3, sites.outlastsTimers()),
-                new SparsePoints(plan.settings().hasFormat4(), switches));
+                new SparsePoints(plan.settings().hasFormat4(), switches), new TimedLoops(plan.settings().hasFormat5()));
         if (threads.isCalm()) {
             CalmStrategy calm = new CalmStrategy(speeds);
             return drawn.by(calm, calm);
@@ -47,6 +48,6 @@ public record Schedule(Strategy strategy, Pace pace, SwitchRates switches, NodeS
 
     /** The same with another strategy and pace. */
     public Schedule by(Strategy other, Pace otherPace) {
-        return new Schedule(other, otherPace, switches, speeds, accesses, holdUps, sites, busy, sparse);
+        return new Schedule(other, otherPace, switches, speeds, accesses, holdUps, sites, busy, sparse, timed);
     }
 }

@@ -37,6 +37,8 @@ public class ThreadState {
     int idleTurns;
     /** How many calls that may wait have answered it at once, since it last waited, or moved data. */
     int vainCalls;
+    /** The number of checks of open sockets since it last waited or moved data. */
+    long socketChecks;
     /** How many accesses to memory it has made in steps with many of them, since it last waited. */
     long computed;
 
@@ -185,6 +187,7 @@ public class ThreadState {
     /** It has moved data: its calls are not in vain. */
     public final void moved() {
         vainCalls = 0;
+        socketChecks = 0;
     }
 
     /** It goes on after it has waited: what it did before was no loop. */
@@ -193,6 +196,7 @@ public class ThreadState {
         accessesSinceWait = 0;
         idleTurns = 0;
         vainCalls = 0;
+        socketChecks = 0;
         computed = 0;
     }
 }

@@ -78,6 +78,11 @@ public final class WaitingLoops {
         return true;
     }
 
+    /** Returns whether a thread's check of an open socket is a turn. Like an access, it may be part of a computation. */
+    public boolean isTurnBySocketCheck(ThreadState t) {
+        return ++t.socketChecks > MANY_COMPUTED && isTurnByCall(t);
+    }
+
     /**
      * So many more accesses to plain memory take time if there were many. The longer it lasts, the likelier the thread waits, and the
      * faster time goes.

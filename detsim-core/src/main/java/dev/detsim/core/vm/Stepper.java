@@ -2,6 +2,7 @@ package dev.detsim.core.vm;
 
 import dev.detsim.core.schedule.HoldUpCounter;
 import dev.detsim.core.schedule.Schedule;
+import dev.detsim.core.schedule.TimedLoops;
 import dev.detsim.core.schedule.Turns;
 import dev.detsim.core.time.Clock;
 import dev.detsim.core.trace.Point;
@@ -9,6 +10,7 @@ import dev.detsim.core.trace.Trace;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +36,8 @@ public final class Stepper {
     private Course course;
     private final Inbox inbox = new Inbox();
     private final HoldUpCounter delays;
+    private final TimedLoops timed;
+    private final LongSupplier nextSleepEnd;
     /** The virtual time from which the course wants to hear of every scheduling point. */
     private long watchedFrom;
     private final boolean plain;
@@ -55,6 +59,8 @@ public final class Stepper {
         turns = new Turns(schedule, clock, trace, inbox::hasArrived);
         accesses = new Accesses(this, schedule);
         delays = schedule.holdUps();
+        timed = schedule.timed();
+        nextSleepEnd = threads::nextSleepEnd;
         baton = new Baton(this, threads);
         deep = new DeepCarriers(baton, this);
         unwinder = new Unwinder(this, threads);
@@ -84,6 +90,7 @@ public final class Stepper {
         }
         if (!reader.dead) {
             clock.read();
+            timed.read(clock);
         }
         return !turns.loops().isTurnByRead();
     }
@@ -123,6 +130,7 @@ public final class Stepper {
             case RUN -> stepOf(me, SimThread.of(turns.take()));
             case TIMER -> clock.runTimer();
             case JUMP -> {
+                timed.idle();
                 clock.runTimer();
                 deliver();
             }
@@ -250,6 +258,7 @@ public final class Stepper {
         if (!t.makesRoom() || t.dead) {
             return;
         }
+        timed.point(clock, nextSleepEnd);
         boolean isDelayDue = delays.isDue(clock.now());
         if (isDelayDue || clock.now() >= watchedFrom || t.visits != null && t.visits.isDue()) {
             course.passes(t, isDelayDue);

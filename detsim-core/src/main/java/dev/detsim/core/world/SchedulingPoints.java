@@ -62,6 +62,14 @@ final class SchedulingPoints {
         }
     }
 
+    /** Passes a check of an open socket. It takes far more of these than of other calls to count as a spin loop. */
+    void checkOpenSocket() {
+        SimThread thread = threads.running();
+        if (thread != null && stepper.turns.loops().isTurnBySocketCheck(thread.state)) {
+            spin();
+        }
+    }
+
     /** Implements {@code Thread.yield}. */
     void yieldNow(SimThread thread) {
         if (!thread.dead) {

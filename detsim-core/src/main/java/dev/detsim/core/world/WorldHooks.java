@@ -150,6 +150,11 @@ final class WorldHooks extends DetsimWorld implements HasInbox {
     }
 
     @Override
+    public void checksOpenSocket() {
+        points.checkOpenSocket();
+    }
+
+    @Override
     public void enterInitializer(String className) {
         SimThread thread = threads.running();
         if (thread != null) {

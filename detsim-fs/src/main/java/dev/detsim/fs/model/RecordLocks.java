@@ -36,23 +36,22 @@ public final class RecordLocks {
     /** Gives back what the process holds in the range; parts outside of it stay locked. */
     public void release(Object process, long start, long length) {
         long end = end(start, length);
-        List<RecordLock> before = List.copyOf(held);
-        held.clear();
-        for (RecordLock lock : before) {
-            if (lock.process != process || !lock.overlaps(start, end)) {
-                held.add(lock);
-            } else {
-                keepOutside(lock, start, end);
+        for (int i = held.size() - 1; i >= 0; i--) {
+            RecordLock lock = held.get(i);
+            if (lock.process == process && lock.overlaps(start, end)) {
+                held.remove(i);
+                keepOutside(i, lock, start, end);
             }
         }
     }
 
-    private void keepOutside(RecordLock lock, long start, long end) {
-        if (lock.start < start) {
-            held.add(new RecordLock(lock.process, lock.start, start, lock.shared));
-        }
+    /** Inserts the parts of a lock that lie outside the range, at the lock's former index. */
+    private void keepOutside(int index, RecordLock lock, long start, long end) {
         if (lock.end > end) {
-            held.add(new RecordLock(lock.process, end, lock.end, lock.shared));
+            held.add(index, new RecordLock(lock.process, end, lock.end, lock.shared));
+        }
+        if (lock.start < start) {
+            held.add(index, new RecordLock(lock.process, lock.start, start, lock.shared));
         }
     }
 

@@ -60,6 +60,7 @@ public final class Choices {
         hooks.hasPlainPoints = schedule.switches().plain();
         hooks.hasLibraryPoints = schedule.switches().libraries();
         hooks.hasFormat3Points = plan.settings().hasFormat3();
+        hooks.hasFormat5 = plan.settings().hasFormat5();
         hooks.hasCallPoints = !plan.settings().isFormat1();
     }
 
