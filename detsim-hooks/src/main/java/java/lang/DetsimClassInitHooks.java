@@ -68,6 +68,16 @@ public final class DetsimClassInitHooks {
         }
     }
 
+    /** Head of {@code ObjectStreamClass.getSerialVersionUID}. Reading or computing the number initializes the class, once per JVM. */
+    public static void readingVersion(java.io.ObjectStreamClass type) {
+        DetsimWorld w = DetsimWorld.current();
+        Class<?> c = type.forClass();
+        if (DetsimClasses.on && w != null && w.hasFormat5 && c != null && java.io.Serializable.class.isAssignableFrom(c)
+                && !Enum.class.isAssignableFrom(c) && !c.isRecord()) {
+            DetsimClasses.ensure(c);
+        }
+    }
+
     /** Result of {@code Class.forName} with a name only. */
     public static Class<?> found(Class<?> type) throws ClassNotFoundException {
         DetsimDefinedClassHooks.own(type);

@@ -4,6 +4,12 @@ import java.io.InputStream;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.security.AlgorithmConstraints;
+import java.security.CryptoPrimitive;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import jdk.internal.misc.Unsafe;
 
 /**
  * The hooks of static fields of the JDK that have a value in each process. The hooks that read differ in the first
@@ -134,6 +140,18 @@ public final class DetsimJdkStaticHooks {
         return w != null;
     }
 
+    /** {@code SSLContextImpl.getAvailableProtocols}: asks the calling process's constraints, where the JDK keeps the answer in each enum constant. */
+    public static List<Object> availableProtocols(Object candidates) {
+        List<Object> available = new ArrayList<>();
+        for (Object protocol : candidates == null ? new Object[0] : (Object[]) candidates) {
+            String name = (String) Unsafe.getUnsafe().getReference(protocol, Tls.PROTOCOL_NAME);
+            if (Tls.CONSTRAINTS.permits(Set.of(CryptoPrimitive.KEY_AGREEMENT), name, null)) {
+                available.add(protocol);
+            }
+        }
+        return available;
+    }
+
     /** A constructor of a class of the JDK, whatever its access. To be called in real mode. */
     public static MethodHandle constructor(Class<?> type, Class<?>... parameters) {
         try {
@@ -169,5 +187,12 @@ public final class DetsimJdkStaticHooks {
     /** The lookup that may do everything, found when it is first needed. */
     private static final class Trusted {
         static final MethodHandles.Lookup LOOKUP = DetsimMembers.trusted();
+    }
+
+    /** Looked up at the first use of TLS. By then, {@code ProtocolVersion} has initialized the class of the constraints. */
+    private static final class Tls {
+        static final long PROTOCOL_NAME = DetsimMembers.offset("sun.security.ssl.ProtocolVersion", "name");
+        static final AlgorithmConstraints CONSTRAINTS =
+                (AlgorithmConstraints) DetsimMembers.value("sun.security.ssl.SSLAlgorithmConstraints", "DEFAULT_SSL_ONLY");
     }
 }

@@ -49,7 +49,8 @@ public final class DetsimNetworkInterfaceHooks {
         }
     }
 
-    private static NetworkInterface make(String name, int index, InetAddress broadcast, InetAddress... addresses) {
+    private static NetworkInterface make(String name, int index, InetAddress broadcast, InetAddress... assigned) {
+        InetAddress[] addresses = DetsimNetHooks.usable(assigned);
         try {
             NetworkInterface made = (NetworkInterface) Parts.MAKE.invokeExact(name, index, addresses);
             Parts.U.putReference(made, Parts.DISPLAY_NAME, name);

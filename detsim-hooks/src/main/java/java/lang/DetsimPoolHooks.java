@@ -16,6 +16,7 @@ public final class DetsimPoolHooks {
     private static final long FACTORY = U.objectFieldOffset(ForkJoinPool.class, "factory");
     private static final long HANDLER = U.objectFieldOffset(ForkJoinPool.class, "ueh");
     private static final int LEAST_QUEUES = 1 << 4;
+    private static final int LEAST_ASYNC_PARALLELISM = 2;
 
     private DetsimPoolHooks() {
     }
@@ -26,14 +27,27 @@ public final class DetsimPoolHooks {
         return w == null ? real : w.runtime.commonPool();
     }
 
+    /** The same for {@code CompletableFuture}. Its tasks may have no thread that joins them, so the JDK raises a parallelism of 0. */
+    public static Object async(Object real) {
+        DetsimWorld w = DetsimWorld.current();
+        if (w == null) {
+            return real;
+        }
+        ForkJoinPool pool = w.runtime.commonPool();
+        if (!w.runtime.isInSharedInitializer()) {
+            U.compareAndSetInt(pool, PARALLELISM, 0, LEAST_ASYNC_PARALLELISM);
+        }
+        return pool;
+    }
+
     /** Replaces a cached reference to the common pool. If a world has initialized the class, the cached pool is that world's. */
     public static Object commonCopy(Object cached) {
-        return ForkJoinPool.commonPool();
+        return async(ForkJoinPool.commonPool());
     }
 
     /** As many as {@code ForkJoinPool} makes; the number decides in which order threads look for work. */
     private static int queuesOf(int parallelism) {
-        return Math.max(LEAST_QUEUES, 1 << 33 - Integer.numberOfLeadingZeros(parallelism - 1));
+        return parallelism == 0 ? LEAST_QUEUES : Math.max(LEAST_QUEUES, 1 << 33 - Integer.numberOfLeadingZeros(parallelism - 1));
     }
 
     /** Gives a new common pool the thread factory and the exception handler that the current process names in its properties. */

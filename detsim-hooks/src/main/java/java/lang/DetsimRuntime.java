@@ -20,6 +20,9 @@ public abstract class DetsimRuntime {
     /** Returns the process's common pool. */
     public abstract ForkJoinPool commonPool();
 
+    /** Returns whether the caller runs a class initializer that all processes share, and that later worlds therefore skip. */
+    public abstract boolean isInSharedInitializer();
+
     /** Returns the data for the process's management beans. */
     public abstract DetsimBeans beans();
 

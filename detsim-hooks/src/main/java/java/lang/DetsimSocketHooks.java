@@ -338,8 +338,8 @@ public final class DetsimSocketHooks {
         return null;
     }
 
-    /** {@code Net.isIPv6Available()}: whatever the machine has, nodes can use both. */
+    /** {@code Net.isIPv6Available()}: whatever the machine has, nodes can use both unless they turn IPv6 off. */
     public static boolean isDualStack() {
-        return true;
+        return !DetsimNetHooks.isIPv4Only();
     }
 }

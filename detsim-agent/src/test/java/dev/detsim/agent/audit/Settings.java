@@ -20,11 +20,12 @@ final class Settings {
     private static final Set<String> DEAF =
             Set.of("java/lang/invoke/", "java/lang/ClassLoader", "jdk/internal/logger/", "sun/util/logging/");
     /** How many calls lead to the reader at most. */
-    private static final int DEPTH = 4;
+    private static final int DEPTH = 5;
 
     /** Fields that have been set by what was read. */
     private final Set<String> kept;
     private final Map<String, MethodNode> methods = new HashMap<>();
+    private final Map<String, String> superclasses = new HashMap<>();
     private final Map<String, Boolean> known = new HashMap<>();
 
     /** {@code kept} are static fields, as {@code owner.name}, that hold a setting: to read one is to read that. */
@@ -33,6 +34,7 @@ final class Settings {
     }
 
     void add(ClassNode type) {
+        superclasses.put(type.name, type.superName);
         type.methods.forEach(method -> methods.put(type.name + '.' + method.name + method.desc, method));
     }
 
@@ -53,9 +55,18 @@ final class Settings {
         if (READERS.contains(call.owner + '.' + call.name)) {
             return true;
         }
-        boolean looked = depth > 0 && call.getOpcode() != Opcodes.INVOKEVIRTUAL
-                && DEAF.stream().noneMatch(call.owner::startsWith);
-        return looked && areReadIn(call.owner + '.' + call.name + call.desc, depth);
+        if (depth == 0 || DEAF.stream().anyMatch(call.owner::startsWith)) {
+            return false;
+        }
+        for (String owner = call.owner; owner != null; owner = superclasses.get(owner)) {
+            String name = owner + '.' + call.name + call.desc;
+            MethodNode method = methods.get(name);
+            if (method != null) {
+                boolean isKnownTarget = call.getOpcode() != Opcodes.INVOKEVIRTUAL || (method.access & Opcodes.ACC_PRIVATE) != 0;
+                return isKnownTarget && areReadIn(name, depth);
+            }
+        }
+        return false;
     }
 
     private boolean areReadIn(String method, int depth) {

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * A plan as text that people read and edit, one thing a line:
  *
  * <pre>
- * format 4
+ * format 5
  * option races stale
  * seed 42
  * test com.example.CacheTest.evicts

@@ -50,6 +50,7 @@ final class FirstValues {
             case "javax/net/ssl/SSLSocketFactory$DefaultFactoryHolder.defaultFactory" -> orNull(FirstValues::sockets);
             case "javax/net/ssl/SSLServerSocketFactory$DefaultFactoryHolder.defaultFactory" ->
                 orNull(FirstValues::serverSockets);
+            case "java/net/InetAddress.PREFER_IPV4_STACK_VALUE" -> Boolean.getBoolean("java.net.preferIPv4Stack");
             case "java/util/logging/LogManager.manager" -> Jdk.call("java.util.logging.LogManager", "initLogManager");
             case "java/util/logging/Logger.global" -> Jdk.make("java.util.logging.Logger", "global");
             case "sun/nio/ch/SimpleAsynchronousFileChannelImpl$DefaultExecutorHolder.defaultExecutor" ->

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** The JVM as the calling process sees it: its processors, threads, common pool, management beans and static JDK fields. */
 final class ProcessRuntime extends DetsimRuntime {
     private static final String PARALLELISM = "java.util.concurrent.ForkJoinPool.common.parallelism";
-    /** The parallelism that {@code CompletableFuture} gives a common pool without threads. */
+    /** The parallelism that {@code CompletableFuture} gives a common pool without threads. Before plan format 5, such a pool has it from the start. */
     private static final int MIN_ASYNC_PARALLELISM = 2;
     private static final String LOGGERS = "java/util/logging/";
     private final int processors;
@@ -67,13 +67,19 @@ final class ProcessRuntime extends DetsimRuntime {
         SimProcess process = processes.current();
         if (process.pool() == null) {
             int wanted = Integer.getInteger(PARALLELISM, Math.max(1, processors - 1));
-            var pool = DetsimPoolHooks
-                    .configured(DetsimPoolHooks.newCommonPool(wanted > 0 ? wanted : MIN_ASYNC_PARALLELISM));
+            int none = DetsimWorld.current().hasFormat5 ? 0 : MIN_ASYNC_PARALLELISM;
+            var pool = DetsimPoolHooks.configured(DetsimPoolHooks.newCommonPool(wanted > 0 ? wanted : none));
             if (process.pool() == null) { // The constructor of a factory or handler may have let another thread run.
                 process.pool(pool);
             }
         }
         return process.pool();
+    }
+
+    @Override
+    public boolean isInSharedInitializer() {
+        SimThread thread = threads.running();
+        return thread != null && thread.initializer() != null;
     }
 
     @Override

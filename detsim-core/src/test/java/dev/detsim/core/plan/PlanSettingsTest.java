@@ -23,7 +23,7 @@ class PlanSettingsTest {
 
         assertThat(old.settings().isFormat1()).isTrue();
         assertThat(PlanText.of(old)).startsWith("seed 3\n");
-        assertThat(PlanText.of(RunPlan.of(3))).startsWith("format 4\nseed 3\n");
+        assertThat(PlanText.of(RunPlan.of(3))).startsWith("format 5\nseed 3\n");
     }
 
     @Test
@@ -38,7 +38,7 @@ class PlanSettingsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            format 5                          | a plan of a later format needs a later release of detsim
+            format 6                          | a plan of a later format needs a later release of detsim
             format 1;format 2                 | line 1 already sets [format]
             option                            | expected option NAME VALUE, where NAME is races, memory, share,
             option seeds 3                    | expected option NAME VALUE

@@ -40,7 +40,7 @@ class PlanTextTest {
     @Test
     void isWhatAPersonCanEdit() {
         assertThat(PlanText.of(PLAN)).isEqualTo("""
-                format 4
+                format 5
                 seed -7
                 test a test
                 date 2028-02-29T23:59:50.250Z

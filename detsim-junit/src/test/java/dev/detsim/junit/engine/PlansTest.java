@@ -65,7 +65,7 @@ class PlansTest {
     void planOfFormat1SaysThatItHasFewerPoints() throws IOException {
         Files.writeString(plan, "seed 3\n");
         assertThat(run()).isEmpty();
-        assertThat(bench.err()).contains("this plan has format 1", "add the line [format 4]");
+        assertThat(bench.err()).contains("this plan has format 1", "add the line [format 5]");
     }
 
     @Test

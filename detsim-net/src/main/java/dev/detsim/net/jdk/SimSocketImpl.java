@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -81,14 +82,22 @@ public final class SimSocketImpl extends SocketImpl implements PlatformSocketImp
 
     private void connectTo(InetSocketAddress target, int millis) throws IOException {
         InetAddress host = target.getAddress();
+        checkFamily(host);
         address = host.isAnyLocalAddress() ? InetAddress.getLocalHost() : host;
         port = target.getPort();
         socket.connect(address, port, millis);
         localport = socket.open().localAddress().getPort();
     }
 
+    private static void checkFamily(InetAddress address) throws SocketException {
+        if (address instanceof Inet6Address && DetsimNetHooks.isIPv4Only()) {
+            throw new SocketException("IPv6 protocol family unavailable");
+        }
+    }
+
     @Override
     protected void bind(InetAddress host, int localPort) throws IOException {
+        checkFamily(host);
         socket.bind(host, localPort);
         address = host;
         localport = socket.open().localAddress().getPort();

@@ -42,8 +42,8 @@ public record PlannedRun(String text, SeedRunner runner, Supplier<Fingerprint> f
     public RunResult run(RunOptions options, SimBody body) {
         if (options.plan().settings().isFormat1()) {
             err.println(
-                    "detsim: warning: this plan has format 1, so it runs with fewer scheduling points than format 4."
-                            + " If you wrote it by hand, add the line [format 4]");
+                    "detsim: warning: this plan has format 1, so it runs with fewer scheduling points than format 5."
+                            + " If you wrote it by hand, add the line [format 5]");
         }
         try (var file = new PlanFile()) {
             var written = options.planFile().isPresent() ? options : options.planWrittenTo(file.name());
