@@ -93,8 +93,7 @@ final class ConditionFunctions {
 
     /** Bit sets are taken to match any waiter. That can only cause spurious wakeups, which callers must expect. */
     private static long futex(long address, int flags, int value, long timeout) {
-        Waiters waiters =
-                SharedMutexes.includes(address) ? SharedMutexes.current().waiters : NativeProcess.current().waiters;
+        Waiters waiters = Waiters.at(address);
         int operation = (int) (flags & OPERATION);
         if (operation == FUTEX_WAKE || operation == FUTEX_WAKE_BITSET) {
             return waiters.wake(address, value);

@@ -81,8 +81,7 @@ final class MutexFunctions {
         U.putInt(mutex + Integer.BYTES, depth);
         if (depth == 0) {
             U.putInt(mutex, 0);
-            (SharedMutexes.includes(mutex) ? SharedMutexes.current().waiters : NativeProcess.current().waiters)
-                    .wake(mutex, 1);
+            Waiters.at(mutex).wake(mutex, 1);
         }
         return 0;
     }

@@ -6,6 +6,7 @@ import jdk.internal.misc.Unsafe;
 
 /** What C code asks about its process, and what a world has not: other threads of C, and more libraries. */
 final class ProcessFunctions {
+    private static final int PR_SET_VMA = 0x53564d41;
     private static final int USER = 1000;
     private static final int EINVAL = 22;
     private static final int ENAMETOOLONG = 36;
@@ -52,9 +53,9 @@ final class ProcessFunctions {
         return cxaThreadAtexitImpl(function, argument, library);
     }
 
-    /** Fails as on a kernel that does not know the option. */
+    /** Naming a memory region fails as on a kernel that was built without that feature. No other option is simulated. */
     static int prctl(int option) {
-        return fail(EINVAL);
+        return option == PR_SET_VMA ? fail(EINVAL) : SystemFunctions.unknown("prctl(" + option + ")");
     }
 
     static int gethostname(long to, long size) {

@@ -22,6 +22,11 @@ final class Waiters {
         }
     }
 
+    /** Returns the waiters for a mutex or futex: those of all processes if it lies in a mapped file, and otherwise the calling process's. */
+    static Waiters at(long address) {
+        return SharedMutexes.includes(address) ? SharedMutexes.current().waiters : NativeProcess.current().waiters;
+    }
+
     /** Somebody who wakes others at this address wakes the calling thread, too, from now on. */
     Waiter add(long address) {
         Waiter made = new Waiter();

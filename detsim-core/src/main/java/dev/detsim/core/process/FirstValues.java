@@ -3,6 +3,8 @@ package dev.detsim.core.process;
 import java.io.InputStream;
 import java.security.NoSuchAlgorithmException;
 import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
@@ -38,6 +40,9 @@ final class FirstValues {
                 all.putAll(settings.environment());
                 yield all;
             }
+            // The JVM sets these two to null when it begins to shut down, and simulations may still run then.
+            case "java/lang/ApplicationShutdownHooks.hooks" -> new IdentityHashMap<>();
+            case "java/io/DeleteOnExitHook.files" -> new LinkedHashSet<>();
             case "java/lang/ProcessHandleImpl.current" -> Jdk.make("java.lang.ProcessHandleImpl", process.pid(), 0L);
             case "java/util/Locale.defaultLocale", "java/util/Locale.defaultDisplayLocale",
                     "java/util/Locale.defaultFormatLocale" ->

@@ -31,11 +31,11 @@ record EpisodeSkipper(RunOptions options, Function<RunOptions, RunResult> runner
     /** Returns a run that fails in the same way with none of the earlier episodes, or else with the last 1, 3, 7 and so on. */
     Optional<PlannedFailure> skipEarlier(RunResult failed, String plan) {
         int episode = failed.counters().getOrDefault(CounterNames.UNFINISHED_EPISODE, 0L).intValue();
+        List<String> operations = episode > 1 ? PlanText.parseWithFirstTurns(plan).operations().orElse(List.of()) : List.of();
         for (int kept = 1; kept < episode; kept *= 2) {
             var skipped = IntStream.rangeClosed(1, episode - kept).mapToObj(RunPlan::episodeName)
                     .collect(Collectors.toSet());
-            var shorter = options.plan().doing(PlanText.parseWithFirstTurns(plan).operations().orElse(List.of())
-                    .stream().filter(name -> !skipped.contains(name)).toList());
+            var shorter = options.plan().doing(operations.stream().filter(name -> !skipped.contains(name)).toList());
             for (int variant = 0; variant < (kept == 1 ? SCHEDULES : 1) && !isOver.getAsBoolean(); variant++) {
                 var again = run(shorter.scheduled(shorter.threads().withVariant(variant)));
                 if (again.run.failure().map(Failure::symptom).equals(failed.failure().map(Failure::symptom))) {

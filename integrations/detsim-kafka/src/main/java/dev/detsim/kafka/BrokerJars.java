@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
@@ -39,17 +40,21 @@ final class BrokerJars {
 
     private static synchronized Path[] unpackOnce() throws IOException {
         if (unpacked == null) {
-            unpacked = unpack(cacheDirectory(System.getenv()));
+            unpacked = unpack(cacheDirectory(System.getenv(), System.getProperty("user.home")));
         }
         return unpacked.clone();
     }
 
-    private static Path cacheDirectory(Map<String, String> environment) {
+    /** For a user ID without a name, the JDK gives the home directory as "?", which must not become a directory of the project. */
+    static Path cacheDirectory(Map<String, String> environment, String userHome) throws IOException {
         String named = environment.getOrDefault("DETSIM_AGENT_CACHE", "");
-        String caches = environment.getOrDefault("XDG_CACHE_HOME", "");
-        return !named.isBlank() ? Path.of(named)
-                : (caches.isBlank() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(caches))
-                        .resolve("detsim");
+        if (!named.isBlank()) {
+            return Path.of(named);
+        }
+        return Stream.of(Path.of(environment.getOrDefault("XDG_CACHE_HOME", "")), Path.of(userHome, ".cache"),
+                Path.of(environment.getOrDefault("HOME", ""), ".cache")).filter(Path::isAbsolute).findFirst()
+                .orElseThrow(() -> new IOException("the home directory is [" + userHome + "]: expected an absolute path"))
+                .resolve("detsim");
     }
 
     static Path[] unpack(Path cache) throws IOException {
