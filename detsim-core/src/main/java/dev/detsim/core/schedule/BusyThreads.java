@@ -1,5 +1,6 @@
 package dev.detsim.core.schedule;
 
+import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.time.Clock;
 import java.util.HashSet;
 import java.util.Set;
@@ -21,18 +22,22 @@ public final class BusyThreads {
     private static final long NANOS_PER_ACCESS = 20_000;
     /** The number of steps without waiting or waking another thread after which a thread is busy. */
     private static final int BUSY_STEPS = 10_000;
-    /** The number of steps of busy threads that take their normal time. This allows for a stress test of 30 million accesses. */
+    /** The number of steps of busy threads that take their normal time. This allows for a stress test of 300 million accesses. */
     private static final long FREE_STEPS = 10_000_000;
-    /** After those, so many steps make each step a nanosecond longer. Ten minutes then pass in two million steps. */
+    /** The number of steps of busy threads after which their points are at least {@link #SPIN_GRANT} accesses apart. */
+    private static final long DENSE_STEPS = 1_000_000;
+    /** After the free steps, so many steps make each step a nanosecond longer. Ten minutes then pass in two million steps. */
     private static final int STEPS_PER_NANO = 4;
 
     private final boolean isEnabled;
+    private final boolean thinsOut;
     private final int spin;
     private final Set<Integer> sampledSites = new HashSet<>();
     private long busySteps;
 
-    BusyThreads(boolean isEnabled, boolean spinsEarly) {
-        this.isEnabled = isEnabled;
+    BusyThreads(PlanSettings settings, boolean spinsEarly) {
+        isEnabled = settings.hasFormat3();
+        thinsOut = settings.hasFormat5();
         spin = spinsEarly ? SHORT_SPIN : SPIN;
     }
 
@@ -51,6 +56,9 @@ public final class BusyThreads {
 
     /** Returns the number of accesses until a thread's next scheduling point. A spin loop needs few points, and they cost more than its body. */
     public int grant(ThreadState thread, int chosen) {
+        if (thinsOut && busySteps > DENSE_STEPS && thread.preemptions > BUSY_STEPS && chosen < SPIN_GRANT) {
+            return chosen + SPIN_GRANT; // A fixed distance could preempt a loop at the same place each time.
+        }
         return isEnabled && thread.idleTurns > BUSY_STEPS ? Math.max(chosen, SPIN_GRANT) : chosen;
     }
 

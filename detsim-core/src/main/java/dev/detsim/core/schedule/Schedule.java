@@ -36,7 +36,7 @@ public record Schedule(Strategy strategy, Pace pace, SwitchRates switches, NodeS
         Schedule drawn = new Schedule(new RandomStrategy(switches, draws, new Draws(key, "carriers"), prefersYoung),
                 new DrawnPace(draws, speeds),
                 switches, speeds, new AccessRate(switches, !prefersYoung), holdUps, sites,
-                new BusyThreads(hasFormat3, sites.outlastsTimers()),
+                new BusyThreads(plan.settings(), sites.outlastsTimers()),
                 new SparsePoints(plan.settings().hasFormat4(), switches), new TimedLoops(plan.settings().hasFormat5()));
         if (threads.isCalm()) {
             CalmStrategy calm = new CalmStrategy(speeds);

@@ -58,7 +58,9 @@ public final class Inotify {
         Integer known = numberOf(directory);
         int number = known == null ? ++last : known;
         watches.put(number, new Watch(directory, mask));
-        directory.watchers().add(this);
+        if (known == null) {
+            directory.watchers().add(this);
+        }
         return number;
     }
 

@@ -73,7 +73,7 @@ class BusyThreadsTest {
     @Tag("slow")
     @Test
     void twoThreadsThatRetryForEverAreReportedWithTheirLoop() {
-        var plan = PlanText.parse("format 3\nswitches accesses 2 starts 0 others 1\ndelays none");
+        var plan = PlanText.parse("format 5\nswitches accesses 2 starts 0 others 1\ndelays none");
 
         var run = Worlds.run(RunOptions.of(plan), _ -> {
             var owner = new AtomicInteger(1);
@@ -85,6 +85,23 @@ class BusyThreadsTest {
                 "Probable livelock", "test/other loops through BusyThreadsTest.acquire(",
                 "test/main loops through BusyThreadsTest.acquire(");
         assertThat(run.steps()).isLessThan(15_000_000);
+    }
+
+    /** At this switch rate, the threads would otherwise preempt each other 20 million times, and count as a livelock. */
+    @Tag("slow")
+    @Test
+    void aLongStressTestPassesAtTheHighestSwitchRate() {
+        var plan = PlanText.parse("format 5\nswitches accesses 2 starts 0 others 1\ndelays none");
+        var run = Worlds.run(RunOptions.of(plan), _ -> {
+            var sum = new AtomicLong();
+            Runnable add = () -> LongStream.range(0, 25_000_000).forEach(_ -> sum.incrementAndGet());
+            var other = Thread.ofPlatform().start(add);
+            add.run();
+            other.join();
+            assertThat(sum).hasValue(50_000_000);
+        });
+        assertThat(run.failure()).isEmpty();
+        assertThat(run.steps()).isLessThan(4_000_000);
     }
 
     @Test
