@@ -199,6 +199,7 @@ public final class DetsimJdkStaticHooks {
     private static final class Tls {
         static final long PROTOCOL_NAME = DetsimMembers.offset("sun.security.ssl.ProtocolVersion", "name");
         static final AlgorithmConstraints CONSTRAINTS =
-                (AlgorithmConstraints) DetsimMembers.value("sun.security.ssl.SSLAlgorithmConstraints", "DEFAULT_SSL_ONLY");
+                (AlgorithmConstraints) DetsimMembers.value("sun.security.ssl.SSLAlgorithmConstraints",
+                        "DEFAULT_SSL_ONLY");
     }
 }

@@ -38,7 +38,8 @@ public final class DetsimNetHooks {
 
     /** Returns the addresses that the calling process can use. */
     static InetAddress[] usable(InetAddress... addresses) {
-        return isIPv4Only() ? Stream.of(addresses).filter(Inet4Address.class::isInstance).toArray(InetAddress[]::new) : addresses;
+        return isIPv4Only() ? Stream.of(addresses).filter(Inet4Address.class::isInstance).toArray(InetAddress[]::new)
+                : addresses;
     }
 
     // names

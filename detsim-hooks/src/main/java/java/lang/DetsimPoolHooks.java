@@ -47,7 +47,8 @@ public final class DetsimPoolHooks {
 
     /** As many as {@code ForkJoinPool} makes; the number decides in which order threads look for work. */
     private static int queuesOf(int parallelism) {
-        return parallelism == 0 ? LEAST_QUEUES : Math.max(LEAST_QUEUES, 1 << 33 - Integer.numberOfLeadingZeros(parallelism - 1));
+        return parallelism == 0 ? LEAST_QUEUES
+                : Math.max(LEAST_QUEUES, 1 << 33 - Integer.numberOfLeadingZeros(parallelism - 1));
     }
 
     /** Gives a new common pool the thread factory and the exception handler that the current process names in its properties. */

@@ -62,7 +62,8 @@ final class Settings {
             String name = owner + '.' + call.name + call.desc;
             MethodNode method = methods.get(name);
             if (method != null) {
-                boolean isKnownTarget = call.getOpcode() != Opcodes.INVOKEVIRTUAL || (method.access & Opcodes.ACC_PRIVATE) != 0;
+                boolean isKnownTarget =
+                        call.getOpcode() != Opcodes.INVOKEVIRTUAL || (method.access & Opcodes.ACC_PRIVATE) != 0;
                 return isKnownTarget && areReadIn(name, depth);
             }
         }

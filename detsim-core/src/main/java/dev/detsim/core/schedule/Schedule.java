@@ -20,7 +20,8 @@ import dev.detsim.core.random.Draws;
  * @param timed    how fast time passes in stress tests that run by the clock
  */
 public record Schedule(Strategy strategy, Pace pace, SwitchRates switches, NodeSpeeds speeds,
-        AccessRate accesses, HoldUpCounter holdUps, SiteDelays sites, BusyThreads busy, SparsePoints sparse, TimedLoops timed) {
+        AccessRate accesses, HoldUpCounter holdUps, SiteDelays sites, BusyThreads busy, SparsePoints sparse,
+        TimedLoops timed) {
     /** The schedule of a plan: what it lists, and what its seed draws. */
     public static Schedule of(RunPlan plan) {
         ThreadPlan threads = plan.threads();

@@ -31,7 +31,8 @@ record EpisodeSkipper(RunOptions options, Function<RunOptions, RunResult> runner
     /** Returns a run that fails in the same way with none of the earlier episodes, or else with the last 1, 3, 7 and so on. */
     Optional<PlannedFailure> skipEarlier(RunResult failed, String plan) {
         int episode = failed.counters().getOrDefault(CounterNames.UNFINISHED_EPISODE, 0L).intValue();
-        List<String> operations = episode > 1 ? PlanText.parseWithFirstTurns(plan).operations().orElse(List.of()) : List.of();
+        List<String> operations =
+                episode > 1 ? PlanText.parseWithFirstTurns(plan).operations().orElse(List.of()) : List.of();
         for (int kept = 1; kept < episode; kept *= 2) {
             var skipped = IntStream.rangeClosed(1, episode - kept).mapToObj(RunPlan::episodeName)
                     .collect(Collectors.toSet());

@@ -53,7 +53,8 @@ final class BrokerJars {
         }
         return Stream.of(Path.of(environment.getOrDefault("XDG_CACHE_HOME", "")), Path.of(userHome, ".cache"),
                 Path.of(environment.getOrDefault("HOME", ""), ".cache")).filter(Path::isAbsolute).findFirst()
-                .orElseThrow(() -> new IOException("the home directory is [" + userHome + "]: expected an absolute path"))
+                .orElseThrow(
+                        () -> new IOException("the home directory is [" + userHome + "]: expected an absolute path"))
                 .resolve("detsim");
     }
 

@@ -12,7 +12,9 @@ import org.junit.jupiter.api.io.TempDir;
 class BrokerJarsTest {
     @Test
     void aUserWithoutANameGetsNoCacheInTheProject(@TempDir Path home) throws IOException {
-        assertThat(BrokerJars.cacheDirectory(Map.of("HOME", home.toString()), "?")).isEqualTo(home.resolve(".cache/detsim"));
-        assertThatThrownBy(() -> BrokerJars.cacheDirectory(Map.of(), "?")).hasMessageContaining("home directory is [?]");
+        assertThat(BrokerJars.cacheDirectory(Map.of("HOME", home.toString()), "?"))
+                .isEqualTo(home.resolve(".cache/detsim"));
+        assertThatThrownBy(() -> BrokerJars.cacheDirectory(Map.of(), "?"))
+                .hasMessageContaining("home directory is [?]");
     }
 }

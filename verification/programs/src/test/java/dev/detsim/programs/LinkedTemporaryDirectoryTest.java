@@ -40,7 +40,8 @@ class LinkedTemporaryDirectoryTest {
             var answer = new AtomicInteger();
             Simulator.seed(0).watchdog(Duration.ofMinutes(2)).run(_ -> {
                 try (var connection = DriverManager.getConnection("jdbc:sqlite::memory:");
-                        var statement = connection.createStatement(); var rows = statement.executeQuery("select 6 * 7")) {
+                        var statement = connection.createStatement();
+                        var rows = statement.executeQuery("select 6 * 7")) {
                     answer.set(rows.next() ? rows.getInt(1) : 0);
                 }
             });

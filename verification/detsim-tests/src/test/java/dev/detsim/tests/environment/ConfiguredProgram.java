@@ -42,7 +42,9 @@ final class ConfiguredProgram {
         boolean hasSix = NetworkInterface.networkInterfaces().flatMap(NetworkInterface::inetAddresses)
                 .anyMatch(Inet6Address.class::isInstance);
         try (var server = ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-                var socket = new Socket(); var unbound = new ServerSocket(); var channel = SocketChannel.open()) {
+                var socket = new Socket();
+                var unbound = new ServerSocket();
+                var channel = SocketChannel.open()) {
             var target = new InetSocketAddress(six, server.socket().getLocalPort());
             return List.of("has IPv6: " + hasSix, "reachable: " + six.isReachable(100), outcome(() -> {
                 socket.connect(target);
@@ -79,7 +81,6 @@ final class ConfiguredProgram {
     private static List<String> commonPool() throws Exception {
         Thread caller = Thread.currentThread();
         ForkJoinTask<Thread> task = ForkJoinTask.adapt(Thread::currentThread).fork();
-        Thread.yield();
         String forked = "a forked task runs in the caller: " + task.get().equals(caller);
         CompletableFuture.runAsync(() -> {}).get();
         return List.of(forked, "parallelism after an asynchronous task: " + ForkJoinPool.commonPool().getParallelism());

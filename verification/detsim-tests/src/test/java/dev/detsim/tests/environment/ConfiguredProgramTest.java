@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 /** A node's settings have the effect that they have on a real JVM, and no effect on other nodes. */
 class ConfiguredProgramTest {
     private static final Map<String, String> SETTINGS = Map.of("java.net.preferIPv4Stack", "true",
-            "java.util.concurrent.ForkJoinPool.common.parallelism", "0", ConfiguredProgram.DISABLED, "TLSv1.3,TLS_RSA_*");
+            "java.util.concurrent.ForkJoinPool.common.parallelism", "0", ConfiguredProgram.DISABLED,
+            "TLSv1.3,TLS_RSA_*");
 
     @Test
     void aNodeBehavesLikeAJvmWithTheSameSettings() throws Exception {
@@ -44,7 +45,7 @@ class ConfiguredProgramTest {
                         .hasMessage("six: No address associated with hostname");
             });
             assertThat(InetAddress.getAllByName("both")).hasSize(2);
-            assertThat(InetAddress.getByName("six").isReachable(1_000)).isFalse();
+            assertThat(InetAddress.ofLiteral("fd00::1").isReachable(1_000)).isFalse();
         });
     }
 

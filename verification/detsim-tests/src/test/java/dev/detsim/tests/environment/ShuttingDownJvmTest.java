@@ -33,7 +33,8 @@ class ShuttingDownJvmTest {
                 sim.node("n").main(() -> Runtime.getRuntime().addShutdownHook(new Thread(hookRan::countDown))).start();
                 hookRan.await();
             });
-            System.out.println("result: " + result.failure().map(Object::toString).orElse("passed") + " " + result.hash());
+            System.out.println(
+                    "result: " + result.failure().map(Object::toString).orElse("passed") + " " + result.hash());
         }
     }
 }

@@ -7,6 +7,7 @@ import dev.detsim.Simulator;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.run.Worlds;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -120,11 +121,7 @@ class TimedLoopsTest {
                     socket.getInputStream();
                 }
                 assertThat(System.nanoTime() - begin).isLessThan(Duration.ofSeconds(10).toNanos());
-                var closer = new FutureTask<>(() -> {
-                    Thread.sleep(1_000);
-                    socket.close();
-                    return true;
-                });
+                var closer = new FutureTask<>(() -> closeLater(socket));
                 Thread.ofPlatform().start(closer);
                 boolean isClosed = false;
                 while (!isClosed) {
@@ -133,6 +130,12 @@ class TimedLoopsTest {
                 assertThat(closer.get()).isTrue();
             }
         });
+    }
+
+    private static boolean closeLater(Socket socket) throws IOException, InterruptedException {
+        Thread.sleep(1_000);
+        socket.close();
+        return true;
     }
 
     private static void run(String format, Executable body) {
