@@ -27,6 +27,7 @@ class PlainMainTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void findsShrinksAndReportsARaceCondition() throws Exception {
         var sweep = java("1");

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,6 +75,7 @@ class CacheJvmTest {
     }
 
     /** Without the JDK's archive, more of the JDK has been initialised by then. */
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"-Xshare:auto", "-Xshare:off"})
     void withoutAnyPlaceTheCacheLivesInMemory(String archive) throws Exception {

@@ -14,6 +14,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DerbyTest {
     private static final int RUNS = 3;
 
+    @Tag("slow")
     @Test
     void aDatabaseOutlivesItsProcess(@TempDir Path directory) throws Exception {
         List<String> plain = new ArrayList<>();

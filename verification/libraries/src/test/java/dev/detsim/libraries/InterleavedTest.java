@@ -34,6 +34,7 @@ class InterleavedTest {
         return QUICK;
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("quick")
     void digestsAreThoseOfAPlainJvm(Works work) {
@@ -73,6 +74,7 @@ class InterleavedTest {
     }
 
     /** Of several libraries, so that the worlds that run at once are of different ones too. */
+    @Tag("slow")
     @Test
     void parallelWorldsAreThoseThatRunAlone() throws Exception {
         assertParallelAsAlone(QUICK);

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
@@ -46,6 +47,7 @@ class RocksDbTest {
     }
 
     /** Its own threads write tables and merge them, in an order that follows the seed. */
+    @Tag("slow")
     @Test
     void itsThreadsAreThreadsOfTheWorld() {
         SimBody body = sim -> new RocksDbProgram().run(0);

@@ -22,6 +22,7 @@ class CoverageTest {
     @TempDir
     private Path directory;
 
+    @Tag("slow")
     @Test
     void aRunIsTheSameAndSoIsItsCoverage() throws Exception {
         List<String> uncovered = run(agent().toList(), "world");

@@ -11,10 +11,12 @@ import dev.detsim.core.world.diagnostics.Watchdog;
 import dev.detsim.tests.jvm.AnotherJvm;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Worlds can be debugged as any program, and a debugger that stops in them changes nothing. */
 class DebuggerTest {
+    @Tag("slow")
     @Test
     void threadsOfWorldsCanBeStoppedAndLookedAt() throws Exception {
         Debugger debugger = Debugger.start("y", AnotherJvm.agent().toList(), Debuggee.class, List.of());
@@ -73,6 +75,7 @@ class DebuggerTest {
      * The debugger is there before the agent, which comes with the first world and changes the classes that are loaded: the
      * JVM then forgets their breakpoints, so that one is set when worlds run.
      */
+    @Tag("slow")
     @Test
     void aDebuggerMayComeToWorldsThatRun() throws Exception {
         Debugger debugger = Debugger.start("n", List.of(), Debuggee.class, List.of("until the debugger says so"));

@@ -9,11 +9,13 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a node learns of its machine is the node's, and the same wherever the simulation runs. */
 class EnvironmentTest {
     /** Properties that tell of the JVM, its class path and its directories are real: equal on the same machine only. */
+    @Tag("slow")
     @Test
     void aNodeSeesTheSameMachineInEveryJvm() throws Exception {
         List<String> here = new ArrayList<>();

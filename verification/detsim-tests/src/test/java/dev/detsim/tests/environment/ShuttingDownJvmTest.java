@@ -6,10 +6,12 @@ import dev.detsim.Simulator;
 import dev.detsim.tests.jvm.AnotherJvm;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A signal can start the JVM's shutdown in the middle of a sweep. The seeds that still run must not fail because of it. */
 class ShuttingDownJvmTest {
+    @Tag("slow")
     @Test
     void aSeedRunsAsUsualWhileTheJvmShutsDown() throws Exception {
         var lines = AnotherJvm.run(AnotherJvm.agent().toList(), Program.class, List.of()).succeeded();

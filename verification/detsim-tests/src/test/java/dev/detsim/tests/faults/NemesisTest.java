@@ -17,6 +17,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -52,6 +53,7 @@ class NemesisTest {
         return runs.stream().mapToLong(run -> run.counters().getOrDefault(counter + PlanText.name(kind), 0L)).sum();
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @EnumSource
     void kindThatIsAskedForIsTheOnlyOneAndIsFelt(FaultKind kind) {

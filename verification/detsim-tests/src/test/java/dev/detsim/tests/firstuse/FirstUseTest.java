@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * run of a seed in a JVM is like the second, and like one in a JVM where other things were used before.
  */
 class FirstUseTest {
+    @Tag("slow")
     @Test
     void isLikeTheSecondAndLikeOneAfterOthers() throws Exception {
         Map<String, TreeSet<String>> results = new TreeMap<>();

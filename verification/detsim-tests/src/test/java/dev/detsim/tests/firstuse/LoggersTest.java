@@ -19,6 +19,7 @@ class LoggersTest {
     /** Where the build puts what can be behind SLF4J. */
     private static final Path JARS = Path.of("target", "loggers");
 
+    @Tag("slow")
     @Test
     void worldsAtOnceAreAsOneAfterTheOther() throws Exception {
         assertAsOneAfterTheOther("logback");

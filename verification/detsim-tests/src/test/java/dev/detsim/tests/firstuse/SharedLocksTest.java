@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SharedLocksTest {
     private static final int SEEDS = 4;
 
+    @Tag("slow")
     @ParameterizedTest
     @EnumSource(Feature.class)
     void theJdkHoldsNoneBetweenSteps(Feature feature) {

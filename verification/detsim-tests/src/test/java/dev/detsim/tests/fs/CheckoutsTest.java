@@ -43,6 +43,7 @@ class CheckoutsTest {
         return AnotherJvm.run(options, Main.class, List.of(args)).succeeded();
     }
 
+    @Tag("slow")
     @Test
     void relativeNamesAreTheSameInEach() throws Exception {
         assertThat(hash("mine")).hasSize(1).isEqualTo(hash("workspace/orders@2"));

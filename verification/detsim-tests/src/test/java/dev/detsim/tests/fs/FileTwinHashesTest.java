@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.detsim.tests.jvm.AnotherJvm;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Machines with Windows have no file system of Linux: there nodes have one that makes the same calls. */
@@ -12,6 +13,7 @@ class FileTwinHashesTest {
     /** All that take their paths from the directory that they are given: the others need the default file system. */
     private static final int LEAST = 40;
 
+    @Tag("slow")
     @Test
     void theFileSystemForOtherMachinesMakesTheSameRuns() throws Exception {
         List<String> options =

@@ -8,12 +8,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A JVM with the agent that simulates nothing behaves and prints as one without. */
 class AgentWithoutWorldsTest {
     /** It waits if it is not told otherwise, for detsim is not on the class path. */
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"", "=statics=off", "=statics=on"})
     void aProgramPrintsTheSame(String options) throws Exception {

@@ -6,6 +6,7 @@ import java.io.File;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -16,6 +17,7 @@ class SlippedClassesTest {
     private static final List<String> CLASS_PATH =
             Arrays.asList(System.getProperty("java.class.path").split(File.pathSeparator));
 
+    @Tag("slow")
     @Test
     void areRewrittenBeforeTheFirstWorld() throws Exception {
         for (List<String> classPath : List.of(CLASS_PATH, CLASS_PATH.reversed())) {

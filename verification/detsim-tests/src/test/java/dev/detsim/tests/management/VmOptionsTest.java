@@ -6,6 +6,7 @@ import dev.detsim.tests.jvm.AnotherJvm;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -30,6 +31,7 @@ class VmOptionsTest {
         usual = Told.by("-XX:+UseG1GC");
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"-XX:+UseZGC -Xmx300m, true, false", "-XX:+UseSerialGC, false, true"})
     void areThoseOfTheWorldAndOutsideOfItTrue(String options, String zgc, String serial) throws Exception {

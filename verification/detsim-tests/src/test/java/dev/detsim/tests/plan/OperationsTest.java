@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.TestExecutionResult;
@@ -41,6 +42,7 @@ class OperationsTest {
         return taken;
     }
 
+    @Tag("slow")
     @Test
     void aReportNamesThoseThatTheFailureTakes() throws IOException {
         var plan = directory.resolve("plan");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.detsim.tests.jvm.AnotherJvm;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Plain memory of the project's own classes has scheduling points under some seeds, and under all where the property names the class. */
@@ -16,6 +17,7 @@ class MemoryTest {
         return Stream.of(lines.getLast().split(" ")).map(Integer::valueOf).toList();
     }
 
+    @Tag("slow")
     @Test
     void underSomeSeedsAndOnRequestUnderAll() throws Exception {
         List<Integer> some = lost(PlainCount.class);

@@ -16,6 +16,7 @@ class KillTest {
     /** As many as may wait for their next world; a busy machine needs more of them. One leaked by each world would be a thousand. */
     private static final int THREADS = 16;
 
+    @Tag("slow")
     @Test
     void heapAndThreadsAreFlatOverAThousandWorlds() {
         assertFlat(1000);

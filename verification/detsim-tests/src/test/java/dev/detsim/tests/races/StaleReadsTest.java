@@ -6,6 +6,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import dev.detsim.junit.Simulation;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
@@ -33,6 +34,7 @@ class StaleReadsTest {
                 .map(Throwable::toString).findFirst();
     }
 
+    @Tag("slow")
     @Test
     void missingVolatileFailsTheTest() {
         assertThat(run(Map.of("detsim.races", "off"))).isEmpty();

@@ -6,6 +6,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.TestExecutionResult;
@@ -13,6 +14,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** A report says where a fault struck that matters, and the plan that is kept names that place and not a time. */
 class PlaceOfAFaultTest {
+    @Tag("slow")
     @Test
     void isInTheReportAndInThePlan(@TempDir Path directory) throws IOException {
         var plan = directory.resolve("plan.txt");

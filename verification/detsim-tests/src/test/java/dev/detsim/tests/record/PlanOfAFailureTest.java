@@ -63,6 +63,7 @@ class PlanOfAFailureTest {
         return Pattern.compile("seed (\\d+)").matcher(report).results().findFirst().orElseThrow().group(1);
     }
 
+    @Tag("slow")
     @Test
     void aSweepWritesWhatTheFailureTakes() throws IOException {
         Path plan = directory.resolve("plan.txt");

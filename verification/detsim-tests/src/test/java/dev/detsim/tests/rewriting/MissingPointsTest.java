@@ -21,6 +21,7 @@ class MissingPointsTest {
                         + ": races there cannot be found. To find them, remove the class or its package from detsim.share");
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"statics=off", "points=off"})
     void anOptionOfTheAgentUnderASingleSeed(String option) throws Exception {

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,6 +54,7 @@ class RandomFamilyTest {
                 .isZero();
     }
 
+    @Tag("slow")
     @Test
     void eachProcessSeesWhatAPlainJvmSees() throws IOException {
         compile();

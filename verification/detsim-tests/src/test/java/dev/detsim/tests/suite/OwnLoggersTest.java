@@ -28,6 +28,7 @@ class OwnLoggersTest {
     @TempDir
     Path directory;
 
+    @Tag("slow")
     @Test
     void theyAreNotThoseOfOtherWorlds() throws Exception {
         assertThat(run(Stream.of("-Ddetsim.all=true"))).startsWith("2 tests passed, failures: []");

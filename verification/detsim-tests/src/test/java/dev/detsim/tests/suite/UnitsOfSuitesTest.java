@@ -47,6 +47,7 @@ class UnitsOfSuitesTest {
                 .toList();
     }
 
+    @Tag("slow")
     @Test
     void someTestsFailUnderSomeSeeds() {
         reportIsThatOfOneJvm(Flaky.class, Features.Dynamic.class);

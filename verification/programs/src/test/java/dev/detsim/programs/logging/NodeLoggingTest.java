@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.util.logging.FileHandler;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.core.config.Configurator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each run of a node has its own logging system, with its own levels, appenders and files. */
@@ -47,6 +48,7 @@ class NodeLoggingTest {
         assertThat(a.call(() -> logger("app").isDebugEnabled())).isFalse();
     }
 
+    @Tag("slow")
     @Test
     void log4jBelongsToTheNode() {
         run(0, sim -> {
