@@ -68,13 +68,13 @@ public final class DetsimClassInitHooks {
         }
     }
 
-    /** Head of {@code ObjectStreamClass.getSerialVersionUID}. Reading or computing the number initializes the class, once per JVM. */
-    public static void readingVersion(java.io.ObjectStreamClass type) {
+    /** Head of {@code ObjectStreamClass.lookup}. Describing a class initializes it, but the JVM keeps the description for all worlds. */
+    public static void describing(Class<?> type, boolean includesOthers) {
         DetsimWorld w = DetsimWorld.current();
-        Class<?> c = type.forClass();
-        if (DetsimClasses.on && w != null && w.hasFormat5 && c != null && java.io.Serializable.class.isAssignableFrom(c)
-                && !Enum.class.isAssignableFrom(c) && !c.isRecord()) {
-            DetsimClasses.ensure(c);
+        if (DetsimClasses.on && w != null && w.hasFormat5 && type != null && type.getClassLoader() != null
+                && java.io.Serializable.class.isAssignableFrom(type) && !Enum.class.isAssignableFrom(type) && !type.isArray()) {
+            U.ensureClassInitialized(type);
+            DetsimClasses.ensure(type);
         }
     }
 

@@ -88,8 +88,8 @@ final class ConfiguredProgram {
 
     private static List<String> serialVersion() {
         long version = ObjectStreamClass.lookup(WithoutVersion.class).getSerialVersionUID();
-        long declared = ObjectStreamClass.lookup(WithVersion.class).getSerialVersionUID();
-        return List.of("versions: " + version + " " + declared,
+        String described = ObjectStreamClass.lookup(WithVersion.class).getName();
+        return List.of("version: " + version, "described: " + described,
                 "initialized: " + System.getProperty("without") + " " + System.getProperty("with"));
     }
 
