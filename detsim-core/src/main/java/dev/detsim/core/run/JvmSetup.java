@@ -2,6 +2,7 @@ package dev.detsim.core.run;
 
 import java.lang.reflect.Field;
 import java.util.List;
+import java.util.logging.Logger;
 import jdk.internal.misc.Unsafe;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,8 @@ final class JvmSetup {
     static {
         DetsimStartup.completion.run();
         INITIALIZED_FIRST.forEach(JvmSetup::initialize);
+        // The JDK's own loggers would otherwise create their console handler in the first world that logs, and keep its stream.
+        Logger.getLogger("").getHandlers();
         DetsimOldObjects.nameAll();
         NativeMemory.keepBooks();
         installNativeLibraries();

@@ -166,8 +166,7 @@ public final class SocketCalls implements DetsimSocketCalls {
     @Override
     public InetSocketAddress localAddress(int fd) {
         InetSocketAddress local = inet(fd).localAddress();
-        return local.getAddress().isAnyLocalAddress() ? new InetSocketAddress(at(fd).wildcard(), local.getPort())
-                : Addresses.bare(local);
+        return Addresses.bare(local.getAddress().isAnyLocalAddress() ? new InetSocketAddress(at(fd).wildcard(), local.getPort()) : local);
     }
 
     @Override

@@ -53,6 +53,8 @@ enum Feature {
     SELECTORS(NetFeatures::selectors),
     HTTP_CLIENT(NetFeatures::httpClient),
     HTTP_URL_CONNECTION(NetFeatures::httpUrlConnection), COOKIES(NetFeatures::cookies),
+    WILDCARD_ADDRESS(NetFeatures::wildcardAddress),
+    WARNING_OF_THE_JDK(NetFeatures::warningOfTheJdk), LOGGING_HTTP_CLIENT(NetFeatures::loggingHttpClient),
     /** The must-fail twin. */
     LEAK(SystemFeatures::leak);
 

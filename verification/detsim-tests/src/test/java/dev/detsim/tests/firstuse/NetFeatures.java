@@ -25,6 +25,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.logging.Logger;
 
 /** The network. */
 final class NetFeatures {
@@ -102,6 +103,36 @@ final class NetFeatures {
             return connection.getResponseCode() + new String(connection.getInputStream().readAllBytes(),
                     StandardCharsets.UTF_8);
         }
+    }
+
+    /** An address remembers its host name once it has looked it up. */
+    static Object wildcardAddress() throws Exception {
+        try (var channel = ServerSocketChannel.open().bind(null)) {
+            InetAddress address = channel.socket().getInetAddress();
+            return address.toString() + address.getHostName();
+        }
+    }
+
+    /** The JDK's server logs a warning about a response that must not have a body. */
+    static Object warningOfTheJdk() throws Exception {
+        Logger.getLogger(""); // Until then, the JDK logs without java.util.logging.
+        HttpServer server = HttpServer.create(new InetSocketAddress(0), 0);
+        server.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(204, 0);
+            exchange.close();
+        });
+        server.start();
+        try {
+            return URI.create("http://localhost:" + server.getAddress().getPort() + "/").toURL().openConnection()
+                    .getHeaderField(0);
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    static Object loggingHttpClient() throws Exception {
+        System.setProperty("jdk.httpclient.HttpClient.log", "requests");
+        return httpClient();
     }
 
     private static void answer(ServerSocket server, String text) {
