@@ -53,7 +53,7 @@ enum Feature {
     SELECTORS(NetFeatures::selectors),
     HTTP_CLIENT(NetFeatures::httpClient),
     HTTP_URL_CONNECTION(NetFeatures::httpUrlConnection), COOKIES(NetFeatures::cookies),
-    WILDCARD_ADDRESS(NetFeatures::wildcardAddress),
+    DIGEST_AUTHENTICATION(NetFeatures::digestAuthentication), WILDCARD_ADDRESS(NetFeatures::wildcardAddress),
     WARNING_OF_THE_JDK(NetFeatures::warningOfTheJdk), LOGGING_HTTP_CLIENT(NetFeatures::loggingHttpClient),
     /** The must-fail twin. */
     LEAK(SystemFeatures::leak);

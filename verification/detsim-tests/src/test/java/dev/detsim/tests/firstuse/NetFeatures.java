@@ -2,11 +2,13 @@ package dev.detsim.tests.firstuse;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.Authenticator;
 import java.net.CookieManager;
 import java.net.HttpURLConnection;
 import java.net.IDN;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.PasswordAuthentication;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
@@ -125,6 +127,32 @@ final class NetFeatures {
         try {
             return URI.create("http://localhost:" + server.getAddress().getPort() + "/").toURL().openConnection()
                     .getHeaderField(0);
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    /** Returns the client's answer to a challenge, which contains a random number. */
+    static Object digestAuthentication() throws Exception {
+        HttpServer server = HttpServer.create(new InetSocketAddress(0), 0);
+        server.createContext("/", exchange -> {
+            String answer = exchange.getRequestHeaders().getFirst("Authorization");
+            exchange.getResponseHeaders().set("WWW-Authenticate", "Digest realm=r, nonce=n, qop=auth, algorithm=SHA-256");
+            exchange.getResponseHeaders().set("Answer", String.valueOf(answer));
+            exchange.sendResponseHeaders(answer == null ? 401 : 200, -1);
+            exchange.close();
+        });
+        server.start();
+        Authenticator.setDefault(new Authenticator() {
+            @Override
+            protected PasswordAuthentication getPasswordAuthentication() {
+                return new PasswordAuthentication("user", "password".toCharArray());
+            }
+        });
+        try {
+            String answer = URI.create("http://localhost:" + server.getAddress().getPort() + "/").toURL()
+                    .openConnection().getHeaderField("Answer");
+            return answer.substring(answer.indexOf("cnonce"));
         } finally {
             server.stop(0);
         }
