@@ -72,7 +72,8 @@ public final class DetsimClassInitHooks {
     public static void describing(Class<?> type, boolean includesOthers) {
         DetsimWorld w = DetsimWorld.current();
         if (DetsimClasses.on && w != null && w.hasFormat5 && type != null && type.getClassLoader() != null
-                && java.io.Serializable.class.isAssignableFrom(type) && !Enum.class.isAssignableFrom(type) && !type.isArray()) {
+                && java.io.Serializable.class.isAssignableFrom(type) && !Enum.class.isAssignableFrom(type)
+                && !type.isArray()) {
             U.ensureClassInitialized(type);
             DetsimClasses.ensure(type);
         }

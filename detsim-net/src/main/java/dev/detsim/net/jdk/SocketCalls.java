@@ -166,7 +166,8 @@ public final class SocketCalls implements DetsimSocketCalls {
     @Override
     public InetSocketAddress localAddress(int fd) {
         InetSocketAddress local = inet(fd).localAddress();
-        return Addresses.bare(local.getAddress().isAnyLocalAddress() ? new InetSocketAddress(at(fd).wildcard(), local.getPort()) : local);
+        return Addresses.bare(local.getAddress().isAnyLocalAddress()
+                ? new InetSocketAddress(at(fd).wildcard(), local.getPort()) : local);
     }
 
     @Override

@@ -63,7 +63,7 @@ class JdkBackgroundThreadsTest {
         SimBody body = sim -> {
             for (String name : List.of("first", "second")) {
                 var node = sim.node(name).main(() -> Thread.sleep(Duration.ofDays(1))).start();
-                assertThat(node.call(works::call)).as(name).isTrue();
+                assertThat(node.call(works)).as(name).isTrue();
             }
             Thread.sleep(Duration.ofMinutes(1));
         };

@@ -137,7 +137,8 @@ final class NetFeatures {
         HttpServer server = HttpServer.create(new InetSocketAddress(0), 0);
         server.createContext("/", exchange -> {
             String answer = exchange.getRequestHeaders().getFirst("Authorization");
-            exchange.getResponseHeaders().set("WWW-Authenticate", "Digest realm=r, nonce=n, qop=auth, algorithm=SHA-256");
+            exchange.getResponseHeaders().set("WWW-Authenticate",
+                    "Digest realm=r, nonce=n, qop=auth, algorithm=SHA-256");
             exchange.getResponseHeaders().set("Answer", String.valueOf(answer));
             exchange.sendResponseHeaders(answer == null ? 401 : 200, -1);
             exchange.close();
