@@ -46,8 +46,7 @@ final class JvmSetup {
     static {
         DetsimStartup.completion.run();
         INITIALIZED_FIRST.forEach(JvmSetup::initialize);
-        // The JDK's own loggers would otherwise create their console handler in the first world that logs, and keep its stream.
-        Logger.getLogger("").getHandlers();
+        createConsoleHandler();
         DetsimOldObjects.nameAll();
         NativeMemory.keepBooks();
         installNativeLibraries();
@@ -62,6 +61,16 @@ final class JvmSetup {
         inlineLess();
         DetsimAccessPoints.warmUp();
         WorldSurroundings.install();
+    }
+
+    /**
+     * The JDK's own loggers would otherwise create their handler in the first world that logs, and keep that world's stream. Setting up logging
+     * hashes a locked class, which detsim cannot do with stack locks. Such a JVM is refused anyway.
+     */
+    private static void createConsoleHandler() {
+        if (!LOCKS_ON_STACK) {
+            Logger.getLogger("").getHandlers();
+        }
     }
 
     /** Enables the simulation of native stores, if detsim-natives is on the class path. */

@@ -7,6 +7,7 @@ import dev.detsim.tests.twin.Seen;
 import dev.detsim.tests.twin.TwinTest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 
 /** {@code synchronized}: exclusion, reentrancy, contention. */
 class SynchronizedTwinsTest {
@@ -80,13 +81,15 @@ class SynchronizedTwinsTest {
     @TwinTest
     void theHolderMaySleepAndBlockInside(Seen seen) throws Exception {
         Object lock = new Object();
+        CountDownLatch isHeld = new CountDownLatch(1);
         Thread holder = Thread.ofPlatform().start(() -> {
             synchronized (lock) {
+                isHeld.countDown();
                 sleep(3);
                 seen.answer("holder");
             }
         });
-        Until.state(holder, Thread.State.TIMED_WAITING);
+        isHeld.await();
         synchronized (lock) {
             seen.answer("second");
         }
