@@ -10,13 +10,14 @@ import jdk.internal.misc.Unsafe;
  * outside the world.
  */
 public final class DetsimPoolHooks {
+    /** The parallelism that {@code CompletableFuture} gives a common pool without threads. */
+    public static final int LEAST_ASYNC_PARALLELISM = 2;
     private static final Unsafe U = Unsafe.getUnsafe();
     private static final long PARALLELISM = U.objectFieldOffset(ForkJoinPool.class, "parallelism");
     private static final long QUEUES = U.objectFieldOffset(ForkJoinPool.class, "queues");
     private static final long FACTORY = U.objectFieldOffset(ForkJoinPool.class, "factory");
     private static final long HANDLER = U.objectFieldOffset(ForkJoinPool.class, "ueh");
     private static final int LEAST_QUEUES = 1 << 4;
-    private static final int LEAST_ASYNC_PARALLELISM = 2;
 
     private DetsimPoolHooks() {
     }

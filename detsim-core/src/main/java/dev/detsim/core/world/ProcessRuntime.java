@@ -19,8 +19,6 @@ import org.jspecify.annotations.Nullable;
 /** The JVM as the calling process sees it: its processors, threads, common pool, management beans and static JDK fields. */
 final class ProcessRuntime extends DetsimRuntime {
     private static final String PARALLELISM = "java.util.concurrent.ForkJoinPool.common.parallelism";
-    /** The parallelism that {@code CompletableFuture} gives a common pool without threads. Before plan format 5, such a pool has it from the start. */
-    private static final int MIN_ASYNC_PARALLELISM = 2;
     private static final String LOGGERS = "java/util/logging/";
     private final int processors;
     private final Threads threads;
@@ -67,7 +65,8 @@ final class ProcessRuntime extends DetsimRuntime {
         SimProcess process = processes.current();
         if (process.pool() == null) {
             int wanted = Integer.getInteger(PARALLELISM, Math.max(1, processors - 1));
-            int none = DetsimWorld.current().hasFormat5 ? 0 : MIN_ASYNC_PARALLELISM;
+            // Before plan format 5, a pool without threads starts with the parallelism that CompletableFuture would give it.
+            int none = DetsimWorld.current().hasFormat5 ? 0 : DetsimPoolHooks.LEAST_ASYNC_PARALLELISM;
             var pool = DetsimPoolHooks.configured(DetsimPoolHooks.newCommonPool(wanted > 0 ? wanted : none));
             if (process.pool() == null) { // The constructor of a factory or handler may have let another thread run.
                 process.pool(pool);
