@@ -38,6 +38,8 @@
     <maven.compiler.release>25</maven.compiler.release>
     <java17.sources>none</java17.sources>
     <java17.phase>none</java17.phase>
+    <lint.phase>initialize</lint.phase>
+    <format.phase>validate</format.phase>
     <javac.archive>${maven.multiModuleProjectDirectory}/detsim-hooks/target/javac.jsa</javac.archive>
     <!-- Where LICENSE is. Modules in integrations/ are one level deeper. -->
     <license.directory>${project.basedir}/..</license.directory>
@@ -213,7 +215,7 @@
           <execution>
             <!-- Error Prone and NullAway for modules that have sources which are not in build/older-than-lint.txt. They leave those out. -->
             <id>lint</id>
-            <phase>initialize</phase>
+            <phase>${lint.phase}</phase>
             <goals><goal>bsh-property</goal></goals>
             <configuration>
               <source><![CDATA[
@@ -295,7 +297,7 @@
         <executions>
           <execution>
             <id>format</id>
-            <phase>validate</phase>
+            <phase>${format.phase}</phase>
             <goals><goal>check</goal></goals>
           </execution>
         </executions>
@@ -330,6 +332,24 @@
         <module>verification/programs</module>
         <module>verification/benchmarks</module>
       </modules>
+    </profile>
+    <profile>
+      <!-- mvn -Pquick: the default modules without the linters and the format check, for the edit loop. -->
+      <id>quick</id>
+      <modules>
+        <module>integrations/detsim-maven-plugin</module>
+        <module>integrations/with-c-compiler</module>
+        <module>integrations/detsim-kafka</module>
+        <module>verification/detsim-tests</module>
+        <module>verification/libraries</module>
+        <module>verification/programs</module>
+        <module>verification/benchmarks</module>
+      </modules>
+      <properties>
+        <lint>-XDlint=off</lint>
+        <lint.phase>none</lint.phase>
+        <format.phase>none</format.phase>
+      </properties>
     </profile>
     <profile>
       <!-- mvn -Pothers: compiles, lints and checks the format of the modules that "mvn verify" leaves out. It runs no test. -->
