@@ -1,101 +1,105 @@
 package dev.detsim.samples.raft.simulation;
 
-import dev.detsim.samples.raft.core.RaftListener;
 import dev.detsim.samples.raft.core.RaftStatus;
-import dev.detsim.samples.raft.kv.Command;
-import dev.detsim.samples.raft.kv.Outcome;
 import dev.detsim.samples.raft.log.LogEntry;
 import dev.detsim.samples.raft.log.LogView;
-import dev.detsim.samples.raft.log.Snapshot;
+import dev.detsim.samples.raft.simulation.ServerEvent.Applied;
+import dev.detsim.samples.raft.simulation.ServerEvent.Committed;
+import dev.detsim.samples.raft.simulation.ServerEvent.Elected;
+import dev.detsim.samples.raft.simulation.ServerEvent.InstalledSnapshot;
+import dev.detsim.samples.raft.simulation.ServerEvent.Restarted;
+import dev.detsim.samples.raft.simulation.ServerEvent.Voted;
 import dev.detsim.samples.raft.storage.RaftStorage;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** The properties of Figure 3 that hold at all times, checked as the servers of one world report what they do. */
-final class SafetyProperties implements RaftListener {
-    private final Map<Long, Integer> leaders = new HashMap<>();
-    private final Map<Long, LogEntry> committed = new HashMap<>();
-    private final Map<Long, Applied> applied = new HashMap<>();
-    private long lastCommitted;
+/**
+ * Checks the properties of Figure 3, and the rules of Figure 2 that they depend on, for the servers of one world.
+ *
+ * <p>A server's thread can be preempted, paused or killed in any code, including this class. It therefore only adds its events to a queue.
+ * The checks take the events from there, and must be called from invariants, which run between steps and are never preempted.
+ */
+final class SafetyProperties {
+    private final Queue<ServerEvent> events = new ConcurrentLinkedQueue<>();
+    private final Votes votes = new Votes();
+    private final Map<Long, Integer> leaderByTerm = new HashMap<>();
+    /** The commit index in the first status of each term's leader. */
+    private final Map<Long, Long> firstCommitByTerm = new HashMap<>();
+    private final Map<Long, LogEntry> committedByIndex = new HashMap<>();
+    /** The last entry that was known to be committed in each term. */
+    private final NavigableMap<Long, LogEntry> lastCommittedByTerm = new TreeMap<>();
+    private final Map<Long, Applied> appliedByIndex = new HashMap<>();
     private int elections;
     private int snapshots;
     private boolean stateKept = true;
+    private boolean oneVotePerTerm = true;
     private boolean oneLeaderPerTerm = true;
-    private boolean sameCommits = true;
-    private boolean sameOutcomes = true;
+    private boolean sameEntries = true;
 
-    private record Applied(Command command, Outcome outcome) {
+    /** Queues an event. Any thread may call this. */
+    void report(ServerEvent event) {
+        events.add(event);
     }
 
-    // Persistent State: updated on stable storage before responding to RPCs. Figure 2
-
-    /** A server had come so far, and after a restart it knows this. */
-    void restarted(RaftStatus before, RaftStatus now) {
-        boolean sameVote = now.term() > before.term() || before.votedFor() == RaftStorage.NO_VOTE
-                || now.votedFor() == before.votedFor();
-        stateKept &= now.term() >= before.term() && sameVote && now.lastLogIndex() >= before.commitIndex();
-    }
-
+    /** Persistent state (Figure 2): a restart loses no term, no vote and no committed entry. */
     boolean persistentState() {
+        takeEvents();
         return stateKept;
     }
 
-    // Election Safety: at most one leader can be elected in a given term. §5.2
-
-    @Override
-    public void leaderElected(int id, long term) {
-        elections++;
-        Integer other = leaders.putIfAbsent(term, id);
-        oneLeaderPerTerm &= other == null || other == id;
+    /** Each server votes for at most one candidate in a term (section 5.2). */
+    boolean oneVotePerTerm() {
+        takeEvents();
+        return oneVotePerTerm;
     }
 
+    /** Election Safety: each term has at most one leader (section 5.2). */
     boolean electionSafety() {
+        takeEvents();
         return oneLeaderPerTerm;
     }
 
-    int elections() {
-        return elections;
-    }
-
-    // State Machine Safety: no server applies a different entry for an index that another has applied. §5.4.3
-
-    @Override
-    public void committed(int id, LogEntry entry) {
-        LogEntry other = committed.putIfAbsent(entry.index(), entry);
-        sameCommits &= other == null || other.term() == entry.term() && other.command().equals(entry.command());
-        lastCommitted = Math.max(lastCommitted, entry.index());
-    }
-
-    @Override
-    public void applied(int id, LogEntry entry, Outcome outcome) {
-        Applied mine = new Applied(entry.command(), outcome);
-        Applied other = applied.putIfAbsent(entry.index(), mine);
-        sameOutcomes &= other == null || other.equals(mine);
-    }
-
-    @Override
-    public void installed(int id, Snapshot snapshot) {
-        snapshots++;
-    }
-
-    int snapshots() {
-        return snapshots;
-    }
-
+    /** State Machine Safety: all servers commit the same entry at an index, and get the same outcome from it (section 5.4.3). */
     boolean stateMachineSafety() {
-        return sameCommits && sameOutcomes;
+        takeEvents();
+        return sameEntries;
     }
 
-    // Leader Completeness: what is committed is in the logs of the leaders of all higher terms. §5.4
+    /**
+     * Two rules of Figure 2: a leader has the votes of a majority, and advances its commit index only to entries of its own term. Breaking
+     * either one endangers safety, but loses an entry only after several further coincidences.
+     */
+    boolean leaderRules(RaftStatus leader) {
+        takeEvents();
+        Long firstCommit = firstCommitByTerm.putIfAbsent(leader.term(), leader.commitIndex());
+        if (firstCommit == null) {
+            return votes.elect(leader.id(), leader.term(), leader.cluster());
+        }
+        return leader.commitIndex() == firstCommit || leader.log().termAt(leader.commitIndex()) == leader.term();
+    }
 
+    /**
+     * Leader Completeness: a leader has every entry that was committed in its own term or an earlier one (section 5.4). The term of the
+     * entry does not matter. A deposed leader may lack an old entry that a later leader has committed.
+     */
     boolean leaderCompleteness(RaftStatus leader) {
-        LogEntry last = committed.get(lastCommitted);
-        return last == null || leader.term() < last.term() || leader.log().holds(last.index(), last.term());
+        takeEvents();
+        for (LogEntry entry : lastCommittedByTerm.headMap(leader.term(), true).values()) {
+            if (!leader.log().holds(entry.index(), entry.term())) {
+                return false;
+            }
+        }
+        return true;
     }
 
-    // Log Matching: logs with an entry of the same index and term are identical up to it. §5.3
-
-    /** Compares at the last entry that both might share, and at the one before: by induction over the steps, enough. */
+    /**
+     * Log Matching: logs that have an entry of the same index and term are identical up to it (section 5.3). By induction over the steps, it
+     * is enough to compare the last such entry and the one before it.
+     */
     static boolean logMatching(LogView a, LogView b) {
         long first = Math.max(a.firstIndex(), b.firstIndex());
         long last = Math.min(a.lastIndex(), b.lastIndex());
@@ -104,5 +108,46 @@ final class SafetyProperties implements RaftListener {
         }
         return last < first || a.get(last).command().equals(b.get(last).command())
                 && a.termAt(last - 1) == b.termAt(last - 1);
+    }
+
+    /** Returns the number of elections up to the last check. */
+    int elections() {
+        return elections;
+    }
+
+    /** Returns the number of installed snapshots up to the last check. */
+    int snapshots() {
+        return snapshots;
+    }
+
+    private void takeEvents() {
+        for (ServerEvent event = events.poll(); event != null; event = events.poll()) {
+            switch (event) {
+                case Restarted(var before, var after) -> stateKept &= keepsState(before, after);
+                case Voted vote -> oneVotePerTerm &= votes.add(vote);
+                case Elected(int leader, long term) -> {
+                    elections++;
+                    oneLeaderPerTerm &= agrees(leaderByTerm, term, leader);
+                }
+                case Committed(long term, var entry) -> {
+                    sameEntries &= agrees(committedByIndex, entry.index(), entry);
+                    lastCommittedByTerm.merge(term, entry, (a, b) -> a.index() >= b.index() ? a : b);
+                }
+                case Applied applied -> sameEntries &= agrees(appliedByIndex, applied.entry().index(), applied);
+                case InstalledSnapshot _ -> snapshots++;
+            }
+        }
+    }
+
+    private static boolean keepsState(RaftStatus before, RaftStatus after) {
+        boolean sameVote = after.term() > before.term() || before.votedFor() == RaftStorage.NO_VOTE
+                || after.votedFor() == before.votedFor();
+        return after.term() >= before.term() && sameVote && after.lastLogIndex() >= before.commitIndex();
+    }
+
+    /** Keeps the first value for a key, and returns whether this value equals it. */
+    private static <V> boolean agrees(Map<Long, V> firstValues, long key, V value) {
+        V first = firstValues.putIfAbsent(key, value);
+        return first == null || first.equals(value);
     }
 }

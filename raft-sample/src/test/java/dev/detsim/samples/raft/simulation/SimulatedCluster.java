@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Servers of one world, each on a node and a disk of its own, with the properties that must hold for them. */
@@ -26,8 +27,6 @@ final class SimulatedCluster {
     private static final Path DATA = Path.of("/var/lib/raft");
     private final SortedMap<Integer, Endpoint> endpoints = new TreeMap<>();
     private final SafetyProperties safety = new SafetyProperties();
-    private final Votes votes;
-    private final LeaderRules leaderRules;
     private final Storages storages;
     private final RaftServer[] servers;
     private final List<Node> nodes;
@@ -40,8 +39,6 @@ final class SimulatedCluster {
     private SimulatedCluster(Sim sim, int size, Storages storages) {
         this.storages = storages;
         servers = new RaftServer[size + 1];
-        votes = new Votes(size);
-        leaderRules = new LeaderRules(size);
         nodes = sim.nodes("n", size);
         for (int id = 1; id <= size; id++) {
             endpoints.put(id, new Endpoint("n" + id, PORT));
@@ -54,10 +51,10 @@ final class SimulatedCluster {
         cluster.startNodes();
         sim.always("persistent state", cluster.safety::persistentState);
         sim.always("election safety", cluster.safety::electionSafety);
-        sim.always("leader rules", cluster::leadersFollowRules);
+        sim.always("leader rules", () -> cluster.eachLeader(cluster.safety::leaderRules));
         sim.always("state machine safety", cluster.safety::stateMachineSafety);
-        sim.always("one vote per term", 8, cluster::oneVotePerTerm);
-        sim.always("leader completeness", 16, cluster::leaderCompleteness);
+        sim.always("one vote per term", cluster.safety::oneVotePerTerm);
+        sim.always("leader completeness", 16, () -> cluster.eachLeader(cluster.safety::leaderCompleteness));
         sim.always("log matching", 64, cluster::logMatching);
         return cluster;
     }
@@ -90,9 +87,10 @@ final class SimulatedCluster {
 
     private void runServer(int id) throws IOException, InterruptedException {
         RaftConfig config = new RaftConfig(id, endpoints.get(id), new Cluster(endpoints), DATA, Timing.DEFAULT);
-        try (RaftServer server = new RaftServer(config, storages.open(DATA), safety)) {
+        ServerRecorder recorder = new ServerRecorder(id, storages.open(DATA), safety::report);
+        try (RaftServer server = new RaftServer(config, recorder, recorder)) {
             if (servers[id] != null) {
-                safety.restarted(servers[id].status(), server.status());
+                safety.report(new ServerEvent.Restarted(servers[id].status(), server.status()));
             }
             servers[id] = server;
             server.start();
@@ -120,18 +118,9 @@ final class SimulatedCluster {
         return Stream.of(servers).filter(Objects::nonNull).map(RaftServer::status);
     }
 
-    private boolean oneVotePerTerm() {
+    private boolean eachLeader(Predicate<RaftStatus> rule) {
         for (RaftServer s : servers) {
-            if (s != null && !votes.isOnlyOne(s.status())) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private boolean leaderCompleteness() {
-        for (RaftServer s : servers) {
-            if (s != null && s.status().role() == Role.LEADER && !safety.leaderCompleteness(s.status())) {
+            if (s != null && s.status().role() == Role.LEADER && !rule.test(s.status())) {
                 return false;
             }
         }
@@ -157,14 +146,5 @@ final class SimulatedCluster {
     /** The highest index that any server knows to be committed. */
     long committed() {
         return statuses().mapToLong(RaftStatus::commitIndex).max().orElse(0);
-    }
-
-    private boolean leadersFollowRules() {
-        for (RaftServer s : servers) {
-            if (s != null && !leaderRules.holdFor(s.status())) {
-                return false;
-            }
-        }
-        return true;
     }
 }

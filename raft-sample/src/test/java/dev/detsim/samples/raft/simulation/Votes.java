@@ -1,28 +1,27 @@
 package dev.detsim.samples.raft.simulation;
 
-import dev.detsim.samples.raft.core.RaftStatus;
-import dev.detsim.samples.raft.storage.RaftStorage;
+import dev.detsim.samples.raft.cluster.Cluster;
+import dev.detsim.samples.raft.simulation.ServerEvent.Voted;
+import java.util.HashMap;
+import java.util.Map;
 
-/** Whom the servers voted for in their terms: "each server will vote for at most one candidate in a given term" (5.2). */
+/** The votes of all servers in all terms. */
 final class Votes {
-    private final long[] terms;
-    private final int[] candidates;
+    private final Map<Ballot, Integer> candidates = new HashMap<>();
 
-    /** For servers 1 to {@code servers}. */
-    Votes(int servers) {
-        terms = new long[servers + 1];
-        candidates = new int[servers + 1];
+    private record Ballot(int voter, long term) {
     }
 
-    /** Takes note of a server's vote, if it has one; false if it voted for another in the same term before. */
-    boolean isOnlyOne(RaftStatus server) {
-        int id = server.id();
-        if (server.votedFor() == RaftStorage.NO_VOTE) {
-            return true;
-        }
-        boolean first = server.term() != terms[id];
-        terms[id] = server.term();
-        candidates[id] = first ? server.votedFor() : candidates[id];
-        return server.votedFor() == candidates[id];
+    /** Adds a vote. Returns false if the server has voted for another candidate in the same term (section 5.2). */
+    boolean add(Voted vote) {
+        Integer earlier = candidates.putIfAbsent(new Ballot(vote.voter(), vote.term()), vote.candidate());
+        return earlier == null || earlier == vote.candidate();
+    }
+
+    /** Returns whether a majority of the cluster's members has voted for the candidate in the term. */
+    boolean elect(int candidate, long term, Cluster cluster) {
+        long count = cluster.servers().keySet().stream()
+                .filter(voter -> Integer.valueOf(candidate).equals(candidates.get(new Ballot(voter, term)))).count();
+        return cluster.isMajority((int) count);
     }
 }

@@ -1,0 +1,127 @@
+package dev.detsim.samples.raft.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.detsim.samples.raft.cluster.Cluster;
+import dev.detsim.samples.raft.cluster.Endpoint;
+import dev.detsim.samples.raft.core.RaftStatus;
+import dev.detsim.samples.raft.core.Role;
+import dev.detsim.samples.raft.kv.Command;
+import dev.detsim.samples.raft.log.LogEntry;
+import dev.detsim.samples.raft.log.RaftLog;
+import dev.detsim.samples.raft.log.Snapshot;
+import dev.detsim.samples.raft.simulation.ServerEvent.Committed;
+import dev.detsim.samples.raft.simulation.ServerEvent.Voted;
+import dev.detsim.samples.raft.storage.FileStorage;
+import dev.detsim.samples.raft.storage.RaftStorage;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The checks accept rare histories that Raft allows, and reject similar ones that it forbids. */
+class SafetyChecksTest {
+    private static final Cluster CLUSTER = new Cluster(new TreeMap<>(
+            Map.of(1, new Endpoint("n1", 7000), 2, new Endpoint("n2", 7000), 3, new Endpoint("n3", 7000))));
+    private final SafetyProperties safety = new SafetyProperties();
+
+    @Test
+    void aVoteCountsAlthoughTheVoterLeavesTheTermInTheSameGroupCommit(@TempDir Path disk) throws IOException {
+        safety.report(new Voted(1, 6, 1));
+        try (var voter = start(2, disk)) {
+            voter.saveTermAndVote(6, 1);
+            voter.saveTermAndVote(12, RaftStorage.NO_VOTE);
+            voter.sync();
+        }
+
+        assertThat(safety.leaderRules(leader(6, 0))).isTrue();
+    }
+
+    @Test
+    void aVoteDoesNotCountBeforeItsFsync(@TempDir Path disk) throws IOException {
+        safety.report(new Voted(1, 6, 1));
+        try (var voter = start(2, disk)) {
+            voter.saveTermAndVote(6, 1);
+        }
+
+        assertThat(safety.leaderRules(leader(6, 0))).isFalse();
+    }
+
+    @Test
+    void aVoteCountsIfItsServerWasKilledRightAfterTheFsync(@TempDir Path disk) throws IOException {
+        safety.report(new Voted(1, 6, 1));
+        try (var unrecorded = new FileStorage(disk)) {
+            unrecorded.recover();
+            unrecorded.saveTermAndVote(6, 1);
+            unrecorded.sync();
+        }
+        try (var voter = start(2, disk)) {
+            voter.sync();
+        }
+
+        assertThat(safety.leaderRules(leader(6, 0))).isTrue();
+    }
+
+    @Test
+    void votesFromOtherTermsOrFromOutsideTheClusterDoNotCount() {
+        List.of(new Voted(1, 6, 1), new Voted(2, 5, 1), new Voted(3, 6, 3), new Voted(4, 6, 1)).forEach(safety::report);
+
+        assertThat(safety.leaderRules(leader(6, 0))).isFalse();
+    }
+
+    @Test
+    void aSecondVoteInATermIsFoundEvenAfterALaterTerm() {
+        List.of(new Voted(2, 6, 1), new Voted(2, 6, 1), new Voted(2, 7, 3)).forEach(safety::report);
+        assertThat(safety.oneVotePerTerm()).isTrue();
+
+        safety.report(new Voted(2, 6, 3));
+        assertThat(safety.oneVotePerTerm()).isFalse();
+    }
+
+    @Test
+    void aLeaderCommitsOnlyEntriesOfItsOwnTerm() {
+        List.of(new Voted(1, 6, 1), new Voted(2, 6, 1)).forEach(safety::report);
+        LogEntry[] log = {entry(1, 5), entry(2, 6)};
+
+        assertThat(safety.leaderRules(leader(6, 0, log))).isTrue();
+        assertThat(safety.leaderRules(leader(6, 1, log))).isFalse();
+        assertThat(safety.leaderRules(leader(6, 2, log))).isTrue();
+    }
+
+    @Test
+    void aDeposedLeaderMayLackAnOldEntryThatALaterLeaderCommitted(@TempDir Path disk) throws IOException {
+        try (var laterLeader = start(2, disk)) {
+            laterLeader.saveTermAndVote(15, 2);
+            laterLeader.committed(2, entry(1, 12));
+        }
+
+        assertThat(safety.leaderCompleteness(leader(14, 0, entry(1, 14)))).isTrue();
+        assertThat(safety.leaderCompleteness(leader(16, 0, entry(1, 14)))).isFalse();
+    }
+
+    @Test
+    void aDeposedLeaderMustHaveWhatWasCommittedBeforeItsTerm() {
+        List.of(new Committed(12, entry(1, 12)), new Committed(15, entry(2, 15))).forEach(safety::report);
+
+        assertThat(safety.leaderCompleteness(leader(14, 0, entry(1, 12)))).isTrue();
+        assertThat(safety.leaderCompleteness(leader(14, 0, entry(1, 14)))).isFalse();
+    }
+
+    private ServerRecorder start(int id, Path disk) throws IOException {
+        var recorder = new ServerRecorder(id, new FileStorage(disk), safety::report);
+        recorder.recover();
+        return recorder;
+    }
+
+    private static RaftStatus leader(long term, long commitIndex, LogEntry... log) {
+        return new RaftStatus(1, Role.LEADER, term, 1, 1, CLUSTER, commitIndex, commitIndex,
+                new RaftLog(Snapshot.none(), List.of(log)).view());
+    }
+
+    private static LogEntry entry(long index, long term) {
+        return new LogEntry(index, term, new Command.NoOp());
+    }
+}
