@@ -42,7 +42,9 @@ public record PlanSettings(int format, Map<Option, String> options) {
         /** {@code detsim.faultRate}. */
         FAULTRATE("a factor from 0.001 to 99, such as 0.25"),
         /** The shrunk input of a jqwik property, as a {@link Sample}. */
-        SAMPLE(Sample.EXPECTED);
+        SAMPLE(Sample.EXPECTED),
+        /** The assignment of a jqwik property's fixed inputs to seeds, as an {@link InputOrder}. */
+        INPUTS(InputOrder.EXPECTED);
 
         private final String expected;
 
@@ -57,6 +59,7 @@ public record PlanSettings(int format, Map<Option, String> options) {
                 case POINTS, STATICS, STRICT -> value.equals(expected);
                 case FAULTRATE -> isFaultRate(value);
                 case SAMPLE -> Sample.parse(value).isPresent();
+                case INPUTS -> InputOrder.parse(value).isPresent();
                 case ASSERTIONS -> value.matches("(on|off)(,[^, ]+)*");
             };
         }

@@ -1,6 +1,7 @@
 package dev.detsim.core.trace;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -29,9 +30,24 @@ public record Recording(List<TraceEvent> events, long count, Folds folds, List<P
      * The generated arguments of a property.
      *
      * @param sample the value of the plan option {@code sample} that generates them again; empty if the seed alone does
-     * @param text   their names and values
+     * @param text   their names and values; empty if the property has no generated parameter
      */
-    public record Input(String sample, String text) {
+    public record Input(String sample, String text, Statistics statistics) {
+        /** Creates an input without statistics. Result files of earlier versions are read with this constructor. */
+        public Input(String sample, String text) {
+            this(sample, text, Statistics.NONE);
+        }
+    }
+
+    /**
+     * The statistics that one try of a property has collected.
+     *
+     * @param counts    the number of times that each encoded value was collected
+     * @param hasChecks whether the try has registered a check of their coverage
+     */
+    public record Statistics(Map<String, Integer> counts, boolean hasChecks) {
+        /** The statistics of a try that has used none. */
+        public static final Statistics NONE = new Statistics(Map.of(), false);
     }
 
     /** Creates a recording without an input. Result files of earlier versions are read with this constructor. */

@@ -1,6 +1,7 @@
 package dev.detsim.junit.extension;
 
 import dev.detsim.Sim;
+import dev.detsim.core.plan.InputOrder;
 import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.plan.Sample;
 import dev.detsim.core.run.Worlds;
@@ -13,6 +14,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import net.jqwik.api.AfterFailureMode;
 import net.jqwik.api.EdgeCasesMode;
@@ -50,7 +52,6 @@ public final class SampleHook implements AroundPropertyHook, AroundTryHook, Reso
         private final ArrayDeque<Boolean> answers = new ArrayDeque<>();
         private final Sample sample;
         private boolean isCounting;
-        private int counted;
         private @Nullable TryExecutionResult result;
 
         Walk(Sample sample) {
@@ -84,18 +85,34 @@ public final class SampleHook implements AroundPropertyHook, AroundTryHook, Reso
         return RunningTest.sim().filter(sim -> parameter.parameter().getType() == Sim.class).map(sim -> attempt -> sim);
     }
 
+    /** Innermost, so that the attributes are final, and the user's hooks see one execution with its true result. */
+    @Override
+    public int aroundPropertyProximity() {
+        return 1000;
+    }
+
     @Override
     public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {
         var planned = Worlds.settings().get(PlanSettings.Option.SAMPLE).flatMap(Sample::parse);
         var walk = new Walk(planned.orElseGet(() -> Sample.of(RunningTest.sim().orElseThrow().seed())));
         WALK.set(walk);
-        if (isEnumerated(context, walk.sample.seed())) {
-            walk.isCounting = true;
-            property.execute();
-            walk.isCounting = false;
-            walk.answers
-                    .addAll(Collections.nCopies(Math.floorMod(walk.sample.seed(), Math.max(1, walk.counted)), false));
+        var survey = InputSurvey.current();
+        if (survey.isPresent()) {
+            var result = generateAll(property, walk);
+            survey.get().record(context.attributes(), result);
+            return result.mapToAborted(new TestAbortedException("the inputs were only counted"));
         }
+        int earlierInputs = configure(context, walk.sample.seed()).orElseGet(
+                () -> Math.floorMod(walk.sample.seed(), Math.max(1, generateAll(property, walk).countTries())));
+        var result = runInput(property, walk, earlierInputs);
+        // A table can be shorter here than it was in the survey, for example if it depends on the date.
+        return walk.result == null && result.status() == PropertyExecutionResult.Status.SUCCESSFUL
+                ? runInput(property, walk, earlierInputs % result.countTries()) : result;
+    }
+
+    private static PropertyExecutionResult runInput(PropertyExecutor property, Walk walk, int earlierInputs) {
+        walk.answers.clear();
+        walk.answers.addAll(Collections.nCopies(earlierInputs, false));
         for (int skipped : walk.sample.skips()) {
             walk.answers.add(true);
             walk.answers.addAll(Collections.nCopies(skipped, false));
@@ -107,28 +124,45 @@ public final class SampleHook implements AroundPropertyHook, AroundTryHook, Reso
         }
     }
 
-    /** Configures the property. Returns whether it has a fixed list of inputs, of which the seed then picks one. */
-    private static boolean isEnumerated(PropertyLifecycleContext context, long seed) {
+    private static PropertyExecutionResult generateAll(PropertyExecutor property, Walk walk) {
+        walk.isCounting = true;
+        var result = property.execute();
+        walk.isCounting = false;
+        return result;
+    }
+
+    /** Configures the property. Returns the number of inputs that precede the seed's own; empty if the inputs must be counted first. */
+    private static OptionalInt configure(PropertyLifecycleContext context, long seed) {
         var attributes = context.attributes();
-        // Random numbers from consecutive seeds are correlated.
-        attributes.setSeed(
-                Long.toString(new SplittableRandom(seed ^ attributes.seed().orElse("").hashCode()).nextLong()));
         attributes.setWhenFixedSeed(FixedSeedMode.ALLOW);
         attributes.setAfterFailure(AfterFailureMode.RANDOM_SEED);
         attributes.setShrinking(attributes.shrinking().filter(ShrinkingMode.OFF::equals).orElse(ShrinkingMode.FULL));
-        attributes.setEdgeCases(attributes.edgeCases().filter(EdgeCasesMode.NONE::equals).orElse(EdgeCasesMode.MIXIN));
+        var order = Worlds.settings().get(PlanSettings.Option.INPUTS).flatMap(InputOrder::parse);
+        var index = order.map(known -> known.index(seed)).orElse(OptionalInt.empty());
+        if (order.filter(known -> known.source() == InputOrder.Source.LIST).isPresent()) {
+            return index;
+        }
+        // Random numbers from consecutive seeds are correlated.
+        attributes.setSeed(
+                Long.toString(new SplittableRandom(seed ^ attributes.seed().orElse("").hashCode()).nextLong()));
+        if (order.isPresent() || attributes.edgeCases().filter(EdgeCasesMode.FIRST::equals).isPresent()) {
+            attributes.setEdgeCases(index.isPresent() ? EdgeCasesMode.FIRST : EdgeCasesMode.MIXIN);
+        }
         if (attributes.generation().filter(GenerationMode.EXHAUSTIVE::equals).isPresent()
                 || context.findAnnotation(FromData.class).isPresent()) {
-            return true;
+            return OptionalInt.empty();
         }
         attributes.setGeneration(GenerationMode.RANDOMIZED);
-        return false;
+        return OptionalInt.of(index.orElse(0));
     }
 
     private static PropertyExecutionResult outcome(PropertyExecutionResult reported, Walk walk) {
         var result = walk.result;
+        if (result == null && walk.sample.skips().isEmpty()) {
+            return reported;
+        }
         if (result == null) {
-            return walk.sample.skips().isEmpty() ? reported : reported.mapToFailed(
+            return reported.mapToFailed(
                     "detsim.sample is [%s], which names no input of this property: its generators have changed, so run the sweep again"
                             .formatted(walk.sample));
         }
@@ -149,7 +183,6 @@ public final class SampleHook implements AroundPropertyHook, AroundTryHook, Reso
             return TryExecutionResult.satisfied(true);
         }
         if (walk.isCounting) {
-            walk.counted++;
             return TryExecutionResult.satisfied();
         }
         if (!walk.answers.isEmpty()) {

@@ -3,8 +3,6 @@ package dev.detsim.junit.host;
 import dev.detsim.Delays;
 import dev.detsim.core.race.RaceRules;
 import dev.detsim.junit.Simulation;
-import dev.detsim.junit.engine.Annotations;
-import dev.detsim.junit.engine.Jupiter;
 import dev.detsim.junit.engine.SimulatedTest;
 import dev.detsim.runner.option.Durations;
 import dev.detsim.runner.option.StartTime;
@@ -12,26 +10,19 @@ import dev.detsim.runner.sweep.Seeds;
 import dev.detsim.runner.trial.Defaults;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Reads the attributes of a {@link Simulation}, which {@link MethodRules} has validated. */
 public final class AnnotationDefaults {
     private AnnotationDefaults() {
     }
 
-    /** A property without {@link Simulation} gets a seed for each of its tries. An example has one try, but needs many seeds. */
+    /** A property needs no annotation. {@link PropertySweep} adapts its seeds. */
     static Defaults of(SimulatedTest test) {
-        return test.annotation().map(AnnotationDefaults::of).orElseGet(() -> {
-            var declared = Stream.concat(Annotations.named(test.method(), Jupiter.PROPERTY),
-                    test.owner().classes().reversed().stream()
-                            .flatMap(type -> Annotations.named(type, "net.jqwik.api.PropertyDefaults")));
-            int tries = declared.filter(_ -> !Annotations.isPresent(test.method(), "net.jqwik.api.Example"))
-                    .map(annotation -> (Integer) Annotations.value(annotation, "tries")).filter(count -> count > 0)
-                    .findFirst()
-                    .orElse(Simulation.DEFAULT_SEEDS);
-            return new Defaults(Seeds.range(0, tries), Durations.parse(Simulation.DEFAULT_TIME_LIMIT).orElseThrow(),
-                    Delays.RANDOM, 1, RaceRules.NOTICE, Optional.empty());
-        });
+        return test.annotation().map(AnnotationDefaults::of)
+                .orElseGet(() -> new Defaults(Seeds.range(0, Simulation.DEFAULT_SEEDS),
+                        Durations.parse(Simulation.DEFAULT_TIME_LIMIT).orElseThrow(), Delays.RANDOM, 1,
+                        RaceRules.NOTICE,
+                        Optional.empty()));
     }
 
     /** Returns the defaults that an annotation sets. */

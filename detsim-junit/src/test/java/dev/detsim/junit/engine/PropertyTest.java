@@ -4,6 +4,8 @@ import static dev.detsim.tests.junit.Observed.EVENTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.tests.composed.PropertySamples;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +49,8 @@ class PropertyTest {
     void theReportAndTheCorpusReproduceTheShrunkInput(@TempDir Path corpus) {
         platform.options.putAll(Map.of("detsim.explain", "60s", "detsim.corpus", corpus.toString()));
         var report = run("sells").error();
-        assertThat(report).contains("Input: arg0 = 2, arg1 = []", "is preempted by", "Replay: verified");
+        assertThat(report).contains("Input: arg0 = 2, arg1 = []", "Replay: verified")
+                .containsPattern("is (preempted by|delayed for) .*sellLastSeat");
 
         platform.options.put("detsim.explain", "0");
         assertThat(run("sells").error()).contains("Input: arg0 = 2, arg1 = []");
@@ -80,8 +83,28 @@ class PropertyTest {
     }
 
     @Test
-    void assumptionsAndBooleanResultsCount() {
+    void aReplayOfARejectedInputIsOnlyAborted() {
+        platform.options.put("detsim.seed", "1");
+
         assertThat(run("assumes")).hasToString("assumes(int, Sim) ABORTED");
+    }
+
+    /** Every input fails, so a shrinker that takes any assertion for the first one ends at 0. */
+    @Tag("slow")
+    @Test
+    void eachFailureKeepsItsOwnBugAndInput(@TempDir Path directory) throws IOException {
+        var file = directory.resolve("report.json");
+        platform.options.putAll(
+                Map.of("detsim.explain", "60s", "detsim.failures", "all", "detsim.report", file.toString()));
+
+        assertThat(run("hasTwoBugs").error()).contains("the large bug", "Input: arg0 = 100", "Replay: verified");
+        assertThat(Files.readString(file)).contains("the small bug").doesNotContain("DOES NOT REPRODUCE");
+        assertThat(Pattern.compile("Replay: verified").matcher(Files.readString(file)).results()).hasSize(2);
+    }
+
+    @Test
+    void assumptionsAndBooleanResultsCount() {
+        assertThat(run("assumes").error()).contains("exhausted", "rejected [3] of [3] inputs");
         assertThat(run("returnsFalse").error()).contains("the property returned false");
     }
 }

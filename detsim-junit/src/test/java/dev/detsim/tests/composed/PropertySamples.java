@@ -7,6 +7,7 @@ import dev.detsim.junit.Simulation;
 import java.util.List;
 import net.jqwik.api.Assume;
 import net.jqwik.api.Data;
+import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.FromData;
 import net.jqwik.api.Property;
@@ -53,6 +54,14 @@ public class PropertySamples {
     @Property(tries = 3)
     void assumes(@ForAll int number, Sim sim) {
         Assume.that(false);
+    }
+
+    @Property(tries = 12, edgeCases = EdgeCasesMode.NONE)
+    void hasTwoBugs(@ForAll @IntRange(max = 400) int number, Sim sim) {
+        if (number >= 100) {
+            throw new AssertionError("the large bug");
+        }
+        throw new AssertionError("the small bug");
     }
 
     @Property

@@ -52,8 +52,9 @@ public final class FailurePipeline {
 
     private ShrunkFailure shrunk(FoundFailure found, RunFiles targets) {
         saveOutput(found.run());
-        try (var replayed = new Replayer(trial.with(budget), budget, targets).replay(found)) {
-            return new Shrinker(trial, budget, targets).shrink(replayed);
+        var own = InputShrinker.withInputOf(found.run(), trial);
+        try (var replayed = new Replayer(own.with(budget), budget, targets).replay(found)) {
+            return new Shrinker(own, budget, targets).shrink(replayed);
         }
     }
 

@@ -8,7 +8,7 @@ import dev.detsim.runner.jvm.ForkedClocks;
 import dev.detsim.runner.jvm.Forks;
 import dev.detsim.runner.jvm.SeedProcesses;
 import dev.detsim.runner.option.Mode;
-import dev.detsim.runner.sweep.FailureKind;
+import dev.detsim.runner.report.FailureGroup;
 import dev.detsim.runner.sweep.RealClocks;
 import dev.detsim.runner.sweep.SeedRunner;
 import dev.detsim.runner.sweep.SweepPlan;
@@ -16,6 +16,9 @@ import dev.detsim.runner.sweep.SweepResult;
 import dev.detsim.runner.sweep.Tally;
 import dev.detsim.runner.trial.Trial;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -35,62 +38,73 @@ public final class InputShrinker {
     private final RealClocks clocks;
     /** The CPU time at which the search ends, in nanoseconds. */
     private final long deadline;
+    private final String signature;
+    /** The seeds that failed in another way. A report is named after its seed, so the shrunk failure must not take one of them. */
+    private final Set<Long> reservedSeeds;
     private RunResult smallest;
     private Sample sample;
 
-    /** A sweep whose first failure has the smallest input that was found, and the trial in which that failure replays. */
-    public record Result(Trial trial, SweepResult sweep) {
-    }
-
-    private InputShrinker(Trial trial, SeedRunner runner, RealClocks clocks, RunResult failed) {
+    private InputShrinker(Trial trial, SeedRunner runner, RealClocks clocks, SweepResult sweep) {
         this.trial = trial;
         this.runner = runner;
         this.clocks = clocks;
-        this.smallest = failed;
-        this.sample = Sample.of(failed.seed());
+        this.smallest = sweep.all().failed().getFirst();
+        this.sample = Sample.of(smallest.seed());
+        this.signature = FailureGroup.signature(smallest);
+        this.reservedSeeds = sweep.failures().stream().filter(run -> !FailureGroup.signature(run).equals(signature))
+                .map(RunResult::seed).collect(Collectors.toSet());
         this.deadline = clocks.cpuNanos()
                 + Math.min(LONGEST.toNanos(), trial.settings().execution().explain().toNanos());
     }
 
-    /** Returns its arguments unchanged, unless a property has failed in a sweep that was free to choose its inputs. */
-    public static Result shrink(Trial trial, SweepResult sweep, SeedProcesses jvms) {
+    /**
+     * Returns a sweep whose first failure has the smallest input that was found. Returns its argument, unless a property has failed in a
+     * sweep that was free to choose its inputs.
+     */
+    public static SweepResult shrink(Trial trial, SweepResult sweep, SeedProcesses jvms) {
         var failed = sweep.all().failed();
         var mode = trial.settings().mode();
         if (failed.isEmpty()
-                || failed.getFirst().recording().input().filter(input -> input.sample().isEmpty()).isEmpty()
+                || failed.getFirst().recording().input()
+                        .filter(input -> input.sample().isEmpty() && !input.text().isEmpty()).isEmpty()
+                || trial.property().filter(rules -> !rules.isShrunk()).isPresent()
                 || trial.settings().execution().explain().isZero() || mode instanceof Mode.SingleSeed
                 || mode instanceof Mode.PlanReplay) {
-            return new Result(trial, sweep);
+            return sweep;
         }
         var forks = trial.forks(jvms);
         try {
             var runner = forks.map(SeedRunner.class::cast).orElse(trial.around().runner());
             var own = trial.around().clocks();
             var clocks = forks.<RealClocks>map(forked -> new ForkedClocks(own, forked)).orElse(own);
-            return new InputShrinker(trial, runner, clocks, failed.getFirst()).shrink(sweep);
+            return new InputShrinker(trial, runner, clocks, sweep).shrink(sweep);
         } finally {
             forks.ifPresent(Forks::close);
         }
     }
 
-    private Result shrink(SweepResult sweep) {
+    /** Returns the trial in which the seed of a run gets that run's input, which may have been shrunk. */
+    static Trial withInputOf(RunResult run, Trial trial) {
+        return run.recording().input().flatMap(input -> Sample.parse(input.sample()))
+                .map(sample -> trial.with(plan(trial, sample))).orElse(trial);
+    }
+
+    private SweepResult shrink(SweepResult sweep) {
         trial.print("detsim: %s: shrinking the input of seed %d".formatted(trial.subject().spoken(), smallest.seed()));
         if (!search(seedsPerCandidate())) {
             trial.print("detsim: the CPU time for shrinking the input is used up, so a smaller input may fail too");
         }
         if (sample.skips().isEmpty()) {
-            return new Result(trial, sweep);
+            return sweep;
         }
         var others = sweep.all().failed().stream().skip(1).filter(run -> run.seed() != smallest.seed());
         var failures =
                 new SweepResult.Failures(Stream.concat(Stream.of(smallest), others).toList(), sweep.all().lost());
-        return new Result(trial.with(plan(sample)),
-                new SweepResult(sweep.tally(), failures, sweep.cancelled(), sweep.cost()));
+        return new SweepResult(sweep.tally(), failures, sweep.cancelled(), sweep.cost());
     }
 
     private int seedsPerCandidate() {
-        long failures = LongStream.rangeClosed(1, TRIAL_SEEDS).takeWhile(_ -> hasTime())
-                .filter(offset -> failsAlike(run(sample, smallest.seed() + offset))).count();
+        long failures = laterSeeds(TRIAL_SEEDS).filter(seed -> failsAlike(run(sample, seed))).count();
         return failures == TRIAL_SEEDS ? 1 : (int) (EXPECTED_FAILURES * (TRIAL_SEEDS + 1) / (failures + 1));
     }
 
@@ -99,15 +113,14 @@ public final class InputShrinker {
         int index = 0;
         while (hasTime()) {
             var candidate = sample.candidate(index++);
-            var result = run(candidate, smallest.seed());
-            if (result.recording().input().isEmpty()) {
+            var first = run(candidate, smallest.seed());
+            if (!hasInput(first)) {
                 return true;
             }
-            for (int offset = 1; offset < seeds && !failsAlike(result) && hasTime(); offset++) {
-                result = run(candidate, smallest.seed() + offset);
-            }
-            if (failsAlike(result)) {
-                smallest = result;
+            var failed = failsAlike(first) ? Optional.of(first)
+                    : laterSeeds(seeds - 1).mapToObj(seed -> run(candidate, seed)).filter(this::failsAlike).findFirst();
+            if (failed.isPresent()) {
+                smallest = failed.get();
                 sample = candidate;
                 index = 0;
             }
@@ -115,20 +128,28 @@ public final class InputShrinker {
         return false;
     }
 
+    private LongStream laterSeeds(int count) {
+        return LongStream.iterate(smallest.seed() + 1, seed -> seed + 1).filter(seed -> !reservedSeeds.contains(seed))
+                .limit(count).takeWhile(_ -> hasTime());
+    }
+
     private boolean hasTime() {
         return clocks.cpuNanos() - deadline < 0;
     }
 
     private boolean failsAlike(RunResult run) {
-        return Tally.hasFailed(run) && run.recording().input().isPresent()
-                && run.failure().map(FailureKind::of).equals(smallest.failure().map(FailureKind::of));
+        return Tally.hasFailed(run) && hasInput(run) && FailureGroup.signature(run).equals(signature);
+    }
+
+    private static boolean hasInput(RunResult run) {
+        return run.recording().input().filter(input -> !input.text().isEmpty()).isPresent();
     }
 
     private RunResult run(Sample input, long seed) {
-        return runner.run(plan(input).options(seed).shown(Printing.OF_FAILURES), trial.body());
+        return runner.run(plan(trial, input).options(seed).shown(Printing.OF_FAILURES), trial.body());
     }
 
-    private SweepPlan plan(Sample input) {
+    private static SweepPlan plan(Trial trial, Sample input) {
         var plan = trial.plan();
         var run = plan.each().plan();
         var options = plan.each().planned(run.with(run.settings().with(PlanSettings.Option.SAMPLE, input.toString())));

@@ -92,7 +92,8 @@ final class ReportText {
     }
 
     private List<String> cause(int items, int frames) {
-        var input = failure.first().recording().input().map(generated -> "Input: " + Plain.line(generated.text()));
+        var input = failure.first().recording().input().filter(generated -> !generated.text().isEmpty())
+                .map(generated -> "Input: " + Plain.line(generated.text()));
         return Stream.of(input, Optional.of("reproduce: " + command), ReplayStatus.divergence(failure, frames),
                 MissingServers.of(failure), OldTools.of(failure.shown().failure()),
                 Optional.of(MinimalTrigger.of(failure, items)), WriteNotice.missing(failure.told(), options.output()))

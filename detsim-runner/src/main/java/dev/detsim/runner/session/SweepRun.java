@@ -17,12 +17,14 @@ import dev.detsim.runner.report.FailureGroup;
 import dev.detsim.runner.report.NeverHeld;
 import dev.detsim.runner.report.Summary;
 import dev.detsim.runner.shard.MergedUnits;
+import dev.detsim.runner.sweep.Seeds;
 import dev.detsim.runner.sweep.SweepResult;
 import dev.detsim.runner.sweep.Tally;
 import dev.detsim.runner.trial.PlannedRun;
 import dev.detsim.runner.trial.RunFiles;
 import dev.detsim.runner.trial.Trial;
 import dev.detsim.runner.verdict.Judge;
+import dev.detsim.runner.verdict.PropertyJudge;
 import dev.detsim.runner.verdict.TestOutcome;
 import dev.detsim.runner.verdict.Verdicts;
 import java.time.Instant;
@@ -38,11 +40,12 @@ final class SweepRun {
     /** Number of failing seeds that a sweep names, apart from those that fail in a new way; it may find thousands. */
     private static final int MOST_NAMED = 10;
 
-    /** Replaced once the input of a failed property has been shrunk. */
-    private Trial trial;
+    private final Trial trial;
     private final Resources resources;
     private final Predicate<Tally> enough;
     private final RunFiles files;
+    /** Empty unless the trial is a property whose seeds choose their inputs. */
+    private final Optional<PropertyJudge> property;
     private final Instant began = Instant.now();
     private final Map<String, ReportedFailure> reports = new HashMap<>();
     private final Set<String> signatures = new HashSet<>();
@@ -57,6 +60,12 @@ final class SweepRun {
         this.resources = resources;
         this.enough = enough;
         this.files = RunFiles.of(trial);
+        var mode = trial.settings().mode();
+        this.property = trial.property()
+                .filter(_ -> !(mode instanceof Mode.SingleSeed || mode instanceof Mode.PlanReplay)
+                        && !(mode instanceof Mode.FixVerification && trial.plan().seeds() instanceof Seeds.Listed)
+                        && trial.settings().overrides().sample().isEmpty())
+                .map(PropertyJudge::new);
     }
 
     /** Runs the seeds of the trial. */
@@ -78,14 +87,13 @@ final class SweepRun {
         prepare();
         long cpuAtStart = trial.around().clocks().cpuNanos();
         var loop = new SeedLoop(trial, files, enough);
-        var ledger = new Ledger(trial.settings().execution().check(), loop.lastListener());
+        var ledger = new Ledger(trial.settings().execution().check(),
+                new Told(loop.lastListener(), run -> property.ifPresent(judge -> judge.add(run))));
         var log = resources.results().log(trial, ledger, this::announce);
         var found =
                 shards.isPresent() ? loop.read(shards.get(), resources.jvms(), log) : loop.run(resources.jvms(), log);
         long nanosPerSeed = (trial.around().clocks().cpuNanos() - cpuAtStart) / Math.max(1, found.tally().seeds());
-        var shrunk = InputShrinker.shrink(trial, found, resources.jvms());
-        trial = shrunk.trial();
-        var sweep = shrunk.sweep();
+        var sweep = InputShrinker.shrink(trial, found, resources.jvms());
 
         var verdicts = refusal(sweep).orElseGet(() -> judge(sweep, ledger, earlierFailure));
         NeverHeld.note(sweep.tally());
@@ -127,7 +135,16 @@ final class SweepRun {
         if (sweep.passed() && earlierFailure.isPresent()) {
             return verdicts.with(new TestOutcome.Failed(earlierFailure.get()));
         }
+        var failure =
+                property.filter(_ -> sweep.passed() && !sweep.cancelled()).flatMap(judge -> judge.failure(this::warn));
+        if (failure.isPresent()) {
+            return verdicts.with(new TestOutcome.Failed(failure.get()));
+        }
         return verdicts.whole() instanceof TestOutcome.Passed ? verdicts.with(checkDeterminism(ledger)) : verdicts;
+    }
+
+    private void warn(String warning) {
+        trial.print("detsim: warning: %s: %s".formatted(trial.subject().spoken(), warning));
     }
 
     /** Replays, shrinks and reports the failures of a sweep, and returns the judge of that sweep. */

@@ -2,6 +2,7 @@ package dev.detsim.runner.trial;
 
 import dev.detsim.SimBody;
 import dev.detsim.core.plan.EditedText;
+import dev.detsim.core.plan.InputOrder;
 import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.plan.PlanSettings.Option;
 import dev.detsim.core.plan.PlanText;
@@ -45,7 +46,7 @@ public record Planner(Subject subject, SimBody body, Defaults defaults, Instant 
         var races = settings.overrides().races().orElse(defaults.races());
         var plan = settings.mode() instanceof Mode.PlanReplay(Path file) ? replay(file, settings, races)
                 : sweep(settings, races);
-        var trial = new Trial(subject, body, plan, races, settings, around);
+        var trial = new Trial(subject, body, plan, races, settings, around, defaults.property());
         subject.whyNotForkable().ifPresent(reason -> ForkRequirement.reject(trial, reason));
         return trial;
     }
@@ -94,6 +95,8 @@ public record Planner(Subject subject, SimBody body, Defaults defaults, Instant 
                 .with(Option.STRICT, subject.isOrdinary() && settings.plainTests().strict() ? "true" : "")
                 .with(Option.FAULTRATE, settings.overrides().faultRate().orElse(""))
                 .with(Option.SAMPLE, settings.overrides().sample().map(Sample::toString).orElse(""))
+                .with(Option.INPUTS,
+                        defaults.property().flatMap(PropertyRules::order).map(InputOrder::toString).orElse(""))
                 .with(Option.ASSERTIONS, AssertionStatus.of(subject.type().getClassLoader()).toString());
     }
 

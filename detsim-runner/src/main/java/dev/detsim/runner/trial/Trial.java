@@ -26,9 +26,10 @@ import java.util.TreeMap;
  *
  * @param body  the body of the subject, shared by all seeds in this JVM
  * @param races the effect of a data race
+ * @param property the requirements on all seeds together, if the test is a property
  */
 public record Trial(Subject subject, SimBody body, SweepPlan plan, RaceRules races, Settings settings,
-        Surroundings around) {
+        Surroundings around, Optional<PropertyRules> property) {
     /** Returns whether it runs one seed or plan. */
     public boolean isSingleSeed() {
         return plan.seeds().count() == 1;
@@ -93,11 +94,11 @@ public record Trial(Subject subject, SimBody body, SweepPlan plan, RaceRules rac
 
     /** Returns a copy that starts its JVMs through {@code jvms}. */
     public Trial with(SeedProcesses jvms) {
-        return new Trial(subject, body, plan, races, settings, around.with(jvms));
+        return new Trial(subject, body, plan, races, settings, around.with(jvms), property);
     }
 
     /** Returns a copy with other seeds. */
     public Trial with(SweepPlan others) {
-        return new Trial(subject, body, others, races, settings, around);
+        return new Trial(subject, body, others, races, settings, around, property);
     }
 }

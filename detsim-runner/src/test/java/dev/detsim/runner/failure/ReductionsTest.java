@@ -55,7 +55,7 @@ class ReductionsTest {
         var subject = new Shop("");
         var plan = new SweepPlan(Seeds.range(8, 1), RunOptions.of(8), 1, 1);
         var trial = new Trial(subject, _ -> {
-        }, plan, RaceRules.OFF, Settings.DEFAULT, Surroundings.real(ReductionsTest.class));
+        }, plan, RaceRules.OFF, Settings.DEFAULT, Surroundings.real(ReductionsTest.class), Optional.empty());
         var found = new Reductions(trial, RunOptions.of(8), ReductionsTest::run, () -> false)
                 .of(new LinkedHashSet<>(List.of("first", "second")));
         assertThat(found).hasEntrySatisfying("first",
