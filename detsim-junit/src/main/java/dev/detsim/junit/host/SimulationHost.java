@@ -11,6 +11,7 @@ import dev.detsim.runner.option.Knobs;
 import dev.detsim.runner.session.SubjectRunner;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.sweep.Tally;
+import dev.detsim.runner.trial.Defaults;
 import dev.detsim.runner.trial.Planner;
 import dev.detsim.runner.trial.Surroundings;
 import java.util.ArrayList;
@@ -71,8 +72,9 @@ public final class SimulationHost implements TestHost {
     @Override
     public void run(Case one, BooleanSupplier isCanceled) throws Throwable {
         var test = checked(one.test());
+        var subject = subject(test, one);
         var skipped = new AtomicReference<Throwable>();
-        var outcome = runner().run(subject(test, one), AnnotationDefaults.of(test), tally -> {
+        var outcome = runner().run(subject, defaults(test, subject), tally -> {
             if (tally.seeds() >= SEEDS_TO_SKIP && tally.aborted() == tally.seeds()) {
                 tally.assumption()
                         .filter(reason -> String.valueOf(reason.getMessage()).startsWith(LaunchedBody.DISABLED))
@@ -83,6 +85,17 @@ public final class SimulationHost implements TestHost {
         var thrown = Optional.ofNullable(skipped.get()).filter(_ -> !outcome.isFailed()).or(outcome::thrown);
         if (thrown.isPresent()) {
             throw thrown.get();
+        }
+    }
+
+    private Defaults defaults(SimulatedTest test, Subject subject) throws Throwable {
+        try {
+            return test.isProperty()
+                    ? new PropertySweep(test, subject, around.settings(options), around).defaults(parameters)
+                    : AnnotationDefaults.of(test);
+        } catch (Throwable e) {
+            runner().reject(subject, e);
+            throw e;
         }
     }
 
