@@ -40,6 +40,7 @@
     <java17.phase>none</java17.phase>
     <lint.phase>initialize</lint.phase>
     <format.phase>validate</format.phase>
+    <test.forks>1C</test.forks>
     <javac.archive>${maven.multiModuleProjectDirectory}/detsim-hooks/target/javac.jsa</javac.archive>
     <!-- Where LICENSE is. Modules in integrations/ are one level deeper. -->
     <license.directory>${project.basedir}/..</license.directory>
@@ -202,7 +203,7 @@
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <!-- A world runs in one thread: each processor can have a JVM with tests. -->
-            <forkCount>1C</forkCount>
+            <forkCount>${test.forks}</forkCount>
           </configuration>
         </plugin>
       </plugins>
@@ -256,6 +257,29 @@
                 }
               ]]></source>
               <properties><property>lint</property></properties>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- After the profile "quick", the next full build must compile and lint the module again, although its classes are up to date. -->
+            <id>recompile-after-quick</id>
+            <phase>initialize</phase>
+            <goals><goal>bsh-property</goal></goals>
+            <configuration>
+              <source><![CDATA[
+                target = new File(project.getBuild().getDirectory());
+                marker = new File(target, "compiled-without-lint");
+                delete(file) {
+                  if (file.isDirectory()) for (each : file.listFiles()) delete(each);
+                  file.delete();
+                }
+                if ("${lint.phase}".equals("none")) {
+                  target.mkdirs();
+                  marker.createNewFile();
+                } else if (marker.exists()) {
+                  delete(new File(target, "maven-status"));
+                  marker.delete();
+                }
+              ]]></source>
             </configuration>
           </execution>
         </executions>
@@ -334,7 +358,7 @@
       </modules>
     </profile>
     <profile>
-      <!-- mvn -Pquick: the default modules without the linters and the format check, for the edit loop. -->
+      <!-- mvn -Pquick: the default modules for the edit loop. It compiles only changed files, without the linters and the format check. -->
       <id>quick</id>
       <modules>
         <module>integrations/detsim-maven-plugin</module>
@@ -349,6 +373,9 @@
         <lint>-XDlint=off</lint>
         <lint.phase>none</lint.phase>
         <format.phase>none</format.phase>
+        <test.forks>1</test.forks>
+        <!-- Despite its name, "true" compiles a whole module after any change. -->
+        <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
       </properties>
     </profile>
     <profile>
