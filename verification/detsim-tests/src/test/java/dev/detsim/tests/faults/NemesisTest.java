@@ -2,14 +2,17 @@ package dev.detsim.tests.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.Delays;
 import dev.detsim.FaultKind;
 import dev.detsim.Faults;
 import dev.detsim.Node;
 import dev.detsim.RunResult;
 import dev.detsim.Sim;
+import dev.detsim.Simulator;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.run.Worlds;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
@@ -30,6 +33,8 @@ class NemesisTest {
     private static final Duration FAULTY = Duration.ofSeconds(3);
     /** Threads that are held up at each turn have started and answered by then. */
     private static final Duration HEALTHY = Duration.ofSeconds(1);
+    private static final List<String> CRASHES =
+            List.of("drawn." + PlanText.name(FaultKind.KILL), "drawn." + PlanText.name(FaultKind.POWER_OFF));
 
     /** A body that may throw. */
     private interface Body {
@@ -141,18 +146,54 @@ class NemesisTest {
         });
     }
 
-    /** Whatever the nodes do, the same faults strike. Crashes are the exception, because they wait for a node's start-up. */
+    /** Whatever the nodes do after their start-up, the same faults are injected. Without delays, both programs start at once. */
     @Test
     void planIsAFunctionOfTheSeed() {
-        Faults faults = Faults.swarm().without(FaultKind.KILL, FaultKind.POWER_OFF).quorum(QUORUM);
-        List<SortedMap<String, Long>> busy = sweep(10, faults).stream().map(NemesisTest::drawn).toList();
-        List<SortedMap<String, Long>> idle = IntStream.range(0, 10).mapToObj(seed -> drawn(passed(seed, sim -> {
-            List<Node> nodes = sim.nodes("n", NODES);
-            nodes.forEach(node -> node.main(() -> Thread.sleep(Duration.ofHours(1))).start());
-            sim.faults(faults, nodes);
-            Thread.sleep(FAULTY);
-        }))).toList();
+        List<SortedMap<String, Long>> busy = drawnFor(sim -> Echo.start(sim, NODES));
+        List<SortedMap<String, Long>> idle = drawnFor(sim -> start(sim, () -> {
+            try (var _ = new ServerSocket(7000)) {
+                Thread.sleep(Duration.ofHours(1));
+            }
+        }));
         assertThat(idle).isEqualTo(busy);
+        assertThat(CRASHES).allSatisfy(crash -> assertThat(busy).anyMatch(drawn -> drawn.containsKey(crash)));
+    }
+
+    /** A node that was crashed during its start-up is spared the next crash. No other fault changes. */
+    @Test
+    void nodesThatNeverFinishStartingOnlyGetFewerCrashes() {
+        List<SortedMap<String, Long>> started = drawnFor(sim -> Echo.start(sim, NODES));
+        List<SortedMap<String, Long>> starting = drawnFor(sim -> start(sim, () -> Thread.sleep(Duration.ofHours(1))));
+        assertThat(starting).isNotEqualTo(started);
+        for (int seed = 0; seed < started.size(); seed++) {
+            for (String crash : CRASHES) {
+                assertThat(starting.get(seed).getOrDefault(crash, 0L))
+                        .isLessThanOrEqualTo(started.get(seed).getOrDefault(crash, 0L));
+                starting.get(seed).remove(crash);
+                started.get(seed).remove(crash);
+            }
+        }
+        assertThat(starting).isEqualTo(started);
+    }
+
+    private interface Cluster {
+        List<Node> start(Sim sim) throws InterruptedException;
+    }
+
+    private static List<Node> start(Sim sim, Node.Main main) throws InterruptedException {
+        List<Node> nodes = sim.nodes("n", NODES);
+        nodes.forEach(node -> node.main(main).start());
+        Thread.sleep(5);
+        return nodes;
+    }
+
+    /** Returns the number of injected faults of each kind, for each of ten seeds. */
+    private static List<SortedMap<String, Long>> drawnFor(Cluster cluster) {
+        return IntStream.range(0, 10).mapToObj(seed -> drawn(Simulator.seed(seed).delays(Delays.NONE).run(sim -> {
+            sim.faults(Faults.swarm().quorum(QUORUM).pace(Duration.ofMillis(20), Duration.ofMillis(50)),
+                    cluster.start(sim));
+            Thread.sleep(FAULTY.dividedBy(3));
+        }))).toList();
     }
 
     private static SortedMap<String, Long> drawn(RunResult run) {

@@ -3,12 +3,18 @@ package dev.detsim.tests.thread;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.detsim.Delays;
+import dev.detsim.Simulator;
+import dev.detsim.tests.bugs.Crew;
+import dev.detsim.tests.bugs.Program;
 import dev.detsim.tests.twin.Seen;
 import dev.detsim.tests.twin.TwinTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 /** {@code Thread.sleep}. */
 class ThreadSleepTwinsTest {
@@ -67,26 +73,38 @@ class ThreadSleepTwinsTest {
         seen.answer(Thread.interrupted());
     }
 
-    /** Later seeds delay a sleeper by more than the 50 ms between them. */
-    @TwinTest(seeds = 5)
-    void sleepersWakeInTheOrderOfTheirTimes(Seen seen) throws Exception {
+    /** Any thread can be delayed, so the JDK promises no order of wakeups. It promises that each sleep is independent and never too short. */
+    @TwinTest
+    void shortSleepsEndWhileAnEarlierLongOneContinues(Seen seen) throws Exception {
+        Thread longSleeper = Thread.ofPlatform().start(
+                () -> assertThatThrownBy(() -> Thread.sleep(Duration.ofHours(1)))
+                        .isInstanceOf(InterruptedException.class));
+        Until.state(longSleeper, Thread.State.TIMED_WAITING);
+        seen.answer(wakeupOrder(15, 10, 5).stream().sorted().toList());
+        seen.answer(longSleeper.getState());
+        longSleeper.interrupt();
+        longSleeper.join();
+    }
+
+    @Test
+    void withoutDelaysSleepersWakeInTheOrderOfTheirTimes() {
+        for (int seed = 0; seed < 50; seed++) {
+            Simulator.seed(seed).delays(Delays.NONE)
+                    .run(_ -> assertThat(wakeupOrder(150, 100, 50)).containsExactly(50, 100, 150));
+        }
+    }
+
+    /** Sleeps for each time in a thread of its own, and returns the times in the order in which they ended. */
+    private static List<Integer> wakeupOrder(int... millis) throws InterruptedException {
         List<Integer> order = Collections.synchronizedList(new ArrayList<>());
-        Thread[] sleepers = new Thread[3];
-        for (int i = 0; i < sleepers.length; i++) {
-            int n = i;
-            sleepers[i] = Thread.ofPlatform().start(() -> {
-                try {
-                    Thread.sleep(150 - 50 * n);
-                } catch (InterruptedException e) {
-                    throw new AssertionError(e);
-                }
-                order.add(n);
-            });
-        }
-        for (Thread t : sleepers) {
-            t.join();
-        }
-        seen.answer(order);
+        Crew.run(IntStream.of(millis).<Program>mapToObj(time -> () -> {
+            long start = System.nanoTime();
+            Thread.sleep(time);
+            assertThat(System.nanoTime() - start).isGreaterThanOrEqualTo(time * 1_000_000L);
+            order.add(time);
+        }).toArray(Program[]::new));
+        assertThat(order).hasSize(millis.length);
+        return order;
     }
 
     @TwinTest

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RollingUpgradeTest {
     private static final List<String> NAMES = List.of("a", "b", "c");
     private static final int SEEDS = 200;
-    /** About one seed in 200 finds the bug, and the search stops at the first. */
+    /** Without downtime, about one seed in 100 finds the bug, and the search stops at the first. */
     private static final int SEEDS_TO_FIND = 1_500;
     private static Path old;
     private static Path careless;
@@ -40,6 +41,15 @@ class RollingUpgradeTest {
 
     /** One member after the other gets the next version, and then the old one again. */
     private static SimBody upgrade(Path next) {
+        return upgrade(next, Node::restart);
+    }
+
+    /** How a member's process is replaced. */
+    private interface Restart {
+        void of(Node member) throws InterruptedException;
+    }
+
+    private static SimBody upgrade(Path next, Restart restart) {
         Path first = old; // a world has static fields of its own
         return sim -> {
             List<Node> members = NAMES.stream().map(sim::node).toList();
@@ -50,7 +60,7 @@ class RollingUpgradeTest {
             for (Path version : List.of(next, first)) {
                 for (Node member : members) {
                     Thread.sleep(250);
-                    member.classPath(version).restart();
+                    restart.of(member.classPath(version));
                 }
             }
             Thread.sleep(250);
@@ -58,9 +68,23 @@ class RollingUpgradeTest {
         };
     }
 
-    @Tag("proof")
+    /** The bug needs a member that is down while another one contacts it. A real process is down for a while when it restarts. */
+    @Tag("slow")
     @Test
     void stateThatOldMembersDoNotKnowIsFound() {
+        Restart withDowntime = member -> {
+            member.kill();
+            Thread.sleep(ThreadLocalRandom.current().nextInt(100));
+            member.start();
+        };
+        assertThat(new Hunt("careless", upgrade(careless, withDowntime)).finds(SEEDS)).isTrue();
+        assertThat(new Hunt("careful", upgrade(careful, withDowntime)).failing(SEEDS)).isEmpty();
+    }
+
+    /** Here the member is down only while the scheduler delays its start-up. */
+    @Tag("slow")
+    @Test
+    void stateThatOldMembersDoNotKnowIsFoundWithoutDowntime() {
         assertThat(new Hunt("careless", upgrade(careless)).finds(SEEDS_TO_FIND)).isTrue();
         assertThat(new Hunt("careful", upgrade(careful)).failing(SEEDS)).isEmpty();
     }
