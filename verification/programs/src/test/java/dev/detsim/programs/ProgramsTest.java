@@ -54,6 +54,16 @@ class ProgramsTest {
         assertSameEverywhere(QUICK, 3);
     }
 
+    /** To save time, the programs share three JVMs and run two seeds each. */
+    @Test
+    void allOtherProgramsGiveTheResultsOfAPlainJvmAndReplay() throws Exception {
+        List<String> others = programs().stream().filter(program -> !QUICK.contains(program)).toList();
+        List<List<ProgramRun>> runs = inAll(List.of(Jvm.plain(), Jvm.worlds(1), Jvm.worlds(2)), others, 2);
+        assertThat(runs.get(1)).hasSize(2 * others.size());
+        assertThat(runs.get(1).stream().map(ProgramRun::withoutHash)).as("a plain JVM").isEqualTo(runs.get(0));
+        assertThat(runs.get(2)).as("two worlds at once").isEqualTo(runs.get(1));
+    }
+
     private static void assertSameEverywhere(List<String> programs, int seeds) throws Exception {
         var jvms = Stream.of(Jvm.plain(), Jvm.worlds(1), Jvm.worlds(8), Jvm.worlds(1, "-XX:+UseZGC"));
         List<List<ProgramRun>> runs = inAll(Stream.concat(jvms, Jvm.another()).toList(), programs, seeds);

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Bugs that were put into the servers' storage are found within a thousand seeds, as violations of a promise or a server that
+ * Bugs that were put into the servers' storage are found within the seeds of their simulations, as violations of a promise or a server that
  * cannot start again, and the seed that is printed brings each back in a new JVM: the same step, the same hash.
  */
 @Tag("slow")
@@ -41,17 +41,12 @@ class PlantedBugTest {
 
     /** The methods of {@link PlantedBugs} that must fail. */
     static Stream<String> bugs() {
-        return Stream.concat(quick(),
-                Stream.of("truncationNotForced", "voteNotForced", "namesNotForced", "snapshotNotForced", "noChecksum"));
-    }
-
-    /** One that the first few seeds find: each build looks for it. */
-    static Stream<String> quick() {
-        return Stream.of("entriesNotForced");
+        return Stream.of("entriesNotForced", "truncationNotForced", "voteNotForced", "namesNotForced",
+                "snapshotNotForced", "noChecksum");
     }
 
     @ParameterizedTest
-    @MethodSource("quick")
+    @MethodSource("bugs")
     void bugIsFoundAndComesBackInANewJvm(String bug) throws Exception {
         assertComesBack(bug, find(bug), 1);
     }

@@ -19,7 +19,7 @@ class ProtocolBugTest {
         assertThat(bug.source()).isNotEmpty();
     }
 
-    @Tag("proof")
+    @Tag("slow")
     @ParameterizedTest
     @EnumSource
     void isFound(ProtocolBug bug, @TempDir Path classes) throws Exception {

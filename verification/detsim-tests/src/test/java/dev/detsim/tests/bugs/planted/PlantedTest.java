@@ -82,7 +82,7 @@ class PlantedTest {
     }
 
     @ParameterizedTest
-    @MethodSource("some")
+    @MethodSource("all")
     void isExplained(String mistake, String cause) throws IOException {
         assertExplained(mistake, cause, 0);
     }
