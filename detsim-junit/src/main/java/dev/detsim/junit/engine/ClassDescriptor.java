@@ -1,7 +1,9 @@
 package dev.detsim.junit.engine;
 
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.platform.engine.TestTag;
 import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.support.descriptor.AbstractTestDescriptor;
@@ -13,10 +15,15 @@ final class ClassDescriptor extends AbstractTestDescriptor {
 
     private final TestClass owner;
 
-    ClassDescriptor(UniqueId parent, TestClass owner) {
+    ClassDescriptor(UniqueId parent, TestClass owner, Optional<String> name) {
         super(parent.append(SEGMENT, owner.type().getName()),
-                Jupiter.displayName(owner.type()).orElse(owner.type().getSimpleName()), ClassSource.from(owner.type()));
+                name.or(() -> Jupiter.displayName(owner.type())).orElse(owner.type().getSimpleName()),
+                ClassSource.from(owner.type()));
         this.owner = owner;
+    }
+
+    TestClass owner() {
+        return owner;
     }
 
     @Override
@@ -26,7 +33,8 @@ final class ClassDescriptor extends AbstractTestDescriptor {
 
     @Override
     public Set<TestTag> getTags() {
-        return owner.classes().stream().flatMap(Jupiter::tags).collect(Collectors.toUnmodifiableSet());
+        return Stream.of(Jupiter.JUPITER_API, Jupiter.JQWIK_API).flatMap(api -> Jupiter.tags(owner.path(), api))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     @Override

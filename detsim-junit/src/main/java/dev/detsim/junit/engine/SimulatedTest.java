@@ -2,7 +2,9 @@ package dev.detsim.junit.engine;
 
 import dev.detsim.Sim;
 import dev.detsim.junit.Simulation;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -33,7 +35,22 @@ public record SimulatedTest(TestClass owner, Method method) {
 
     /** Returns the method's name and parameter types, which are its segment of a unique ID. */
     public String signature() {
-        return signature(method, Class::getName);
+        return (isShadowed() ? method.getDeclaringClass().getName() + "." : "") + signature(method, Class::getName);
+    }
+
+    /** Returns whether a subclass in another package has a method with the same signature, which does not override this one. */
+    public boolean isShadowed() {
+        return (method.getModifiers() & (Modifier.PUBLIC | Modifier.PROTECTED | Modifier.PRIVATE)) == 0 && Stream
+                .<Class<?>>iterate(owner.type(), type -> type != null && type != method.getDeclaringClass(),
+                        Class::getSuperclass)
+                .filter(type -> !type.getPackageName().equals(method.getDeclaringClass().getPackageName()))
+                .flatMap(type -> Stream.of(type.getDeclaredMethods()))
+                .anyMatch(other -> signature(other, Class::getName).equals(signature(method, Class::getName)));
+    }
+
+    /** Returns the test's classes, outermost first, followed by its method. */
+    List<AnnotatedElement> path() {
+        return Stream.concat(owner.path().stream(), Stream.of(method)).toList();
     }
 
     /** Returns the name of a method, followed by the names of its parameter types. */
@@ -72,6 +89,6 @@ public record SimulatedTest(TestClass owner, Method method) {
     boolean hasCases() {
         return annotation().isPresent() && !isProperty() && (Annotations.isPresent(method, Jupiter.TEST_TEMPLATE)
                 || owner.classes().stream()
-                        .anyMatch(type -> Annotations.isPresent(type, "org.junit.jupiter.api.ClassTemplate")));
+                        .anyMatch(type -> Annotations.find(type, "org.junit.jupiter.api.ClassTemplate").isPresent()));
     }
 }

@@ -1,14 +1,13 @@
 package dev.detsim.junit.engine;
 
 import dev.detsim.runner.launch.TestHost;
-import java.lang.reflect.AnnotatedElement;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.junit.platform.engine.ConfigurationParameters;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestTag;
 import org.junit.platform.engine.UniqueId;
@@ -22,15 +21,29 @@ final class SimulationDescriptor extends AbstractTestDescriptor {
 
     private final SimulatedTest test;
     private final boolean hasCases;
+    private final boolean mayIgnoreDisabled;
     private final Set<Integer> selectedCases = new HashSet<>();
     private boolean areAllSelected;
 
     SimulationDescriptor(UniqueId parent, SimulatedTest test) {
-        super(parent.append(SEGMENT, test.signature()),
-                Jupiter.displayName(test.method()).orElseGet(() -> shortName(test)),
-                MethodSource.from(test.owner().type(), test.method()));
+        this(parent.append(SEGMENT, test.signature()), test,
+                Jupiter.displayName(test.method()).orElseGet(() -> shortName(test)), false);
+    }
+
+    private SimulationDescriptor(UniqueId id, SimulatedTest test, String name, boolean mayIgnoreDisabled) {
+        super(id, name, MethodSource.from(test.owner().type(), test.method()));
         this.test = test;
         this.hasCases = test.hasCases();
+        this.mayIgnoreDisabled = mayIgnoreDisabled;
+    }
+
+    /** Returns a copy with the name that Jupiter has given to the test, under these parameters. */
+    SimulationDescriptor configured(Optional<String> name, ConfigurationParameters parameters) {
+        var copy = new SimulationDescriptor(getUniqueId(), test, name.orElse(getDisplayName()),
+                !test.isProperty() && Jupiter.mayIgnoreDisabled(parameters));
+        copy.areAllSelected = areAllSelected;
+        copy.selectedCases.addAll(selectedCases);
+        return copy;
     }
 
     SimulatedTest test() {
@@ -63,8 +76,13 @@ final class SimulationDescriptor extends AbstractTestDescriptor {
 
     /** Returns the reason why it is disabled; empty if it is not. */
     Optional<String> disabled() {
-        return Stream.<AnnotatedElement>concat(Stream.of(test.method()), test.owner().classes().stream())
-                .flatMap(element -> Jupiter.disabled(element).stream()).findFirst();
+        return mayIgnoreDisabled ? Optional.empty()
+                : test.path().stream().flatMap(element -> Jupiter.disabled(element, api()).stream()).findFirst();
+    }
+
+    /** Jupiter and jqwik each ignore the other's annotations. */
+    private String api() {
+        return test.isProperty() ? Jupiter.JQWIK_API : Jupiter.JUPITER_API;
     }
 
     @Override
@@ -79,8 +97,7 @@ final class SimulationDescriptor extends AbstractTestDescriptor {
 
     @Override
     public Set<TestTag> getTags() {
-        return Stream.concat(test.owner().classes().stream().flatMap(Jupiter::tags), Jupiter.tags(test.method()))
-                .collect(Collectors.toUnmodifiableSet());
+        return Jupiter.tags(test.path(), api()).collect(Collectors.toUnmodifiableSet());
     }
 
     @Override

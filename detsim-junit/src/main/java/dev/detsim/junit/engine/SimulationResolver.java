@@ -1,7 +1,10 @@
 package dev.detsim.junit.engine;
 
+import java.lang.reflect.AnnotatedElement;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -9,6 +12,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.platform.engine.ConfigurationParameters;
 import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.EngineDiscoveryRequest;
 import org.junit.platform.engine.TestDescriptor;
@@ -41,6 +45,31 @@ final class SimulationResolver implements SelectorResolver {
                 .addClassContainerSelectorResolver(type -> Simulations.areIn(TestClass.of(type)))
                 .addSelectorResolver(context -> new SimulationResolver(context.getClassNameFilter()))
                 .addTestDescriptorVisitor(context -> TestDescriptor::prune).build().resolve(request, engine);
+        var selectors = engine.getDescendants().stream().filter(SimulationDescriptor.class::isInstance)
+                .map(simulation -> ((SimulationDescriptor) simulation).test().selector()).toList();
+        if (!selectors.isEmpty()) {
+            var parameters = request.getConfigurationParameters();
+            arrange(engine, engine, new JupiterTree(selectors, parameters), parameters);
+        }
+    }
+
+    /** Moves the children of {@code from} to {@code to}, in Jupiter's order and with its names. A descriptor cannot be renamed. */
+    private static void arrange(TestDescriptor from, TestDescriptor to, JupiterTree tree,
+            ConfigurationParameters parameters) {
+        for (var child : from.getChildren().stream().sorted(Comparator.comparingInt(one -> tree.position(path(one))))
+                .toList()) {
+            from.removeChild(child);
+            var name = tree.name(path(child));
+            var copy = child instanceof ClassDescriptor type ? new ClassDescriptor(to.getUniqueId(), type.owner(), name)
+                    : ((SimulationDescriptor) child).configured(name, parameters);
+            to.addChild(copy);
+            arrange(child, copy, tree, parameters);
+        }
+    }
+
+    private static List<AnnotatedElement> path(TestDescriptor descriptor) {
+        return descriptor instanceof ClassDescriptor type ? type.owner().path()
+                : ((SimulationDescriptor) descriptor).test().path();
     }
 
     @Override
@@ -108,10 +137,11 @@ final class SimulationResolver implements SelectorResolver {
             return Resolution.unresolved();
         }
         Function<TestDescriptor, Optional<TestDescriptor>> create =
-                parent -> Optional.of(new ClassDescriptor(parent.getUniqueId(), owner));
+                parent -> Optional.of(new ClassDescriptor(parent.getUniqueId(), owner, Optional.empty()));
         return owner.outer().map(outer -> context.addToParent(() -> selector(outer), create))
                 .orElseGet(() -> context.addToParent(create))
-                .map(descriptor -> Resolution.match(Match.exact(descriptor, () -> members(owner))))
+                .map(descriptor -> Resolution
+                        .match(Match.exact(descriptor, () -> members(owner, descriptor.getUniqueId()))))
                 .orElseGet(Resolution::unresolved);
     }
 
@@ -125,8 +155,12 @@ final class SimulationResolver implements SelectorResolver {
                 .orElseGet(Resolution::unresolved);
     }
 
-    private static Set<DiscoverySelector> members(TestClass owner) {
-        return Stream.concat(Simulations.in(owner).map(SimulatedTest::selector),
+    /** The method selector of a shadowed test would equal that of the test which shadows it. */
+    private static Set<DiscoverySelector> members(TestClass owner, UniqueId id) {
+        return Stream.concat(
+                Simulations.in(owner).map(test -> test.isShadowed()
+                        ? DiscoverySelectors.selectUniqueId(id.append(SimulationDescriptor.SEGMENT, test.signature()))
+                        : test.selector()),
                 Simulations.innerClasses(owner).map(SimulationResolver::selector))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }

@@ -1,6 +1,7 @@
 package dev.detsim.junit.engine;
 
 import dev.detsim.junit.Simulation;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +46,11 @@ public record TestClass(Optional<TestClass> outer, Class<?> type) {
     public List<Class<?>> classes() {
         return Stream.<Class<?>>concat(outer.stream().flatMap(around -> around.classes().stream()), Stream.of(type))
                 .toList();
+    }
+
+    /** Returns the {@link #classes} as the elements whose annotations apply to this class. */
+    List<AnnotatedElement> path() {
+        return List.copyOf(classes());
     }
 
     /** Returns the {@link Simulation} annotation of this class, or else of the nearest class around it. */

@@ -39,6 +39,12 @@ public final class ReplayEntry implements PostDiscoveryFilter {
 
     /** A class of its own, because JUnit 5.7 loads the filter but lacks this interface. */
     public static final class Discovery implements LauncherDiscoveryListener {
+        /** A launcher that has the filter but not this listener leaves its engines behind. */
+        @Override
+        public void launcherDiscoveryStarted(LauncherDiscoveryRequest request) {
+            ENGINES.remove();
+        }
+
         /** Filters have been applied by now. */
         @Override
         public void launcherDiscoveryFinished(LauncherDiscoveryRequest request) {

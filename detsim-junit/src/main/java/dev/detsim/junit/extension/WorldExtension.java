@@ -3,7 +3,6 @@ package dev.detsim.junit.extension;
 import dev.detsim.Sim;
 import dev.detsim.core.run.Worlds;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.BeforeTestExecutionCallback;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
@@ -13,8 +12,6 @@ import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
-import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
-import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 import org.junit.platform.engine.UniqueId;
 import org.opentest4j.TestAbortedException;
 
@@ -26,16 +23,11 @@ public final class WorldExtension
             BeforeTestExecutionCallback,
             AfterTestExecutionCallback,
             ParameterResolver,
-            TestTemplateInvocationContextProvider,
             ExecutionCondition {
     /** The configuration parameter that Jupiter has in every world. */
     public static final String WORLD = "detsim-world";
-    /** The configuration parameter that Jupiter has when it runs a {@code @Simulation} test: {@link #RUN} or {@link #TEMPLATE}. */
+    /** The configuration parameter that Jupiter has when it runs a {@code @Simulation} test. */
     public static final String SIMULATION = "detsim-simulation";
-    /** Runs a method that has a test annotation of Jupiter's. */
-    public static final String RUN = "run";
-    /** Runs a method that has only {@code @Simulation}, which is a test template with one invocation. */
-    public static final String TEMPLATE = "template";
     /** The configuration parameter that makes Jupiter report each invocation as skipped, instead of running it. */
     public static final String LIST = "detsim-list";
 
@@ -56,7 +48,7 @@ public final class WorldExtension
     }
 
     private static Throwable failing(ExtensionContext context, Throwable thrown) {
-        if (isSimulation(context) && thrown instanceof TestAbortedException) {
+        if (isSimulation(context) && Aborts.isAbort(thrown)) {
             Worlds.beforeTeardown(); // A failed assumption must not hide a violation in the same step.
         }
         if (context.getConfigurationParameter(WORLD).isPresent()) {
@@ -67,6 +59,9 @@ public final class WorldExtension
 
     @Override
     public void beforeTestExecution(ExtensionContext context) {
+        if (context.getConfigurationParameter(LIST).isPresent()) {
+            throw new TestAbortedException("only listed"); // The project has deactivated this extension's condition.
+        }
         if (isSimulation(context)) {
             Worlds.testStarts();
         }
@@ -88,21 +83,6 @@ public final class WorldExtension
     @Override
     public Sim resolveParameter(ParameterContext parameter, ExtensionContext context) {
         return RunningTest.sim().orElseThrow();
-    }
-
-    @Override
-    public boolean supportsTestTemplate(ExtensionContext context) {
-        return context.getConfigurationParameter(SIMULATION).filter(TEMPLATE::equals).isPresent();
-    }
-
-    @Override
-    public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
-        return Stream.of(new TestTemplateInvocationContext() {
-            @Override
-            public String getDisplayName(int index) {
-                return context.getDisplayName();
-            }
-        });
     }
 
     @Override

@@ -13,8 +13,7 @@ final class ClassRules {
     /** Throws an exception that lists the errors in a simulation's method and class, if there are any. */
     static void check(SimulatedTest test) {
         var declarations = Simulations.in(test.owner()).filter(other -> other.signature().equals(test.signature()));
-        var errors = Stream.of(declarations.flatMap(MethodRules::simulation), innerClasses(test), lifecycle(test))
-                .flatMap(messages -> messages).toList();
+        var errors = Stream.concat(declarations.flatMap(MethodRules::simulation), innerClasses(test)).toList();
         if (!errors.isEmpty()) {
             var error = new IllegalArgumentException(String.join("\n", errors));
             error.setStackTrace(new StackTraceElement[0]);
@@ -24,17 +23,10 @@ final class ClassRules {
 
     private static Stream<String> innerClasses(SimulatedTest test) {
         var marker = test.isProperty() ? "net.jqwik.api.Group" : "org.junit.jupiter.api.Nested";
-        return test.owner().classes().stream().skip(1).filter(type -> !Annotations.isPresent(type, marker))
+        return test.owner().classes().stream().skip(1).filter(type -> Annotations.find(type, marker).isEmpty())
                 .map(type -> """
                         class %s: it is an [inner] class with simulations: expected @Nested on it, or @Group for jqwik. Add the \
                         annotation, or move the class to the top level."""
                         .formatted(type.getName()));
-    }
-
-    private static Stream<String> lifecycle(SimulatedTest test) {
-        var lifecycle = Lifecycle.of(test.owner().type());
-        return Stream.concat(
-                lifecycle.before().stream().flatMap(method -> MethodRules.lifecycle(method, "@BeforeEach")),
-                lifecycle.after().stream().flatMap(method -> MethodRules.lifecycle(method, "@AfterEach")));
     }
 }

@@ -5,9 +5,10 @@ import dev.detsim.Sim;
 import dev.detsim.core.run.HostedBody;
 import dev.detsim.junit.engine.Annotations;
 import dev.detsim.junit.engine.Jupiter;
+import dev.detsim.junit.engine.Simulations;
+import dev.detsim.junit.extension.Aborts;
 import dev.detsim.junit.extension.RunningTest;
 import dev.detsim.junit.extension.WorldExtension;
-import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.util.HashMap;
 import java.util.List;
@@ -42,9 +43,13 @@ final class LaunchedBody implements HostedBody {
         this.subject = subject;
         this.listing = listing;
         this.engine = subject.test().isProperty() ? engine("net.jqwik.engine.JqwikTestEngine", "net.jqwik:jqwik")
-                : engine("org.junit.jupiter.engine.JupiterTestEngine", "org.junit.jupiter:junit-jupiter");
-        Stream.<AnnotatedElement>concat(Stream.of(subject.test().method()), subject.test().owner().classes().stream())
-                .flatMap(Annotations::on).flatMap(LaunchedBody::variableNames)
+                : engine(Jupiter.ENGINE, "org.junit.jupiter:junit-jupiter");
+        Stream.<AnnotatedElement>concat(Stream.of(subject.test().method()),
+                subject.test().owner().classes().stream().flatMap(Simulations::lineage))
+                .flatMap(Annotations::on)
+                .filter(annotation -> Annotations.name(annotation)
+                        .matches("org\\.junit\\.jupiter\\..*IfEnvironmentVariable"))
+                .map(condition -> Annotations.value(condition, "named").toString().strip())
                 .forEach(name -> Optional.ofNullable(System.getenv(name))
                         .ifPresent(value -> variables.put(name, value)));
     }
@@ -71,22 +76,12 @@ final class LaunchedBody implements HostedBody {
         variables.forEach(node::variable);
     }
 
-    private static Stream<String> variableNames(Annotation annotation) {
-        var name = Annotations.name(annotation);
-        if (!name.matches("org\\.junit\\.jupiter\\..*IfEnvironmentVariables?")) {
-            return Stream.empty();
-        }
-        return name.endsWith("s")
-                ? Stream.of((Annotation[]) Annotations.value(annotation)).flatMap(LaunchedBody::variableNames)
-                : Stream.of(Annotations.value(annotation, "named").toString().strip());
-    }
-
     @Override
     public void run(Sim sim) throws Throwable {
         RunningTest.begin(sim);
         var method = subject.test().method();
         var more = new HashMap<>(WorldLauncher.jupiterParameters(subject.parameters(), sim.seed()));
-        more.put(WorldExtension.SIMULATION, Jupiter.isTest(method) ? WorldExtension.RUN : WorldExtension.TEMPLATE);
+        more.put(WorldExtension.SIMULATION, "true");
         listing.ifPresent(_ -> more.put(WorldExtension.LIST, "true"));
         more.putAll(Map.of("jqwik.database", "", "jqwik.reporting.usejunitplatform", "true"));
         // With @Test, Jupiter finds the method twice: as a test, and as the template that @Simulation is.
@@ -97,13 +92,14 @@ final class LaunchedBody implements HostedBody {
                 : DiscoverySelectors.selectUniqueId(subject.selector());
         var outcome = new Outcome();
         WorldLauncher.withSession(engine.getConstructor().newInstance()).execute(
-                WorldLauncher.request(List.of(selector), once, subject.parameters(), more),
+                WorldLauncher.request(List.of(selector),
+                        Jupiter.isTest(method) ? once : new AsTestMethod(subject.test()), subject.parameters(), more),
                 WorldLauncher.listeners(outcome, subject.parameters()));
         outcome.throwUnlessPassed();
     }
 
     private final class Outcome implements TestExecutionListener {
-        private final Attempt failures = new Attempt();
+        private @Nullable Throwable failure;
         private @Nullable TestAbortedException aborted;
         private boolean hasMethod;
         private boolean hasPassed;
@@ -111,28 +107,44 @@ final class LaunchedBody implements HostedBody {
         @Override
         public void executionSkipped(TestIdentifier test, String reason) {
             aborted = new TestAbortedException(DISABLED + reason);
+            list(test);
+        }
+
+        /** An invocation starts in spite of the listing if it cannot be prepared, or if the project deactivates conditions. */
+        @Override
+        public void executionStarted(TestIdentifier test) {
+            list(test);
+        }
+
+        private void list(TestIdentifier test) {
             listing.filter(_ -> WorldExtension.isInvocation(test.getUniqueId())).ifPresent(cases -> cases.accept(test));
         }
 
         @Override
         public void executionFinished(TestIdentifier test, TestExecutionResult result) {
             hasMethod |= test.getSource().filter(MethodSource.class::isInstance).isPresent();
+            if (listing.isPresent() && WorldExtension.isInvocation(test.getUniqueId())) {
+                return; // Its own sweep reports the result.
+            }
             if (result.getStatus() == TestExecutionResult.Status.SUCCESSFUL) {
-                hasPassed |= test.isTest();
+                hasPassed |= test.isTest() || aborted == null && WorldExtension.isInvocation(test.getUniqueId());
                 return;
             }
             var thrown =
                     result.getThrowable().orElseGet(() -> new AssertionError(test.getDisplayName() + ": " + result));
-            if (result.getStatus() == TestExecutionResult.Status.FAILED) {
-                failures.add(thrown);
-            } else {
-                aborted = thrown instanceof TestAbortedException known ? known
-                        : new TestAbortedException(thrown.getMessage(), thrown);
+            if (result.getStatus() == TestExecutionResult.Status.ABORTED) {
+                aborted = Aborts.normalize(thrown);
+            } else if (failure == null) {
+                failure = thrown;
+            } else if (failure != thrown) {
+                failure.addSuppressed(thrown);
             }
         }
 
         void throwUnlessPassed() throws Throwable {
-            failures.end();
+            if (failure != null) {
+                throw failure;
+            }
             if (hasPassed) {
                 return;
             }

@@ -17,13 +17,13 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The rules for a simulation's method, and for those that run before and after it. */
+/** The rules for a simulation's method. */
 final class MethodRules {
     private static final String MODIFIERS = """
-            %s is on a method that is [%s]: expected an instance method that is neither private nor abstract. \
+            @Simulation is on a method that is [%s]: expected an instance method that is neither private nor abstract. \
             Remove the modifier or the annotation.""";
     private static final String RESULT =
-            "%s is on a method that returns [%s]: expected void. Assert on the result instead of returning it.";
+            "@Simulation is on a method that returns [%s]: expected void. Assert on the result instead of returning it.";
     private static final String SEEDS =
             "seeds is [%d]: expected at least 1. To skip the test, use @Disabled.";
     private static final String SEED_AND_SEEDS = """
@@ -51,16 +51,11 @@ final class MethodRules {
                 timeLimit(annotation), date(annotation), races(annotation)));
         var hasResult = test.isProperty() || Annotations.isPresent(method, Jupiter.TEST_FACTORY);
         var signature =
-                Stream.of(modifiers(method, "@Simulation"), result(method, "@Simulation").filter(_ -> !hasResult),
+                Stream.of(modifiers(method), result(method).filter(_ -> !hasResult),
                         mistakeIf(test.annotation().isEmpty() && !test.isProperty(), () -> STRAY));
         var others = Annotations.on(method).map(Annotations::name).filter(OTHER_FRAMEWORKS::contains)
                 .map(TWO_ENGINES::formatted);
         return in(method, Stream.concat(Stream.concat(signature, values).flatMap(Optional::stream), others));
-    }
-
-    /** What is wrong with a method that runs before or after simulations. */
-    static Stream<String> lifecycle(Method method, String role) {
-        return in(method, Stream.of(modifiers(method, role), result(method, role)).flatMap(Optional::stream));
     }
 
     private static Stream<String> in(Method method, Stream<String> problems) {
@@ -68,14 +63,14 @@ final class MethodRules {
                 SimulatedTest.signature(method, Class::getName), problem));
     }
 
-    private static Optional<String> modifiers(Method method, String role) {
+    private static Optional<String> modifiers(Method method) {
         var wrong = method.getModifiers() & MISPLACED;
-        return mistakeIf(wrong != 0, () -> MODIFIERS.formatted(role, Modifier.toString(wrong)));
+        return mistakeIf(wrong != 0, () -> MODIFIERS.formatted(Modifier.toString(wrong)));
     }
 
-    private static Optional<String> result(Method method, String role) {
+    private static Optional<String> result(Method method) {
         var type = method.getReturnType();
-        return mistakeIf(type != void.class, () -> RESULT.formatted(role, type.getName()));
+        return mistakeIf(type != void.class, () -> RESULT.formatted(type.getName()));
     }
 
     private static Optional<String> seeds(Simulation annotation) {

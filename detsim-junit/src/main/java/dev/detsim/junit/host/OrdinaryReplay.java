@@ -23,10 +23,11 @@ final class OrdinaryReplay {
     }
 
     /** Runs those methods, and all of a class that is named without any. */
-    static boolean passes(Map<String, List<String>> tests) {
+    static boolean passes(Map<String, List<String>> tests, Map<String, String> parameters) {
         var outcome = new Outcome();
         var classes = tests.keySet().stream().map(DiscoverySelectors::selectClass).toList();
-        var request = LauncherDiscoveryRequestBuilder.request().selectors(classes).filters(new Named(tests)).build();
+        var request = LauncherDiscoveryRequestBuilder.request().selectors(classes).filters(new Named(tests))
+                .configurationParameters(parameters).build();
         try (var session = LauncherFactory.openSession()) {
             session.getLauncher().execute(request, outcome);
         } catch (AgentException noTest) {

@@ -4,13 +4,10 @@ import dev.detsim.junit.Simulation;
 import dev.detsim.junit.engine.SimulatedTest;
 import dev.detsim.runner.jvm.ReplayOrder;
 import dev.detsim.runner.launch.TestHost;
-import dev.detsim.runner.option.Knob;
 import dev.detsim.runner.trial.Surroundings;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
-import java.util.stream.Collectors;
+import java.util.TreeMap;
 import org.opentest4j.TestAbortedException;
 
 /**
@@ -30,7 +27,9 @@ public final class ReplayMain {
     public static void main(String[] args) {
         var order = ReplayOrder.parse(args);
         order.prepare();
-        var passed = order.isOrdinary() ? OrdinaryReplay.passes(order.tests()) : passes(order.tests());
+        var requested = ReplayParameters.takeRequested();
+        var passed =
+                order.isOrdinary() ? OrdinaryReplay.passes(order.tests(), requested) : passes(order.tests(), requested);
         Runtime.getRuntime().exit(passed ? 0 : 1);
     }
 
@@ -39,8 +38,15 @@ public final class ReplayMain {
         return Surroundings.real(ReplayMain.class);
     }
 
+    /** Returns the real environment for a test run with these configuration parameters, which its replay scripts repeat. */
+    public static Surroundings surroundings(Map<String, String> parameters) {
+        var real = surroundings();
+        return new Surroundings(real.runner(), real.jvms(), real.clocks(), real.console(), real.environment(),
+                real.system(), real.entropy(), new ReplayParameters(real.replays(), parameters));
+    }
+
     /** A case of a parameterized test has two more lines after its method: see {@link LaunchedTest#replayed}. */
-    private static boolean passes(Map<String, List<String>> tests) {
+    private static boolean passes(Map<String, List<String>> tests, Map<String, String> requested) {
         var named = tests.entrySet().iterator().next();
         var lines = named.getValue().getFirst().split("\n");
         var reference = named.getKey() + "#" + lines[0];
@@ -48,7 +54,9 @@ public final class ReplayMain {
             System.err.println(NOTHING.formatted(tests));
             return false;
         }
-        try (var host = new SimulationHost(parameters())) {
+        var parameters = new TreeMap<>(ReplayParameters.implicit());
+        parameters.putAll(requested);
+        try (var host = new SimulationHost(parameters)) {
             host.run(lines.length == 1 ? TestHost.Case.whole(reference)
                     : new TestHost.Case(reference, Integer.parseInt(lines[1]), lines[2], ""), () -> false);
             return true;
@@ -56,19 +64,5 @@ public final class ReplayMain {
             thrown.printStackTrace(System.err);
             return thrown instanceof TestAbortedException;
         }
-    }
-
-    /** Returns the system properties, and the parameters for Jupiter and jqwik that the build had from its properties file. */
-    private static Map<String, String> parameters() throws IOException {
-        var properties = new Properties();
-        try (var file = ClassLoader.getSystemResourceAsStream("junit-platform.properties")) {
-            if (file != null) {
-                properties.load(file);
-            }
-        }
-        properties.keySet().removeIf(name -> Knob.isMeantBy(name.toString()));
-        properties.putAll(System.getProperties());
-        return properties.stringPropertyNames().stream()
-                .collect(Collectors.toMap(name -> name, properties::getProperty));
     }
 }

@@ -35,7 +35,7 @@ public final class SimulationHost implements TestHost {
 
     /** Creates a host in the real environment. */
     public SimulationHost(Map<String, String> parameters) {
-        this(parameters, ReplayMain.surroundings());
+        this(parameters, ReplayMain.surroundings(parameters));
     }
 
     /** Warns of unknown options. Throws if options are invalid and keep plain tests from being simulated. */
@@ -100,7 +100,7 @@ public final class SimulationHost implements TestHost {
     }
 
     private Subject subject(SimulatedTest test, Case one) {
-        return test.isProperty() || JupiterFeatures.areUsedBy(test)
+        return test.isProperty() || JupiterFeatures.areUsedBy(test, parameters)
                 ? new LaunchedTest(test, one.number(), one.selector(), parameters)
                 : new SimulationMethod(test.owner().type(), test.method());
     }

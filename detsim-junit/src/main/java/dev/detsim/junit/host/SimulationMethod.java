@@ -6,6 +6,7 @@ import dev.detsim.core.run.HostedBody;
 import dev.detsim.core.run.Worlds;
 import dev.detsim.junit.engine.SimulatedTest;
 import dev.detsim.junit.engine.Simulations;
+import dev.detsim.junit.extension.Aborts;
 import dev.detsim.runner.sweep.Subject;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
@@ -14,7 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.opentest4j.TestAbortedException;
+import org.junit.platform.engine.support.hierarchical.ThrowableCollector;
 
 /**
  * A method annotated with {@link dev.detsim.junit.Simulation}, which detsim calls directly.
@@ -73,13 +74,18 @@ public record SimulationMethod(Class<?> type, Method test) implements Subject {
 
         @Override
         public void run(Sim sim) throws Throwable {
-            var instance = instance();
-            var attempt = new Attempt();
-            attempt.run(() -> call(instance, sim));
-            for (var method : lifecycle.after()) {
-                attempt.run(() -> invoke(method, instance, sim));
+            var collector = new ThrowableCollector(Aborts::isAbort);
+            collector.execute(() -> {
+                var instance = instance();
+                collector.execute(() -> call(instance, sim));
+                for (var method : lifecycle.after()) {
+                    collector.execute(() -> invoke(method, instance, sim));
+                }
+            });
+            var thrown = collector.getThrowable();
+            if (thrown != null) {
+                throw Aborts.isAbort(thrown) ? Aborts.normalize(thrown) : thrown;
             }
-            attempt.end();
         }
 
         private void call(Object instance, Sim sim) throws Throwable {
@@ -89,7 +95,7 @@ public record SimulationMethod(Class<?> type, Method test) implements Subject {
                 }
                 invoke(test, instance, sim);
             } catch (Throwable thrown) {
-                if (thrown instanceof TestAbortedException) {
+                if (Aborts.isAbort(thrown)) {
                     Worlds.beforeTeardown(); // A failed assumption must not hide a violation in the same step.
                 }
                 Worlds.failing(thrown);

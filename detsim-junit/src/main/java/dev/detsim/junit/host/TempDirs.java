@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ReflectionSupport;
 
@@ -21,8 +22,6 @@ import org.junit.platform.commons.support.ReflectionSupport;
  * @param fields those of superclasses first
  */
 record TempDirs(List<Field> fields) {
-    /** The default: a factory of the test's own is not asked. */
-    private static final String FACTORY = "org.junit.jupiter.api.io.TempDirFactory";
     private static final Set<Class<?>> TYPES = Set.of(Path.class, File.class);
 
     static TempDirs of(Class<?> type) {
@@ -31,12 +30,15 @@ record TempDirs(List<Field> fields) {
                         HierarchyTraversalMode.TOP_DOWN));
     }
 
-    /** Whether this is {@code @TempDir} on a field that can have a directory for each seed. */
-    static boolean areMeant(Annotation annotation, AnnotatedElement element) {
+    /** Returns whether an annotation is {@code @TempDir} on a field that {@link #fill} treats as Jupiter does. A world's disk needs no cleanup. */
+    static boolean isPlain(Annotation annotation, AnnotatedElement element) {
         return Annotations.name(annotation).equals(JupiterFeatures.TEMP_DIR) && element instanceof Field field
-                && !Modifier.isStatic(field.getModifiers()) && TYPES.contains(field.getType())
-                && Annotations.value(annotation, "factory") instanceof Class<?> factory
-                && factory.getName().equals(FACTORY);
+                && field.isAnnotationPresent(annotation.annotationType())
+                && (field.getModifiers() & (Modifier.STATIC | Modifier.FINAL)) == 0 && TYPES.contains(field.getType())
+                && Stream.of(annotation.annotationType().getDeclaredMethods())
+                        .allMatch(attribute -> attribute.getName().equals("cleanup")
+                                || Annotations.value(annotation, attribute.getName())
+                                        .equals(attribute.getDefaultValue()));
     }
 
     void open() {

@@ -9,6 +9,10 @@ import java.util.Enumeration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.ServiceLoader;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.extension.Extension;
+import org.junit.platform.commons.util.ClassNamePatternFilterUtils;
 import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.TestEngine;
 import org.junit.platform.launcher.Launcher;
@@ -72,19 +76,25 @@ public final class WorldLauncher {
     public static Map<String, String> jupiterParameters(Map<String, String> own, long seed) {
         var ours = WorldExtension.class.getName();
         return Map.of(ORDER, own.getOrDefault(ORDER, Long.toString(seed)), WorldExtension.WORLD, "true",
-                DETECTION + "enabled", "true",
-                DETECTION + "include", detects(own) ? own.getOrDefault(DETECTION + "include", "*") + "," + ours : ours);
+                DETECTION + "enabled", "true", DETECTION + "exclude", excluded(own),
+                DETECTION + "include", JupiterFeatures.detectsExtensions(own)
+                        ? own.getOrDefault(DETECTION + "include", "*") + "," + ours : ours);
+    }
+
+    /** Returns the names of the extensions that the project excludes, because its patterns may also match {@link WorldExtension}. */
+    private static String excluded(Map<String, String> own) {
+        var patterns = own.get(DETECTION + "exclude");
+        return patterns == null || !JupiterFeatures.detectsExtensions(own) || !CAN_LIMIT_DETECTION ? ""
+                : ServiceLoader.load(Extension.class).stream().map(provider -> provider.type().getName())
+                        .filter(ClassNamePatternFilterUtils.includeMatchingClassNames(patterns))
+                        .filter(name -> !name.equals(WorldExtension.class.getName())).collect(Collectors.joining(","));
     }
 
     /** Returns listeners that include {@code listener}, and keep an older Jupiter from detecting extensions that the project does not want. */
     public static TestExecutionListener[] listeners(TestExecutionListener listener, Map<String, String> own) {
-        return CAN_LIMIT_DETECTION || detects(own) ? new TestExecutionListener[] {listener}
+        return CAN_LIMIT_DETECTION || JupiterFeatures.detectsExtensions(own) ? new TestExecutionListener[] {listener}
                 : new TestExecutionListener[] {new OnlyOurExtension(Thread.currentThread().getContextClassLoader()),
                     listener};
-    }
-
-    private static boolean detects(Map<String, String> parameters) {
-        return Boolean.parseBoolean(parameters.get(DETECTION + "enabled"));
     }
 
     /** The context class loader while Jupiter detects extensions, which it does before it reports that the engine has started. */

@@ -1,12 +1,20 @@
 package dev.detsim.junit.suite;
 
+import dev.detsim.junit.extension.WorldExtension;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Field;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.Extension;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.engine.execution.JupiterEngineExecutionContext;
 import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
+import org.junit.platform.commons.support.ModifierSupport;
+import org.junit.platform.commons.support.ReflectionSupport;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.TestTag;
@@ -100,19 +108,27 @@ final class SuiteNode extends AbstractTestDescriptor implements Node<JupiterEngi
 
     @Override
     public JupiterEngineExecutionContext prepare(JupiterEngineExecutionContext context) throws Exception {
-        if (isTop() && mayBeSkipped()) {
+        if (isTop() && mayBeSkipped(context)) {
             run.run(this);
         }
         return run.hasRun() ? node().prepare(context) : context;
     }
 
     /** Whether there is a condition on the class, so that it is known only afterwards if it has begun. */
-    private boolean mayBeSkipped() {
+    private boolean mayBeSkipped(JupiterEngineExecutionContext context) {
         var type = ClassRun.type(this);
+        var fields = ReflectionSupport.findFields(type, ModifierSupport::isStatic, HierarchyTraversalMode.TOP_DOWN);
+        var declared = Stream.<AnnotatedElement>concat(Stream.of(type), fields.stream())
+                .flatMap(element -> AnnotationSupport.findRepeatableAnnotations(element, ExtendWith.class).stream())
+                .flatMap(extended -> Stream.of(extended.value()));
+        var registered = fields.stream().filter(field -> AnnotationSupport.isAnnotated(field, RegisterExtension.class))
+                .map(Field::getType);
+        var detected = context.getExtensionRegistry().stream(ExecutionCondition.class).map(Object::getClass)
+                .filter(one -> one != WorldExtension.class && !one.getName().startsWith("org.junit.jupiter.engine."));
         return AnnotationSupport.isAnnotated(type, Disabled.class)
-                || AnnotationSupport.findRepeatableAnnotations(type, ExtendWith.class).stream()
-                        .flatMap(extended -> Stream.of(extended.value()))
-                        .anyMatch(ExecutionCondition.class::isAssignableFrom);
+                || Stream.<Stream<? extends Class<?>>>of(declared, registered, detected).flatMap(types -> types)
+                        .anyMatch(one -> ExecutionCondition.class.isAssignableFrom(one)
+                                || one.isAssignableFrom(Extension.class));
     }
 
     @Override

@@ -116,7 +116,7 @@ public final class Suites implements SuiteEntry.Found {
 
     private Means means() {
         if (means == null) {
-            var runner = new SubjectRunner(ReplayMain.surroundings(), settings);
+            var runner = new SubjectRunner(ReplayMain.surroundings(settings()), settings);
             means = new Means(runner, settings.mode() instanceof Mode.FlakySearch(Duration budget)
                     ? Optional.of(new Hunt(budget, runner)) : Optional.empty());
         }

@@ -1,6 +1,7 @@
 package dev.detsim.junit.suite;
 
 import dev.detsim.core.world.diagnostics.TestLog;
+import dev.detsim.junit.extension.Aborts;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -53,6 +54,10 @@ final class TestRecorder implements TestExecutionListener {
 
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+        // The engine fails, for example, if a resource in its root store cannot be closed.
+        if (result.getStatus() == Status.FAILED && first == null) {
+            first = result.getThrowable().orElse(null);
+        }
         if (isEngine(test)) {
             return;
         }
@@ -62,15 +67,11 @@ final class TestRecorder implements TestExecutionListener {
         }
         var thrown = result.getThrowable().orElse(null);
         end(running.pop(), result.getStatus() == Status.ABORTED ? aborted(thrown) : thrown, Optional.empty());
-        if (result.getStatus() == Status.FAILED && first == null) {
-            first = thrown;
-        }
     }
 
     /** The engine of JUnit 4 has an exception of its own for it. */
     private static TestAbortedException aborted(@Nullable Throwable thrown) {
-        return thrown instanceof TestAbortedException known ? known
-                : new TestAbortedException(thrown == null ? null : thrown.getMessage(), thrown);
+        return thrown == null ? new TestAbortedException() : Aborts.normalize(thrown);
     }
 
     @Override

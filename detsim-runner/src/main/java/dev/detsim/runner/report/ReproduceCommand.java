@@ -80,9 +80,11 @@ public final class ReproduceCommand {
         return SPECIAL.matcher(name).replaceAll(any);
     }
 
-    /** {@code detsim.memory} is the agent's, and no knob, but another one would be another run. */
+    /** {@code detsim.memory} and Jupiter's parameters are no options of the runner, but other values would give another run. */
     private static Stream<String> options(List<Setting> settings) {
-        var memory = Stream.ofNullable(System.getProperty("detsim.memory")).map(names -> "detsim.memory=" + names);
-        return Stream.concat(settings.stream().map(Setting::toString), memory).map("-D"::concat);
+        var properties = System.getProperties().stringPropertyNames().stream()
+                .filter(name -> name.equals("detsim.memory") || name.startsWith("junit.jupiter.")).sorted()
+                .map(name -> name + "=" + System.getProperty(name));
+        return Stream.concat(settings.stream().map(Setting::toString), properties).map("-D"::concat);
     }
 }
