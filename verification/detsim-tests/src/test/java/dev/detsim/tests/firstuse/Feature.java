@@ -76,6 +76,11 @@ enum Feature {
 
     /** Uses it in a world; returns what came of it on one line, and all that tells whether steps, draws and ticks differ. */
     String use(long seed) {
+        return use(body, seed);
+    }
+
+    /** Does the same for any code. */
+    static String use(Callable<Object> body, long seed) {
         String[] seen = new String[1];
         RunResult result =
                 Worlds.run(RunOptions.of(seed), sim -> seen[0] = besideOthers(body) + " then " + surroundings());
