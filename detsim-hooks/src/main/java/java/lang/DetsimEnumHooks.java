@@ -1,6 +1,7 @@
 package java.lang;
 
 import java.lang.Enum.EnumDesc;
+import java.lang.reflect.Method;
 import java.util.HashMap;
 import java.util.Map;
 import jdk.internal.misc.Unsafe;
@@ -35,7 +36,8 @@ public final class DetsimEnumHooks {
         if (value instanceof Enum<?> constant) {
             return own(constant);
         }
-        if (!(value instanceof Enum<?>[] constants) || constants.length == 0 || !isOfProcess(constants[0])) {
+        if (!(value instanceof Enum<?>[] constants) || constants.length == 0
+                || !DetsimEnumPlaceholders.contains(constants[0]) && !isOfProcess(constants[0])) {
             return value;
         }
         Enum<?>[] all = constants.clone();
@@ -45,7 +47,22 @@ public final class DetsimEnumHooks {
         return all;
     }
 
+    /** Replaces {@code Enum.valueOf} in the parser of annotations. */
+    public static <E extends Enum<E>> Enum<?> parsed(Class<E> type, String name) {
+        boolean isPerProcess = DetsimHolderTable.current() != DetsimHolderTable.OUTSIDE && prototype(type) != null;
+        Enum<?> placeholder = isPerProcess ? DetsimEnumPlaceholders.create(type, name) : null;
+        return placeholder != null ? placeholder : Enum.valueOf(type, name);
+    }
+
+    /** Replaces {@code Method.getDefaultValue}, whose result comes from the parser of annotations. */
+    public static Object defaultValue(Method member) {
+        return ofProcess(member.getDefaultValue());
+    }
+
     private static Enum<?> own(Enum<?> constant) {
+        if (DetsimEnumPlaceholders.contains(constant)) {
+            return DetsimEnumPlaceholders.resolve(constant);
+        }
         Object[] all = constants(constant.getDeclaringClass());
         return all == null ? constant : (Enum<?>) all[constant.ordinal()];
     }
