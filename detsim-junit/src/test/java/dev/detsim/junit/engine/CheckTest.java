@@ -100,8 +100,8 @@ class CheckTest {
         others.different = 7;
         assertThat(message(run("passes"))).startsWith(
                 """
-                        seed 7 is NOT DETERMINISTIC: its replay in a forked JVM diverged. The test depends on something that \
-                        the simulation does not control.
+                        seed 7 is NOT DETERMINISTIC: its replay in a forked JVM diverged. That is a bug in detsim, unless your \
+                        code leaves the simulation or uses the static fields of a shared class.
                           in this sweep: step 12,345, virtual time 10.0000 s, trace hash 0123456789abcdf6: the test passed
                           in a JVM with -XX:+UseSerialGC -XX:TieredStopAtLevel=1 under load: step 12,345, \
                         virtual time 10.0000 s, trace hash 0000000000000def: the test passed

@@ -15,8 +15,8 @@ import org.opentest4j.AssertionFailedError;
 public final class CheckReport {
     private static final String TITLE =
             """
-                    seed %d is NOT DETERMINISTIC: its replay in a forked JVM diverged. The test depends on something that \
-                    the simulation does not control.
+                    seed %d is NOT DETERMINISTIC: its replay in a forked JVM diverged. That is a bug in detsim, unless your \
+                    code leaves the simulation or uses the static fields of a shared class.
                       in this sweep: %s
                       in %s: %s""";
 

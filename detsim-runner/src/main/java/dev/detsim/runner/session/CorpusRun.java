@@ -41,8 +41,8 @@ record CorpusRun(Corpus corpus, Planner planner, Trial test) {
         for (var failed : failing(resources.jvms())) {
             var text =
                     """
-                            the corpus plan [%s] failed, but not when it was replayed: %s. The failure is real, but it depends on \
-                            something outside the simulation. Run with -Ddetsim.check=all to find the source of nondeterminism."""
+                            the corpus plan [%s] failed, but not when it was replayed: %s. The failure is real. The difference is a \
+                            bug in detsim, unless your code leaves the simulation. Run with -Ddetsim.check=all to find the source of nondeterminism."""
                             .formatted(failed.plan(), Failure.inBrief(test.subject(), failed.run()));
             var verdicts = new SweepRun(trial(failed.plan()), resources, enough)
                     .confirm(new AssertionFailedError(text, failed.run().failure().orElse(null))).verdicts();
