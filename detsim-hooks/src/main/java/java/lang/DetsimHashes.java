@@ -79,6 +79,11 @@ public final class DetsimHashes {
         return (int) (header >>> SHIFT) & Integer.MAX_VALUE;
     }
 
+    /** Returns whether an object is known to have no identity hash. */
+    static boolean isUnhashed(Object o) {
+        return stored(o) == 0 && (monitors != null || isUnlocked(U.getLong(o, 0L)));
+    }
+
     /** Loads what must not be loaded in the middle of hashing an object. To be called before the first world. */
     public static void findMonitors() {
         if (monitors == null) {
@@ -187,7 +192,8 @@ public final class DetsimHashes {
     }
 
     static int hashOf(Enum<?> constant) {
-        return positive(constant.getDeclaringClass().getName().hashCode() * 31L + constant.name().hashCode());
+        return positive(
+                constant.getDeclaringClass().getName().hashCode() * 31L + String.valueOf(constant.name()).hashCode());
     }
 
     /** Gives a constant that was hashed before the agent came the hash that it would have. It may be in no table. */

@@ -1,14 +1,49 @@
 package java.lang;
 
+import java.util.function.Consumer;
+import jdk.internal.misc.Unsafe;
+
 /** The hooks of Mockito, whose classes of mocks are made once in a JVM. */
 public final class DetsimMockHooks {
+    /** Registers a class file transformer that runs after detsim's own. Set by the agent. */
+    public static volatile Consumer<Object> lateTransformers;
+
     private DetsimMockHooks() {
     }
 
-    /** The hash that an object has, or 0 in a world where it has none: to ask whether it is in a table gives it none. */
+    /**
+     * Replaces Mockito's call of {@code Instrumentation.addTransformer}. If detsim saw the code that Mockito adds to a mocked class, it
+     * would insert scheduling points there, and every later run that uses the class would change.
+     */
+    public static void addTransformer(Object instrumentation, Object transformer, boolean canRetransform) {
+        lateTransformers.accept(transformer);
+    }
+
+    /**
+     * Replaces the call by which Mockito initializes a class before it rewrites it. Only the first run makes that call, so it must not run
+     * the initializer of a simulated process.
+     */
+    public static Class<?> forName(String name, boolean initialize, ClassLoader loader) throws ClassNotFoundException {
+        Class<?> type = Class.forName(name, initialize && DetsimHolderTable.current() == DetsimHolderTable.OUTSIDE,
+                loader);
+        if (initialize) {
+            Unsafe.getUnsafe().ensureClassInitialized(type);
+        }
+        return type;
+    }
+
+    /** Initializes a class in the running process before its static methods or constructors are mocked, since its initializer may call them. */
+    public static void initialize(Object generator, Class<?> type) {
+        Unsafe.getUnsafe().ensureClassInitialized(type);
+        DetsimClasses.ensure(type);
+    }
+
+    /**
+     * Returns the identity hash with which Mockito looks up whether an object is a mock, or 0 if the object has none. The lookup must not
+     * assign a hash: that would change later hashes, and could call a mocked method of the object again.
+     */
     public static int hash(Object o) {
-        return DetsimMode.inWorld() && !(o instanceof Class<?>) && DetsimHashes.stored(o) == 0 ? 0
-                : DetsimHashHooks.identityHash(o);
+        return !(o instanceof Class<?>) && DetsimHashes.isUnhashed(o) ? 0 : DetsimHashHooks.identityHash(o);
     }
 
     /** The name of a class of mocks: the third part, which is drawn at random, becomes a number. */

@@ -121,8 +121,9 @@ final class Rewriting implements ClassFileTransformer {
         if (original) {
             return log.changed(name, cache.rewritten(name));
         }
-        return !cache.isUnchanged(name, classFile) && relevance.concerns(name, classFile) ? rewrite(name, classFile)
-                : null;
+        boolean isConcerned = !cache.isUnchanged(name, classFile)
+                && (relevance.concerns(name, classFile) || redefined && cache.knows(name));
+        return isConcerned ? rewrite(name, classFile) : null;
     }
 
     private byte @Nullable [] ofApplication(Origin from, String name, boolean redefined, byte[] classFile) {

@@ -27,9 +27,13 @@ public final class SecondAgent implements ClassFileTransformer {
 
     /** Comes after the first agent, which is asked first where both are. */
     static void begin(String jar, Rewriting rewriting) {
+        load(jar).addTransformer(new SecondAgent(rewriting), true);
+    }
+
+    /** Starts one more agent. The JVM calls its transformers after those of all earlier agents. */
+    static Instrumentation load(String jar) {
         InstrumentationImpl.loadAgent(jar);
-        Objects.requireNonNull(own, "the JVM did not start the second agent").addTransformer(new SecondAgent(rewriting),
-                true);
+        return Objects.requireNonNull(own, "the JVM did not start the second agent");
     }
 
     @Override

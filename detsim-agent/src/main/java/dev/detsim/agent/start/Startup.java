@@ -15,6 +15,7 @@ import dev.detsim.agent.statics.ShareList;
 import dev.detsim.agent.statics.StaticsCache;
 import dev.detsim.agent.table.Platform;
 import dev.detsim.agent.table.RewriteTable;
+import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.util.Collection;
 import java.util.Optional;
@@ -130,6 +131,7 @@ public final class Startup {
         }
         install(instrumentation, rewriting, new Retransformation(instrumentation, cache, relevance), log);
         SecondAgent.begin(jar.path(), rewriting);
+        acceptLateTransformers(SecondAgent.load(jar.path()));
         log.step("second agent");
         DetsimVirtualThreads.install(jar.hooks().get(HookClasses.KERNEL), jar.hooks().get(HookClasses.TRANSITIONS));
         JavaBase.closeToReflection(opened);
@@ -157,6 +159,11 @@ public final class Startup {
         log.step("loaded classes retransformed");
         ClassHashes.settle(instrumentation);
         log.step("hashes of the classes loaded during startup");
+    }
+
+    /** These transformers need an agent of their own, because the JVM does not show an agent the classes that its transformers load. */
+    private static void acceptLateTransformers(Instrumentation last) {
+        DetsimMockHooks.lateTransformers = transformer -> last.addTransformer((ClassFileTransformer) transformer, true);
     }
 
     /**

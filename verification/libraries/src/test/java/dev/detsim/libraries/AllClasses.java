@@ -14,7 +14,8 @@ import java.util.zip.ZipFile;
 final class AllClasses {
     /** The simulator, which nothing rewrites, and what runs and checks tests. */
     private static final List<String> OTHERS =
-            List.of("detsim-", "asm-", "byte-buddy", "junit-", "opentest4j-", "apiguardian-", "assertj-");
+            List.of("detsim-", "asm-", "byte-buddy", "junit-", "opentest4j-", "apiguardian-", "assertj-",
+                    "org.jacoco.");
 
     private AllClasses() {
     }
