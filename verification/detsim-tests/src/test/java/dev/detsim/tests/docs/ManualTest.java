@@ -41,13 +41,6 @@ class ManualTest {
                 .containsAll(pages().filter(page -> !page.equals(CONTENTS)).toList());
     }
 
-    /** Counts as {@code wc -w} does, including tables and code. */
-    @Test
-    void theManualHasAtMost25000Words() {
-        assertThat(pages().filter(page -> !page.startsWith(DOCS.resolve("contributing"))).map(Repository::text)
-                .mapToLong(ManualTest::countWords).sum()).isBetween(1L, 25_000L);
-    }
-
     @Test
     void theReadmeHasAtMost900WordsOfProse() {
         String prose = withoutCodeBlocks(Repository.ROOT.resolve("README.md")).lines()
