@@ -58,6 +58,16 @@
 
   <profiles>
     <profile>
+      <!-- Surefire starts the JUnit Platform only if a project has junit-platform-commons, and then adds the rest in the same version.
+           Maven picks the version that is nearest to the project, so five empty POMs put ours at depth 7, behind the project's own.
+           Gradle picks the highest version instead. It ignores this profile, and fails by itself if JUnit is missing. -->
+      <id>junit-fallback</id>
+      <activation><property><name>maven.version</name></property></activation>
+      <dependencies>
+        <dependency><groupId>dev.detsim</groupId><artifactId>detsim-junit-fallback-1</artifactId><version>${project.version}</version><type>pom</type></dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <!-- The other half of the root's profile. -->
       <id>install</id>
       <properties>

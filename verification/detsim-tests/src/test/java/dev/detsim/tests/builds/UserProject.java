@@ -25,6 +25,10 @@ record UserProject(Path directory, Path jdk) {
     /** Puts the modules of this build into the repository, with their own poms. */
     static void installDetsim() throws IOException {
         install("detsim-parent", Repository.ROOT.resolve("pom.xml"), ".pom");
+        for (var link : List.of("1", "2", "3", "4", "5")) {
+            install("detsim-junit-fallback-" + link,
+                    Repository.ROOT.resolve("integrations/junit-fallback/" + link + "/pom.xml"), ".pom");
+        }
         for (var name : List.of("agent", "api", "core", "net", "fs", "natives", "runner", "junit")) {
             var module = Repository.ROOT.resolve("detsim-" + name);
             install("detsim-" + name, module.resolve("pom.xml"), ".pom");
@@ -41,7 +45,12 @@ record UserProject(Path directory, Path jdk) {
 
     /** Creates the project for a JDK version, and a JUnit version or {@code boot}. Aborts the test if the JDK is missing. */
     static UserProject create(Path directory, String jdk, String junit) throws IOException {
-        for (var part : List.of("common", junit.equals("boot") ? "boot" : "plain")) {
+        return create(directory, jdk, junit, List.of("common", junit.equals("boot") ? "boot" : "plain"));
+    }
+
+    /** Creates a project from these directories in {@code src/test/resources/builds}. */
+    static UserProject create(Path directory, String jdk, String junit, List<String> parts) throws IOException {
+        for (var part : parts) {
             var source = Path.of("src/test/resources/builds", part);
             try (var files = Files.walk(source)) {
                 for (var file : files.filter(Files::isRegularFile).toList()) {
