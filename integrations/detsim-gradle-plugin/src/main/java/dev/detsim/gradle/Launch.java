@@ -8,6 +8,7 @@ import org.gradle.api.Action;
 import org.gradle.api.Project;
 import org.gradle.api.Task;
 import org.gradle.api.provider.Provider;
+import org.gradle.api.tasks.PathSensitivity;
 import org.gradle.api.tasks.testing.Test;
 
 /**
@@ -35,11 +36,27 @@ final class Launch implements Action<Task> {
         task.getOutputs().upToDateWhen(same -> variables.get().isEmpty() && properties.get().isEmpty());
         task.getOutputs().doNotCacheIf("detsim options are set",
                 same -> !variables.get().isEmpty() || !properties.get().isEmpty());
+        trackProjectOptions(task, project);
         // The configuration cache would keep the inherited variables for later builds. Those that the build file sets after this are kept.
         var environment = new HashMap<>(task.getEnvironment());
         environment.keySet().removeIf(name -> name.startsWith("DETSIM_"));
         task.setEnvironment(environment);
         task.doFirst(new Launch(gradle + task.getPath(), variables, properties));
+    }
+
+    /** Gradle itself tracks the task's system properties and the resources on its class path, but not the files that they name. */
+    private static void trackProjectOptions(Test task, Project project) {
+        task.getInputs().property("detsim.environment", project.provider(() -> new Options(task).variables()));
+        task.getInputs()
+                .files(project.provider(() -> task)
+                        .flatMap(same -> project.files(task.getClasspath()).getElements().map(new Options(task))))
+                .withPropertyName("detsim.files").withPathSensitivity(PathSensitivity.RELATIVE);
+        task.getOutputs().upToDateWhen(same -> !choosesNewSeeds((Test) same));
+        task.getOutputs().doNotCacheIf("detsim chooses new seeds", same -> choosesNewSeeds((Test) same));
+    }
+
+    private static boolean choosesNewSeeds(Test task) {
+        return new Options(task).choosesNewSeeds(task.getClasspath().getFiles());
     }
 
     @Override
@@ -69,6 +86,7 @@ final class Launch implements Action<Task> {
         tune(test);
         test.getSystemProperties().putIfAbsent("detsim.command", command);
         test.systemProperties(properties.get());
+        test.systemProperty("dev.detsim.gradle.results", test.getBinaryResultsDirectory().get().getAsFile().getPath());
         var environment = new HashMap<>(test.getEnvironment());
         if (test.getName().equals(WorldsTest.NAME)) {
             environment.putIfAbsent("DETSIM_ALL", "true");

@@ -98,6 +98,24 @@ class GradleBuildsTest {
         assertThat(build.run("./gradlew :configured:test")).doesNotContain("ran 2 of 2 seeds");
     }
 
+    @ParameterizedTest
+    @MethodSource("gradles")
+    void theCorpusAndTheOptionsOfTheBuildFileAreInputs(String gradle, @TempDir Path folder) throws Exception {
+        var build = new Shell(copy("inputs", folder, gradle));
+        assertThat(build.run("./gradlew test")).contains("seed 0 passed");
+        assertThat(build.run("./gradlew test")).contains("Task :test UP-TO-DATE");
+
+        var plan = Files.writeString(Files.createDirectory(folder.resolve("plans")).resolve("bug.txt"), "seed 7\n");
+        assertThat(build.run("./gradlew test")).contains("Reusing configuration cache", "BUILD FAILED");
+        Files.delete(plan);
+        assertThat(build.run("./gradlew test")).contains("BUILD SUCCESSFUL");
+
+        var base = Pattern.compile("the random base seed is (\\d+)");
+        assertThat(first(base, build.run("./gradlew test -Pbase=random")))
+                .isNotEqualTo(first(base, build.run("./gradlew test -Pbase=random")));
+        assertThat(build.run("./gradlew test -Pbase=7")).contains("BUILD FAILED", "the bug");
+    }
+
     private static String first(Pattern pattern, String text) {
         return pattern.matcher(text).results().findFirst().orElseThrow(() -> new AssertionError(text)).group(1);
     }
