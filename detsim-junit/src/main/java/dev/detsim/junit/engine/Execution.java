@@ -2,12 +2,10 @@ package dev.detsim.junit.engine;
 
 import dev.detsim.agent.AgentException;
 import dev.detsim.junit.extension.Requirements;
+import dev.detsim.runner.launch.GradleWorker;
+import dev.detsim.runner.launch.Interrupts;
 import dev.detsim.runner.launch.TestHost;
 import dev.detsim.runner.launch.TestHosts;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +24,8 @@ final class Execution {
     private final DetsimEngine.Hosts hosts;
     /** Opened for the first simulation that runs, because it may need a child JVM. */
     private @Nullable TestHost host;
+    private final boolean skips;
+    private int skipped;
 
     @FunctionalInterface
     private interface Step {
@@ -36,13 +36,18 @@ final class Execution {
         this.request = request;
         this.listener = request.getEngineExecutionListener();
         this.hosts = hosts;
+        this.skips = SkipOption.isOn(request.getConfigurationParameters());
     }
 
     void run() {
         var root = request.getRootTestDescriptor();
+        if (!root.getChildren().isEmpty()) {
+            GradleWorker.warnIfUntracked();
+        }
         report(root, () -> {
             try {
                 root.getChildren().forEach(this::execute);
+                SkipOption.print(skipped);
                 if (root.getChildren().isEmpty() && TestHosts.isJdkSupported() && Requirements.missing().isEmpty()) {
                     host(Optional.empty()); // Reports a misspelled or invalid option, such as detsim.all.
                 }
@@ -55,7 +60,10 @@ final class Execution {
     }
 
     private void execute(TestDescriptor descriptor) {
-        if (descriptor instanceof SimulationDescriptor simulation) {
+        if (skips && descriptor instanceof SimulationDescriptor) {
+            skipped++;
+            listener.executionSkipped(descriptor, SkipOption.REASON);
+        } else if (descriptor instanceof SimulationDescriptor simulation) {
             simulation.disabled().ifPresentOrElse(reason -> listener.executionSkipped(simulation, reason),
                     () -> report(simulation, () -> run(simulation)));
         } else if (descriptor instanceof FailingDescriptor) {
@@ -77,15 +85,28 @@ final class Execution {
             var tests = host(Optional.of(type));
             var cases = simulation.isContainer() ? tests.cases(reference) : List.<TestHost.Case>of();
             if (cases.isEmpty()) {
-                tests.run(TestHost.Case.whole(reference), this::isCanceled);
+                run(tests, TestHost.Case.whole(reference));
             }
             simulation.selected(cases).forEach(one -> {
                 var invocation = simulation.add(one);
                 listener.dynamicTestRegistered(invocation);
-                report(invocation, () -> tests.run(one, this::isCanceled));
+                report(invocation, () -> run(tests, one));
             });
         } finally {
             thread.setContextClassLoader(usual);
+        }
+    }
+
+    /** An interrupt cancels the sweep in a child JVM, which then reports it as aborted. */
+    private void run(TestHost tests, TestHost.Case one) throws Throwable {
+        try (var interrupts = Interrupts.suspend()) {
+            try {
+                tests.run(one, this::isCanceled);
+            } catch (TestAbortedException aborted) {
+                interrupts.check();
+                throw aborted;
+            }
+            interrupts.check();
         }
     }
 
@@ -109,22 +130,15 @@ final class Execution {
     }
 
     private static TestExecutionResult result(Step step) {
-        try {
+        var interrupts = Interrupts.suspend();
+        try (interrupts) {
             step.run();
             return TestExecutionResult.successful();
         } catch (TestAbortedException e) {
             return TestExecutionResult.aborted(e);
         } catch (Throwable e) {
-            showInGradle(e);
+            GradleWorker.show("detsim: " + e.getMessage());
             return TestExecutionResult.failed(e);
-        }
-    }
-
-    /** By default, Gradle's console shows neither the message of a failure nor {@code System.err}, but it shows the real stream. */
-    private static void showInGradle(Throwable failure) {
-        if (System.getProperty("org.gradle.test.worker") != null && System.getProperty("detsim.command") == null) {
-            new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8)
-                    .println("detsim: " + failure.getMessage());
         }
     }
 

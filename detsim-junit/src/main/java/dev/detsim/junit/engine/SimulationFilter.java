@@ -18,7 +18,8 @@ public final class SimulationFilter implements PostDiscoveryFilter {
                 : FilterResult.included("not a simulation");
     }
 
-    private static boolean isSimulation(TestDescriptor descriptor) {
+    /** Returns whether Jupiter or jqwik has found a simulation. */
+    public static boolean isSimulation(TestDescriptor descriptor) {
         if (!(descriptor.getSource().orElse(null) instanceof MethodSource source)) {
             return false;
         }

@@ -42,7 +42,7 @@ public final class ReplayMain {
     public static Surroundings surroundings(Map<String, String> parameters) {
         var real = surroundings();
         return new Surroundings(real.runner(), real.jvms(), real.clocks(), real.console(), real.environment(),
-                real.system(), real.entropy(), new ReplayParameters(real.replays(), parameters));
+                real.system(), real.start(), new ReplayParameters(real.replays(), parameters));
     }
 
     /** A case of a parameterized test has two more lines after its method: see {@link LaunchedTest#replayed}. */

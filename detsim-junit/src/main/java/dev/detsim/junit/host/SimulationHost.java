@@ -65,6 +65,7 @@ public final class SimulationHost implements TestHost {
         if (Tally.hasFailed(result)) {
             return List.of();
         }
+        runner().checkPlans(cases.stream().map(one -> subject(test, one)).toList());
         var planned = cases.stream().filter(one -> Planner.isPlanFor(subject(test, one), settings)).toList();
         return planned.isEmpty() ? cases : planned;
     }
@@ -85,6 +86,9 @@ public final class SimulationHost implements TestHost {
         var thrown = Optional.ofNullable(skipped.get()).filter(_ -> !outcome.isFailed()).or(outcome::thrown);
         if (thrown.isPresent()) {
             throw thrown.get();
+        }
+        if (one.number() == 0) {
+            runner().checkPlans(List.of(subject(test, one)));
         }
     }
 

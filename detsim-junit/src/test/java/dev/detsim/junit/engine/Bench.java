@@ -2,11 +2,14 @@ package dev.detsim.junit.engine;
 
 import dev.detsim.junit.host.SimulationHost;
 import dev.detsim.runner.jvm.Replays;
+import dev.detsim.runner.launch.BuildStart;
 import dev.detsim.runner.sweep.SeedRunner;
 import dev.detsim.runner.trial.Surroundings;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,7 +82,8 @@ final class Bench {
     private Surroundings surroundings() {
         var console = new Surroundings.Console(new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8));
-        return new Surroundings(runner, jvms, new TestClocks(tick), console, environment, system, () -> 5_000,
+        return new Surroundings(runner, jvms, new TestClocks(tick), console, environment, system,
+                () -> new BuildStart(5_000, Instant.now().truncatedTo(ChronoUnit.SECONDS)),
                 Replays.NONE);
     }
 }

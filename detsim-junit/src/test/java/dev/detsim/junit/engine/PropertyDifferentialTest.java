@@ -141,7 +141,7 @@ class PropertyDifferentialTest {
             throw new IllegalStateException("a replay in this JVM is faster");
         };
         var around = new Surroundings(real.runner(), noJvms, real.clocks(), new Surroundings.Console(out, out),
-                Map.of(), real.system(), real.entropy(), real.replays());
+                Map.of(), real.system(), real.start(), real.replays());
         return run(EngineTestKit.engine(new DetsimEngine((given, _) -> new SimulationHost(given, around))), property);
     }
 

@@ -33,7 +33,7 @@ final class RealEngine {
         var console =
                 new Surroundings.Console(real.console().out(), new PrintStream(err, true, StandardCharsets.UTF_8));
         return new Surroundings(real.runner(), real.jvms(), real.clocks(), console, Map.of(), real.system(),
-                real.entropy(), real.replays());
+                real.start(), real.replays());
     }
 
     String err() {

@@ -85,6 +85,9 @@ final class Connection {
         var message = received.poll(POLL.toMillis(), TimeUnit.MILLISECONDS);
         if (message instanceof HostMessage.Output output) {
             (output.isError() ? System.err : System.out).print(output.text());
+            if (output.isError() && output.text().startsWith("detsim: warning: ")) {
+                GradleWorker.show(output.text().stripTrailing());
+            }
         }
         return message;
     }

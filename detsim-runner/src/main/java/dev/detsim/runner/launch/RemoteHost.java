@@ -1,6 +1,7 @@
 package dev.detsim.runner.launch;
 
 import java.util.List;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -16,7 +17,9 @@ final class RemoteHost implements TestHost {
     RemoteHost(Callable<Connection> connect, Consumer<Connection> release, HostMessage.Open open) {
         this.connect = connect;
         this.release = release;
-        this.open = open;
+        var properties = new TreeMap<>(open.properties());
+        properties.put(BuildStart.PROPERTY, BuildStart.text());
+        this.open = new HostMessage.Open(open.hostClass(), open.parameters(), properties);
     }
 
     @Override

@@ -22,6 +22,9 @@ public enum Knob {
     /** What shares a world. */
     PER_METHOD("detsim.perMethod", Form.FLAG, "false", true,
             "Gives each method of a plain JUnit test class its own simulation"),
+    /** Skips simulations. The engine reads this option itself, because it needs no JDK 25 then. */
+    SKIP("detsim.skip", Form.FLAG, "false", false,
+            "Skips all @Simulation tests, and prints their number"),
     /** Runs one seed. */
     SEED("detsim.seed", Form.SEED, "none", false,
             "Runs only this seed"),

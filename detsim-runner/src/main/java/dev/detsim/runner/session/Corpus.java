@@ -22,6 +22,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The plans that a team keeps beside its tests, each in a text file: of failures that must not come back, and of other runs worth keeping.
@@ -29,8 +30,6 @@ import java.util.stream.IntStream;
  */
 final class Corpus {
     private static final String ENDING = ".txt";
-    private static final Pattern TEST = Pattern.compile("(?m)^\\h*test\\h+(.+)$");
-    private static final Pattern OVERLOAD = Pattern.compile("(?m)^# overload (.+)$");
     private static final Pattern PASSES = Pattern.compile("(?m)^# pass(?:es|ing) since (\\d{4}-\\d\\d-\\d\\d)\\R?");
 
     private final Path directory;
@@ -52,7 +51,7 @@ final class Corpus {
 
     /** The files with plans of a test, by their names. A plan that names no test is one of each. */
     List<Path> plans(Subject test) {
-        return files().stream().filter(file -> isOf(file, test)).toList();
+        return heads().filter(plan -> plan.isFor(test)).map(PlanHead::file).toList();
     }
 
     /**
@@ -64,12 +63,19 @@ final class Corpus {
         var simulations = test.simulationMethods().stream().map(method -> type + "." + method).toList();
         Predicate<String> isOther = test.method().isPresent() ? type::equals
                 : named -> named.startsWith(type + ".") && !simulations.contains(named);
-        return !test.isOrdinary() ? List.of() : files().stream().filter(
-                file -> TEST.matcher(read(file)).results().map(line -> line.group(1).strip()).anyMatch(isOther))
-                .toList();
+        return !test.isOrdinary() ? List.of()
+                : heads().filter(plan -> plan.test().filter(isOther).isPresent()).map(PlanHead::file).toList();
     }
 
-    private List<Path> files() {
+    Path directory() {
+        return directory;
+    }
+
+    Stream<PlanHead> heads() {
+        return files().stream().filter(file -> !Files.isDirectory(file)).map(PlanHead::read);
+    }
+
+    List<Path> files() {
         if (!Files.exists(directory)) {
             return List.of();
         }
@@ -80,17 +86,6 @@ final class Corpus {
                     "detsim.corpus [%s]: cannot read this directory; check its permissions".formatted(directory),
                     e);
         }
-    }
-
-    private static boolean isOf(Path plan, Subject test) {
-        var text = read(plan);
-        // The line "test" of a plan has no parameter types, so a comment tells overloads apart.
-        if (test.isOverloaded()
-                && OVERLOAD.matcher(text).results().anyMatch(line -> !line.group(1).strip().equals(test.id()))) {
-            return false;
-        }
-        var named = TEST.matcher(text).results().findFirst();
-        return named.isEmpty() || PlanText.test(named.get().group(1).strip()).equals(PlanText.test(test.qualified()));
     }
 
     private static String read(Path plan) {

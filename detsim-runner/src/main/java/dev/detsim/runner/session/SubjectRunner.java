@@ -3,6 +3,8 @@ package dev.detsim.runner.session;
 import dev.detsim.core.run.BuggifyCoverage;
 import dev.detsim.runner.fix.EarlierReport;
 import dev.detsim.runner.jvm.SeedProcessPool;
+import dev.detsim.runner.launch.BuildMemory;
+import dev.detsim.runner.launch.Interrupts;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.report.NeverHeld;
@@ -19,7 +21,7 @@ import dev.detsim.runner.trial.Trial;
 import dev.detsim.runner.verdict.Verdicts;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -34,15 +36,16 @@ public final class SubjectRunner implements AutoCloseable {
     private final SeedProcessPool jvms;
     private final Optional<Corpus> corpus;
     private final Resources resources;
-    private final Instant created = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    private final Instant created;
     private Optional<EarlierReport> earlier = Optional.empty();
     /** The time around which the simulated clocks of all tests start; empty until the first test has started. */
     private Optional<Instant> now = Optional.empty();
     private boolean hasSwept;
 
-    /** Creates a runner for at least one test. If the base seed is to be random, it picks and prints one. */
+    /** Creates a runner for at least one test. If the base seed is to be random, it prints that of the build. */
     public SubjectRunner(Surroundings around, Settings settings) {
         this.around = around;
+        this.created = around.start().get().time();
         this.settings = settings.given().randomBase() ? settings.withBase(pickBase(around)) : settings;
         this.jvms = new SeedProcessPool(around.jvms(), around.system());
         this.corpus = settings.files().corpus().map(Corpus::new);
@@ -51,7 +54,7 @@ public final class SubjectRunner implements AutoCloseable {
     }
 
     private static long pickBase(Surroundings around) {
-        long base = around.entropy().getAsLong();
+        long base = around.start().get().base();
         around.console().err().println(
                 "detsim: the random base seed is %d; to run the same seeds again, use -Ddetsim.base=%d".formatted(base,
                         base));
@@ -84,9 +87,13 @@ public final class SubjectRunner implements AutoCloseable {
     private Verdicts run(Subject subject, Defaults defaults, Predicate<Tally> enough, Mode mode)
             throws ReflectiveOperationException {
         resources.results().started(subject);
-        try {
-            var start = now.orElseGet(this::begin);
-            return run(new Planner(subject, subject.body(), defaults, start), enough, mode);
+        try (var interrupts = Interrupts.suspend()) {
+            var start = now.orElseGet(() -> begin(subject));
+            var verdicts = run(new Planner(subject, subject.body(), defaults, start), enough, mode);
+            if (!verdicts.hasFailed()) {
+                interrupts.check();
+            }
+            return verdicts;
         } catch (ReflectiveOperationException | RuntimeException | Error error) {
             reject(subject, error);
             throw error;
@@ -98,7 +105,7 @@ public final class SubjectRunner implements AutoCloseable {
         Supplier<Verdicts> sweep = () -> new SweepRun(trial, resources, enough).run().verdicts();
         return switch (mode) {
             case Mode.SingleSeed _, Mode.PlanReplay _ -> sweep.get();
-            case Mode.FlakySearch _ -> counted(sweep);
+            case Mode.FlakySearch _ -> counted(() -> search(trial, enough));
             case Mode.Sweep _ -> afterCorpus(planner, trial, enough, sweep);
             case Mode.Shard shard ->
                 new Shards(trial, shard.sharding()).run(Shards.own(shard, around.environment()), resources, enough);
@@ -107,6 +114,19 @@ public final class SubjectRunner implements AutoCloseable {
             case Mode.FixVerification _ ->
                 afterCorpus(planner, trial, enough, () -> verifyFix(trial, enough).orElseGet(sweep));
         };
+    }
+
+    /** A search has a time budget. When a build tool reruns a failed test, the search still goes as far as the seeds that failed. */
+    private Verdicts search(Trial trial, Predicate<Tally> enough) {
+        var key = "search " + trial.subject().id() + settings.given().spoken();
+        var known = BuildMemory.get(key);
+        long least = known.isEmpty() ? 0 : Long.parseLong(known);
+        var verdicts = new SweepRun(trial, resources, seen -> seen.seeds() >= least && enough.test(seen)).run()
+                .verdicts();
+        verdicts.tests().values().stream().filter(test -> test.outcome().isFailed())
+                .mapToLong(test -> test.run().seed() - trial.plan().seeds().at(0) + 1).max()
+                .ifPresent(seeds -> BuildMemory.put(key, Long.toString(seeds)));
+        return verdicts;
     }
 
     /** Runs the seeds only if no plan of the corpus fails. */
@@ -128,9 +148,10 @@ public final class SubjectRunner implements AutoCloseable {
     }
 
     /** Prepares the files of the test run. This is part of the first test, so that a bad path fails a test. */
-    private Instant begin() {
+    private Instant begin(Subject first) {
         RunFiles.makeAnew(settings.files(), Build.around());
         corpus.ifPresent(Corpus::checkDirectory);
+        unusedPlans().ifPresent(plans -> plans.checkAll(first.type().getClassLoader()));
         if (settings.mode() instanceof Mode.FixVerification(Path report)) {
             earlier = Optional.of(new EarlierReport(report.toString(), Build.module(Path.of("").toAbsolutePath())));
         }
@@ -141,6 +162,20 @@ public final class SubjectRunner implements AutoCloseable {
         };
         now = Optional.of(start);
         return start;
+    }
+
+    /** Warns of the saved plans of a test method that match none of its invocations. Pass all of them, whichever are selected. */
+    public void checkPlans(List<Subject> invocations) {
+        unusedPlans().filter(_ -> !invocations.isEmpty()).ifPresent(plans -> plans.checkMethod(invocations));
+    }
+
+    /** Returns empty in the modes that do not run the corpus. */
+    private Optional<UnusedPlans> unusedPlans() {
+        return switch (settings.mode()) {
+            case Mode.Sweep _, Mode.Merge _, Mode.FixVerification _ ->
+                corpus.map(plans -> new UnusedPlans(plans, this::print));
+            default -> Optional.empty();
+        };
     }
 
     /** Prints a line where progress and summaries go. */

@@ -6,6 +6,7 @@ import dev.detsim.runner.jvm.ReplayOrder;
 import dev.detsim.runner.jvm.ReplayScripts;
 import dev.detsim.runner.jvm.Replays;
 import dev.detsim.runner.jvm.SeedProcesses;
+import dev.detsim.runner.launch.BuildStart;
 import dev.detsim.runner.option.KnobSource;
 import dev.detsim.runner.option.Knobs;
 import dev.detsim.runner.option.Settings;
@@ -18,10 +19,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -33,13 +33,12 @@ import java.util.regex.Pattern;
  * @param console     where it prints
  * @param environment the environment
  * @param system      the system properties
- * @param entropy     draws a random base: the one number that no seed decides, and so is printed
+ * @param start       returns the random base seed and the time of the build, which no seed decides
  * @param replays     leaves what runs a seed again without the build tool
  */
 public record Surroundings(SeedRunner runner, SeedProcesses jvms, RealClocks clocks, Console console,
         Map<String, String> environment,
-        Properties system, LongSupplier entropy, Replays replays) {
-    private static final long BASES = 1L << 40;
+        Properties system, Supplier<BuildStart> start, Replays replays) {
     /** What Surefire is asked for if it is one method of one class. */
     private static final Pattern ONE = Pattern.compile("[^,!*#]+#[^,!*#+]+");
     private static final AtomicLong RUNS = new AtomicLong();
@@ -75,7 +74,7 @@ public record Surroundings(SeedRunner runner, SeedProcesses jvms, RealClocks clo
 
     /** The same, where something else starts JVMs. */
     public Surroundings with(SeedProcesses others) {
-        return new Surroundings(runner, others, clocks, console, environment, system, entropy, replays);
+        return new Surroundings(runner, others, clocks, console, environment, system, start, replays);
     }
 
     /** Returns the options among the system properties, the environment, and a test framework's parameters. */
@@ -104,7 +103,7 @@ public record Surroundings(SeedRunner runner, SeedProcesses jvms, RealClocks clo
         var system = System.getProperties();
         var jvms = new ChildProcesses(system, new ChildProcesses.Printed(System.out::println, System.err::println));
         return new Surroundings(REAL, jvms, RealClocks.real(), new Console(System.out, System.err), System.getenv(),
-                system, () -> new SplittableRandom().nextLong(BASES),
+                system, BuildStart::current,
                 new ReplayScripts(replayMain, system, System.getenv()));
     }
 }

@@ -1,6 +1,7 @@
 package dev.detsim.tests.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.detsim.Sim;
@@ -42,6 +43,17 @@ class SeedSweepTest {
         clearOptions();
         System.setProperty("detsim.seed", "-3");
         assertThat(seedsOf(FIVE)).containsExactly(-3L);
+    }
+
+    @Test
+    void runsAllSeedsDespiteALeftoverInterruptFlag() {
+        Thread.currentThread().interrupt();
+        try {
+            // An aborted sweep would only abort this test.
+            assertThatCode(() -> FIVE.run(_ -> Thread.sleep(1))).doesNotThrowAnyException();
+        } finally {
+            assertThat(Thread.interrupted()).isTrue();
+        }
     }
 
     @Test

@@ -1,0 +1,40 @@
+package dev.detsim.junit.engine;
+
+import dev.detsim.junit.extension.Requirements;
+import dev.detsim.runner.launch.GradleWorker;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.platform.engine.ConfigurationParameters;
+
+/** Reads {@code detsim.skip} by the rules for all options. Their parser cannot be used here, because it needs JDK 25. */
+public final class SkipOption {
+    static final String REASON = "detsim.skip is set";
+
+    private SkipOption() {
+    }
+
+    /** Returns whether simulations are to be skipped. An invalid value skips nothing, and fails the simulations. */
+    public static boolean isOn(ConfigurationParameters parameters) {
+        var given = Requirements.missing().isEmpty() ? DetsimEngine.parameters(parameters) : Map.<String, String>of();
+        return parameters.get("detsim.skip").filter(value -> !value.isBlank()).or(() -> find(given))
+                .or(() -> find(System.getenv())).filter(value -> value.strip().matches("(?i)true|yes|on|1"))
+                .isPresent();
+    }
+
+    private static Optional<String> find(Map<String, String> values) {
+        return values.entrySet().stream()
+                .filter(entry -> entry.getKey().replaceAll("[^A-Za-z0-9]", "").equalsIgnoreCase("detsimSkip"))
+                .sorted(Map.Entry.comparingByKey()).map(entry -> entry.getValue().replace("\0", ""))
+                .filter(value -> !value.isBlank()).findFirst();
+    }
+
+    /** Prints the number of skipped simulations, unless it is zero. */
+    public static void print(int skipped) {
+        if (skipped > 0) {
+            var line =
+                    "detsim: skipped %d simulation%s, because %s".formatted(skipped, skipped == 1 ? "" : "s", REASON);
+            System.err.println(line);
+            GradleWorker.show(line);
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package dev.detsim.junit.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.detsim.core.race.RaceRules;
+import dev.detsim.junit.host.ReplayMain;
+import dev.detsim.runner.option.KnobSource;
+import dev.detsim.runner.option.Knobs;
+import dev.detsim.runner.option.Settings;
+import dev.detsim.runner.session.SubjectRunner;
+import dev.detsim.runner.trial.Defaults;
+import dev.detsim.tests.junit.SeveralTests;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class FlakySearchRerunTest {
+    private static final Map<String, String> OPTIONS =
+            Map.of("detsim.hunt", "1m", "detsim.parallel", "1", "detsim.explain", "0");
+
+    /** The tests fail in the seeds 2, 3 and 4. */
+    @Test
+    void aRerunReachesTheFailingSeedsEvenIfItsTimeIsUp() throws Exception {
+        assertThat(failedIfTimeIsUpAfter(1)).isEmpty();
+        assertThat(failedIfTimeIsUpAfter(6)).containsExactly("early", "hanging", "late");
+        assertThat(failedIfTimeIsUpAfter(1)).containsExactly("early", "hanging", "late");
+    }
+
+    private static List<String> failedIfTimeIsUpAfter(int seeds) throws Exception {
+        var options = Knobs.read(new KnobSource(name -> Optional.ofNullable(OPTIONS.get(name)), Set.of(), Map.of()));
+        try (var runner = new SubjectRunner(ReplayMain.surroundings(), Settings.of(options))) {
+            return runner
+                    .run(new SeveralTests(), Defaults.ofPlainTest(100, 100, RaceRules.OFF),
+                            seen -> seen.seeds() >= seeds)
+                    .tests().entrySet().stream().filter(test -> test.getValue().outcome().isFailed())
+                    .map(Map.Entry::getKey).sorted().toList();
+        }
+    }
+}

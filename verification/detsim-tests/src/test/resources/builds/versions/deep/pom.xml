@@ -1,0 +1,10 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>com.example</groupId><artifactId>versions</artifactId><version>1.0</version></parent>
+  <artifactId>deep</artifactId>
+  <dependencies>
+    <dependency><groupId>dev.detsim</groupId><artifactId>detsim-junit</artifactId><version>@DETSIM@</version><scope>test</scope></dependency>
+    <dependency><groupId>com.example</groupId><artifactId>outer</artifactId><version>1.0</version><type>pom</type><scope>test</scope></dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,5 @@
+public class OldTest {
+    @org.junit.Test
+    public void runs() {
+    }
+}

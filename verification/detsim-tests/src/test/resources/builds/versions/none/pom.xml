@@ -1,0 +1,9 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>com.example</groupId><artifactId>versions</artifactId><version>1.0</version></parent>
+  <artifactId>none</artifactId>
+  <dependencies>
+    <dependency><groupId>dev.detsim</groupId><artifactId>detsim-junit</artifactId><version>@DETSIM@</version><scope>test</scope></dependency>
+  </dependencies>
+</project>

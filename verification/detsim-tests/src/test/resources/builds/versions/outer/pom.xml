@@ -1,0 +1,10 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>com.example</groupId><artifactId>versions</artifactId><version>1.0</version></parent>
+  <artifactId>outer</artifactId>
+  <packaging>pom</packaging>
+  <dependencies>
+    <dependency><groupId>com.example</groupId><artifactId>inner</artifactId><version>1.0</version><type>pom</type></dependency>
+  </dependencies>
+</project>

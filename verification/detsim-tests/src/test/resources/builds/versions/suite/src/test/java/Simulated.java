@@ -1,0 +1,5 @@
+class Simulated {
+    @dev.detsim.junit.Simulation(seeds = 1, races = "off")
+    void passes() {
+    }
+}
