@@ -32,13 +32,17 @@ final class ClassRun {
         var type = type(top);
         var selected = leaves(top).flatMap(this::selected).toList();
         var classes = suites.left();
-        var worlds = worlds(type, selected);
+        var failed = new FailedWorlds(suites, leaves(top).toList());
+        var earlier = failed.earlier(top);
+        earlier.forEach(tests -> run(suite(type, tests), failed,
+                suite -> FailedWorlds.only(selected, suites.run(suite, classes))));
+        var worlds = earlier.isEmpty() ? worlds(type, selected) : List.<SuiteClass>of();
         for (var next = 0; next < worlds.size(); next++) {
             var subjects = classes * (worlds.size() - next);
-            run(worlds.get(next), suite -> suites.run(suite, subjects));
+            run(worlds.get(next), failed, suite -> suites.run(suite, subjects));
         }
         for (var left = missed(selected); !left.isEmpty() && !isReal(); left = missed(selected)) {
-            run(suite(type, left), suite -> suites.runRest(suite, classes));
+            run(suite(type, left), failed, suite -> suites.runRest(suite, classes));
             if (missed(selected).equals(left)) {
                 return;
             }
@@ -57,9 +61,10 @@ final class ClassRun {
         return List.of(Set.copyOf(selected).equals(SuiteBody.tests(whole)) ? whole : suite(type, selected));
     }
 
-    private void run(SuiteClass suite, Function<SuiteClass, Verdicts> how) {
+    private void run(SuiteClass suite, FailedWorlds failed, Function<SuiteClass, Verdicts> how) {
         if (!isReal()) {
             var found = how.apply(suite);
+            failed.record(suite, found);
             verdicts = verdicts == null ? found : verdicts.and(found);
         }
     }
