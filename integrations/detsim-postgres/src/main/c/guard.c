@@ -57,7 +57,18 @@ REPLACES int connect(int socket, __CONST_SOCKADDR_ARG address, socklen_t length)
     return REAL(connect)(socket, address, length);
 }
 
-REPLACES FILE *popen(const char *command, const char *mode) {
+/* Other processes than backends run the commands in settings such as ssl_passphrase_command. They get an error, which the server logs. */
+void refuse_program(void) {
     if (backend_id) fail("running a program, as COPY with PROGRAM does, is not supported");
-    return REAL(popen)(command, mode);
+    errno = EACCES;
+}
+
+REPLACES FILE *popen(const char *command, const char *mode) {
+    (void)command, (void)mode;
+    return refuse_program(), NULL;
+}
+
+REPLACES int system(const char *command) {
+    (void)command;
+    return refuse_program(), -1;
 }

@@ -43,6 +43,7 @@ extern struct go now;
 void *postgres_symbol(const char *name);
 int64_t number_in_environment(const char *name);
 void require_own_directory(void);
+void refuse_program(void);
 
 /* channel.c */
 void open_channel(int client);

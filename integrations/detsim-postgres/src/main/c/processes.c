@@ -42,6 +42,7 @@ static void become_backend(int index, int client) {
 /* The process that the postmaster forks after an accept is the backend of that connection. */
 REPLACES pid_t fork(void) {
     require_own_directory();
+    if (backend_id) refuse_program();
     int client = accepted;
     accepted = -1;
     if (client < 0) return REAL(fork)();

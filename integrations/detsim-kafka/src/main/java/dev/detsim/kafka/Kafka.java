@@ -25,7 +25,8 @@ import java.util.stream.IntStream;
  * }</pre>
  *
  * <p>Each node is both a broker and a KRaft controller, and keeps its log on its simulated disk. A broker that exits by itself is started
- * again after a second. The brokers have a class path of their own, so the test can use any version of Kafka's clients.
+ * again after a second. The brokers have a class path of their own, so the test can choose its version of Kafka's clients. The brokers
+ * accept clients from version 2.1.
  *
  * <p>Topics are created on first use, with one partition. They have three replicas, or as many as there are brokers, and a majority must be
  * in sync. Kafka does not fsync records, so a power failure of all replicas can lose acknowledged ones.
