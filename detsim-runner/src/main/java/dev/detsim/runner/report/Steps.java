@@ -7,7 +7,6 @@ import dev.detsim.core.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -22,7 +21,6 @@ final class Steps {
     private static final int MOST_EVENTS = 24;
     private static final Pattern FRAME = Pattern.compile("(?:[\\w$]+\\.)*([\\w$]+\\.[\\w$<>]+)\\(([^()]*)\\)");
 
-    private static final Pattern CODE_OR_TAG = Pattern.compile("\\\\`|`[^`]*`|<");
     private final List<TraceEvent> events;
     private final List<String> steps = new ArrayList<>();
 
@@ -88,13 +86,7 @@ final class Steps {
 
     /** Keeps a backtick of the program from opening a code span. */
     private static String literal(String text) {
-        return text.replace("`", "\\`");
-    }
-
-    /** Keeps text outside of code spans from being taken for HTML. */
-    static String withoutHtml(String step) {
-        return CODE_OR_TAG.matcher(step)
-                .replaceAll(found -> Matcher.quoteReplacement(found.group().equals("<") ? "&lt;" : found.group()));
+        return text.replaceAll("(\\\\*)`", "$1$1\\\\`");
     }
 
     /** Whoever has one node only need not know of it. */
@@ -119,11 +111,12 @@ final class Steps {
                         %,d of %,d simulated runs failed. Each run tried a different interleaving, and a real machine can produce this one.
 
                         """
-                        .formatted(test.test(), numbered(failure.steps()), test.seeds().failed(), test.seeds().ran()));
+                        .formatted(Markdown.escape(test.test()), numbered(failure.steps()), test.seeds().failed(),
+                                test.seeds().ran()));
     }
 
     private static String numbered(List<String> steps) {
-        return IntStream.range(0, steps.size()).mapToObj(i -> "%d. %s".formatted(i + 1, withoutHtml(steps.get(i))))
+        return IntStream.range(0, steps.size()).mapToObj(i -> "%d. %s".formatted(i + 1, Markdown.escape(steps.get(i))))
                 .collect(Collectors.joining("\n"));
     }
 }
