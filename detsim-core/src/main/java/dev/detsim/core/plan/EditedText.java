@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +16,7 @@ public final class EditedText {
     /** Earlier versions wrote plans of nearly 100 MB for long runs. */
     private static final int MOST_MEGABYTES = 128;
     private static final int MOST_QUOTED = 500;
+    private static final int BUFFER_CHARS = 8192;
 
     private EditedText() {
     }
@@ -25,12 +28,25 @@ public final class EditedText {
      */
     public static String read(Path file) throws IOException {
         checkSize(file, Files.size(file));
-        byte[] bytes = Files.readAllBytes(file);
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        CharBuffer out = CharBuffer.allocate(bytes.length);
-        boolean isBroken = encoding(bytes).newDecoder().decode(in, out, true).isError();
-        String text = out.flip().toString();
-        int end = isBroken ? in.position() : text.indexOf('\0');
+        try {
+            return decode(Files.readAllBytes(file), file);
+        } catch (OutOfMemoryError e) {
+            throw tooLargeForHeap("[" + file + "]", Files.size(file), e);
+        }
+    }
+
+    /** Returns the error for a text of this size that has filled the heap. */
+    static IllegalArgumentException tooLargeForHeap(String name, long bytes, OutOfMemoryError cause) {
+        return new IllegalArgumentException(name + " has " + (bytes >> 20)
+                + " MB, which does not fit in this JVM's heap of "
+                + (Runtime.getRuntime().maxMemory() >> 20) + " MB. Raise the test JVM's -Xmx, or move the file away",
+                cause);
+    }
+
+    private static String decode(byte[] bytes, Path file) {
+        int broken = firstInvalidByte(bytes);
+        String text = broken >= 0 ? "" : new String(bytes, encoding(bytes));
+        int end = broken >= 0 ? broken : text.indexOf('\0');
         if (end >= 0) {
             throw new IllegalArgumentException("line " + line(bytes, end) + " of [" + file
                     + "] is not valid UTF-8: save the file as UTF-8");
@@ -51,6 +67,18 @@ public final class EditedText {
     public static String excerpt(String text) {
         return text.codePointCount(0, Math.min(text.length(), 2 * MOST_QUOTED + 1)) <= MOST_QUOTED ? text
                 : text.substring(0, text.offsetByCodePoints(0, MOST_QUOTED)) + "…";
+    }
+
+    /** Decodes piece by piece, because a buffer for all characters would take twice the size of the file. Returns -1 if all is valid. */
+    private static int firstInvalidByte(byte[] bytes) {
+        ByteBuffer in = ByteBuffer.wrap(bytes);
+        CharBuffer out = CharBuffer.allocate(BUFFER_CHARS);
+        CharsetDecoder decoder = encoding(bytes).newDecoder();
+        CoderResult result = decoder.decode(in, out, true);
+        while (result.isOverflow()) {
+            result = decoder.decode(in, out.clear(), true);
+        }
+        return result.isError() ? in.position() : -1;
     }
 
     private static Charset encoding(byte[] bytes) {

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -50,6 +51,8 @@ final class PlanReader {
     private final Listing<HoldUp> holdUps = new Listing<>("delays", "random or listed");
     private final Listing<Turn> turns = new Listing<>("schedule", "random, listed or calm");
     private final List<NodeSpeed> speeds = new ArrayList<>();
+    /** One copy of each name, which all turns of a thread share. */
+    private final Map<String, String> threadNames = new TreeMap<>();
     private boolean isCalm;
     private int variant;
     private Optional<Delays> often = Optional.empty();
@@ -86,19 +89,38 @@ final class PlanReader {
     }
 
     RunPlan read(String text) {
-        List<String> lines = text.lines().map(PlanReader::spaced).toList();
-        for (int i = 0; i < lines.size(); i++) {
+        try {
+            return readLines(text);
+        } catch (OutOfMemoryError e) {
+            // The message needs memory too.
+            turns.items.clear();
+            holdUps.items.clear();
+            faults.items.clear();
+            operations.items.clear();
+            throw EditedText.tooLargeForHeap(
+                    "the plan" + (plan.test().isEmpty() ? "" : " of [" + EditedText.excerpt(plan.test()) + "]"),
+                    text.length(), e);
+        }
+    }
+
+    /** Keeps no line, because the plan of a long run has millions. */
+    private RunPlan readLines(String text) {
+        Iterator<String> lines = text.lines().iterator();
+        boolean isEmpty = true;
+        for (int number = 1; lines.hasNext(); number++) {
+            String written = spaced(lines.next());
+            isEmpty &= isForPeople(written);
             try {
-                String line = withCurrentKeywords(lines.get(i));
-                sayOnce(line, i + 1);
+                String line = withCurrentKeywords(written);
+                sayOnce(line, number);
                 take(line);
             } catch (IllegalArgumentException e) {
                 // Without a cause, which would be printed whole.
-                throw new IllegalArgumentException("line " + (i + 1) + " of the plan ["
-                        + EditedText.excerpt(lines.get(i)) + "]: " + e.getMessage());
+                throw new IllegalArgumentException("line " + number + " of the plan ["
+                        + EditedText.excerpt(written) + "]: " + e.getMessage());
             }
         }
-        if (lines.stream().allMatch(PlanReader::isForPeople)) {
+        if (isEmpty) {
             throw new IllegalArgumentException("the plan is empty: expected at least one line, such as seed 0");
         }
         holdUps.items.sort(Comparator.comparingLong(HoldUp::point));
@@ -198,8 +220,9 @@ final class PlanReader {
         return m;
     }
 
-    private static Turn turn(Matcher m) {
-        return new Turn(m.group(1), Integer.parseInt(m.group(2)), Integer.parseInt(m.group(3)));
+    private Turn turn(Matcher m) {
+        return new Turn(threadNames.computeIfAbsent(m.group(1), name -> name), Integer.parseInt(m.group(2)),
+                Integer.parseInt(m.group(3)));
     }
 
     private static SwitchRates rates(Matcher m) {
