@@ -184,7 +184,7 @@ public class PropertyModes {
     }
 
     @Property
-    @Simulation(seeds = 40)
+    @Simulation(seeds = 7)
     void rejectsNearlyAll(@ForAll int number, Sim sim) {
         Assume.that(number == 123_456_789);
     }

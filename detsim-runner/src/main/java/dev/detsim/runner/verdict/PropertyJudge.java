@@ -82,8 +82,9 @@ public final class PropertyJudge {
     private boolean isClearlyExhausted() {
         double limit = (rules.maxDiscardRatio() + 1.0) / (rules.maxDiscardRatio() + 2.0);
         double expected = limit * tried.cardinality();
+        boolean hasTestedNothing = rejected == tried.cardinality() && rejected > rules.maxDiscardRatio() + 1L;
         return rules.order().filter(order -> order.first() == 0).isEmpty()
-                && rejected > expected + MARGIN * Math.sqrt(expected * (1 - limit));
+                && (hasTestedNothing || rejected > expected + MARGIN * Math.sqrt(expected * (1 - limit)));
     }
 
     private Optional<Throwable> coverageFailure(Consumer<String> warnings) {
