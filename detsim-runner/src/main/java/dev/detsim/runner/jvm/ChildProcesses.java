@@ -1,6 +1,7 @@
 package dev.detsim.runner.jvm;
 
 import dev.detsim.runner.launch.JvmArguments;
+import dev.detsim.runner.launch.NativeEncoding;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.StandardProtocolFamily;
@@ -71,9 +72,8 @@ public final class ChildProcesses implements SeedProcesses {
         var arguments = folder.resolve(ARGUMENTS);
         var socket = folder.resolve("line");
         var door = ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(socket));
-        Files.writeString(arguments,
-                JvmArguments.file(JvmCommand.arguments(here, conditions, ChildMain.class, socket.toString())),
-                StandardCharsets.UTF_8);
+        Files.write(arguments, NativeEncoding.encode(
+                JvmArguments.file(JvmCommand.arguments(here, conditions, ChildMain.class, socket.toString()))));
         var builder = new ProcessBuilder(here.java().toString(), "@" + arguments);
         builder.environment().keySet().removeAll(JvmArguments.VARIABLES);
         var process = builder.start();

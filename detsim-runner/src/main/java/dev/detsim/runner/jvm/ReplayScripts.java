@@ -1,6 +1,7 @@
 package dev.detsim.runner.jvm;
 
 import dev.detsim.runner.launch.JvmArguments;
+import dev.detsim.runner.launch.NativeEncoding;
 import dev.detsim.runner.sweep.FileNames;
 import dev.detsim.runner.sweep.Subject;
 import java.io.IOException;
@@ -86,8 +87,9 @@ public final class ReplayScripts implements Replays {
         var here = ThisJvm.of(test.type(), system);
         var options = script.resolveSibling(script.getFileName() + ".options");
         var order = script.resolveSibling(script.getFileName() + ".test");
-        write(options, "rw-------", JvmArguments.file(JvmCommand.replay(here, settings)));
-        write(order, "rw-------", JvmArguments.file(ReplayOrder.of(here, test).arguments(main)));
+        var arguments = JvmCommand.replay(here, settings);
+        write(options, "rw-------", JvmArguments.file(arguments));
+        write(order, "rw-------", JvmArguments.file(ReplayOrder.of(here, test, arguments).arguments(main)));
         write(script, "rwx------", SCRIPT.formatted(seed, oneLine(test.qualified()),
                 quoted(Path.of("").toAbsolutePath().toString()), String.join(" ", JvmArguments.VARIABLES), variables(),
                 quoted(here.java().toString()), quoted("@" + options), quoted("@" + order)));
@@ -103,7 +105,7 @@ public final class ReplayScripts implements Replays {
     private static void write(Path file, String permissions, String text) throws IOException {
         Files.deleteIfExists(file);
         Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions)));
-        Files.writeString(file, text);
+        Files.write(file, NativeEncoding.encode(text));
     }
 
     /** The folder around the classes that belongs to the build; for tests in a jar that of the project which runs them. */

@@ -4,7 +4,6 @@ import dev.detsim.agent.DetsimAgent;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,7 +50,8 @@ record ChildJvm(List<String> command) {
             command.add("-ea"); // Surefire enables assertions on the class loader, without an argument.
         }
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream().filter(JvmArguments::isInherited)
-                .filter(argument -> !OF_THIS_JDK.matcher(argument).matches()).forEach(command::add);
+                .filter(argument -> !OF_THIS_JDK.matcher(argument).matches()).map(Jacoco::withExclusions)
+                .forEach(command::add);
         command.addAll(JvmTuning.options(String.join(" ", command),
                 JvmTuning.isShort(name -> System.getProperty(name, ""))));
         if (!DetsimAgent.isOnCommandLine()) {
@@ -91,9 +91,8 @@ record ChildJvm(List<String> command) {
             throw new IllegalStateException("the build that started these tests has ended");
         }
         var arguments = Files.createTempFile("detsim", ".args");
-        // The launcher reads the file in the operating system's encoding. The child deletes it, unless it does not start.
-        Files.writeString(arguments, JvmArguments.file(command.subList(1, command.size())),
-                Charset.forName(System.getProperty("native.encoding")));
+        // The child deletes the file, unless it does not start.
+        Files.write(arguments, NativeEncoding.encode(JvmArguments.file(command.subList(1, command.size()))));
         var builder =
                 new ProcessBuilder(command.get(0), "@" + arguments, arguments.toString()).redirectErrorStream(true);
         builder.environment().keySet().removeAll(JvmArguments.VARIABLES);

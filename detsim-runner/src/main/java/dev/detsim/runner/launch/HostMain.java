@@ -22,16 +22,23 @@ final class HostMain {
     public static void main(String[] arguments) throws IOException, InterruptedException {
         var server = new HostServer(System.in, FramedStreams.writer(new FileOutputStream(FileDescriptor.out)));
         Files.delete(Path.of(arguments[0]));
+        var standardError = System.err;
         System.setIn(InputStream.nullInputStream());
         System.setOut(new PrintStream(new Relay(server, false), true, StandardCharsets.UTF_8));
         System.setErr(new PrintStream(new Relay(server, true), true, StandardCharsets.UTF_8));
         try {
             server.run();
-        } finally {
-            new Thread(() -> System.exit(0), "detsim-exit").start();
-            Thread.sleep(SHUTDOWN_TIMEOUT.toMillis());
-            Runtime.getRuntime().halt(0);
+        } catch (RuntimeException | Error e) {
+            standardError.println(e); // The parent quotes the last lines of this stream.
+            exit(1);
         }
+        exit(0);
+    }
+
+    private static void exit(int status) throws InterruptedException {
+        new Thread(() -> System.exit(status), "detsim-exit").start();
+        Thread.sleep(SHUTDOWN_TIMEOUT.toMillis());
+        Runtime.getRuntime().halt(status);
     }
 
     /** Sends output to the parent whenever it ends in an ASCII character, so that no character is split. */

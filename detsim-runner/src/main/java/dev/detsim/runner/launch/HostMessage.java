@@ -3,6 +3,7 @@ package dev.detsim.runner.launch;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.ObjectInputFilter;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.ObjectStreamException;
@@ -59,9 +60,15 @@ sealed interface HostMessage extends Serializable {
     /** Returns the next message; empty if the other side has closed the stream or died. */
     static Optional<HostMessage> readFrom(InputStream in) {
         try {
-            return Optional.of((HostMessage) new ObjectInputStream(in).readObject());
+            var objects = new ObjectInputStream(in);
+            // The project's jdk.serialFilter is meant for its own streams. Only detsim's other JVM writes to this one.
+            objects.setObjectInputFilter(read -> ObjectInputFilter.Status.ALLOWED);
+            return Optional.of((HostMessage) objects.readObject());
         } catch (ObjectStreamException | ClassNotFoundException e) {
-            throw new IllegalStateException("unreadable message from another JVM", e);
+            throw new IllegalStateException(
+                    "cannot read a message from detsim's other JVM [%s]: if the JVM has a jdk.serialFilterFactory, let it keep the filter that a stream sets for itself"
+                            .formatted(e),
+                    e);
         } catch (IOException closed) {
             return Optional.empty();
         }

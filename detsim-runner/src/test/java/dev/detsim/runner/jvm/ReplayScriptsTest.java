@@ -85,12 +85,13 @@ class ReplayScriptsTest {
 
     @Test
     void orderIsReadAsItWasWritten() {
-        var tests = Map.of("a.B$C", List.of("one", "two words"), "a.D", List.<String>of());
+        var tests = Map.of("a.B$C", List.of("one", "two words", "prüft\ud83d\ude00%u0041"), "a.D", List.<String>of());
         for (var isOrdinary : List.of(true, false)) {
             var order = new ReplayOrder(isOrdinary, tests, AssertionStatus.parse("on,-a..."),
-                    AssertionStatus.parse("off"), "/x=y:/z", List.of("a.B"));
+                    AssertionStatus.parse("off"), "/x=y:/z", List.of("a.B"), List.of("author=Müller"));
             var words = order.arguments(ReplayScriptsTest.class);
-            assertThat(words).startsWith(ReplayScriptsTest.class.getName());
+            assertThat(words).startsWith(ReplayScriptsTest.class.getName())
+                    .allMatch(word -> word.matches("\\p{ASCII}*"));
             assertThat(ReplayOrder.parse(words.subList(1, words.size()).toArray(String[]::new))).isEqualTo(order);
         }
     }
