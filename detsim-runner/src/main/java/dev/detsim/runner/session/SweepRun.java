@@ -24,7 +24,6 @@ import dev.detsim.runner.trial.PlannedRun;
 import dev.detsim.runner.trial.RunFiles;
 import dev.detsim.runner.trial.Trial;
 import dev.detsim.runner.verdict.Judge;
-import dev.detsim.runner.verdict.PropertyJudge;
 import dev.detsim.runner.verdict.TestOutcome;
 import dev.detsim.runner.verdict.Verdicts;
 import java.time.Instant;

@@ -16,7 +16,8 @@ class Java17Test {
                     "dev.detsim.junit.extension", "dev.detsim.runner.launch");
     /** The classes whose code for newer JDKs runs only after a check, or only inside a simulation. */
     private static final Set<String> GUARDED =
-            Set.of("Simulator", "RunResult", "StuckError", "TimeLimitError", "WorldExtension", "SampleHook");
+            Set.of("Simulator", "RunResult", "StuckError", "TimeLimitError", "WorldExtension", "SampleHook",
+                    "StatisticsHook", "CoverageCheck", "InputSurvey");
     private static final int JAVA_17 = 61;
 
     private static Stream<JavaClass> classes() {

@@ -1,4 +1,4 @@
-package dev.detsim.runner.verdict;
+package dev.detsim.runner.session;
 
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.InputOrder;
@@ -16,7 +16,7 @@ import org.opentest4j.AssertionFailedError;
  * Applies the {@link PropertyRules} to a sweep in which no seed has failed. Each try counts once, even if the sweep has more seeds than the
  * property has tries. A sweep with fewer seeds gets a warning where its tries cannot decide.
  */
-public final class PropertyJudge {
+final class PropertyJudge {
     /** Number of standard deviations by which the rejections of a partial sweep must exceed the limit to fail it. */
     private static final double MARGIN = 2;
 
@@ -27,12 +27,12 @@ public final class PropertyJudge {
     private int rejected;
 
     /** Creates a judge that has seen no seed. */
-    public PropertyJudge(PropertyRules rules) {
+    PropertyJudge(PropertyRules rules) {
         this.rules = rules;
     }
 
     /** Counts a seed of the sweep. */
-    public void add(RunResult run) {
+    void add(RunResult run) {
         int position = Math.floorMod(run.seed(), rules.tries());
         if (tried.get(position)) {
             return;
@@ -47,7 +47,7 @@ public final class PropertyJudge {
     }
 
     /** Returns the reason why the property fails; empty if it does not. Passes what the sweep has left untested to {@code warnings}. */
-    public Optional<Throwable> failure(Consumer<String> warnings) {
+    Optional<Throwable> failure(Consumer<String> warnings) {
         rules.order().flatMap(this::omitted).ifPresent(warnings);
         return discardFailure(warnings).or(() -> coverageFailure(warnings));
     }

@@ -1,4 +1,4 @@
-package dev.detsim.runner.verdict;
+package dev.detsim.runner.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
