@@ -22,8 +22,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("proof")
 class GradleBuildsTest {
     private static final Path MODULE = Path.of("").toAbsolutePath();
-    private static final Path REPOSITORY =
-            Path.of(System.getProperty("repository", "target/repository")).toAbsolutePath();
+    /** Whether {@code mvn -Pinstall} has just installed this build into Maven's own local repository. */
+    private static final boolean IS_INSTALLED = Boolean.getBoolean("installed");
+    private static final Path REPOSITORY = Path
+            .of(System.getProperty(IS_INSTALLED ? "localRepository" : "repository", "target/repository"))
+            .toAbsolutePath();
     private static final Pattern COMMAND = Pattern.compile("reproduce: (.*)");
     private static final Pattern HASH = Pattern.compile("Replay: .*(trace hash \\w{16})\\)");
 
@@ -36,6 +39,9 @@ class GradleBuildsTest {
     static void installDetsim(@TempDir Path copy) throws IOException {
         assumeTrue(System.getProperty("gradles") != null || Shell.isThere("gradle"),
                 () -> Shell.say("No Gradle was tried: none is on the path, and -Dgradles=… names none."));
+        if (IS_INSTALLED) {
+            return;
+        }
         assertThat(new Shell(MODULE.getParent().getParent())
                 .run("tar -c --exclude=target --exclude=.git . | tar -x -C '" + copy + "' && cd '" + copy + "'"
                         + " && mvn -B -Pinstall -Dmaven.javadoc.skip=true '-Dmaven.repo.local=" + REPOSITORY + "'"))

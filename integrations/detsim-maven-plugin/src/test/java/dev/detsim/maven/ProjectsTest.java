@@ -19,19 +19,25 @@ import org.junit.jupiter.api.io.TempDir;
 class ProjectsTest {
     private static final String GOAL = "dev.detsim:detsim-maven-plugin:";
     private static final Path MODULE = Path.of("").toAbsolutePath();
+    /** Whether {@code mvn -Pinstall} has just installed this build into Maven's own local repository. */
+    private static final boolean IS_INSTALLED = Boolean.getBoolean("installed");
     /** It keeps what Maven has loaded until the next clean build. */
-    private static final Path REPOSITORY = MODULE.resolve("target/repository");
+    private static final Path REPOSITORY =
+            IS_INSTALLED ? Path.of(System.getProperty("localRepository")) : MODULE.resolve("target/repository");
     @TempDir
     private static Path folder;
 
     /** In a copy: the modules of this build are in use while it runs. */
     @BeforeAll
     static void install() throws IOException, InterruptedException {
+        copy(MODULE.resolve("src/test/projects/shop"), folder.resolve("shop"));
+        if (IS_INSTALLED) {
+            return;
+        }
         copy(MODULE.getParent().getParent(), folder.resolve("detsim"));
         assertThat(
                 maven(folder.resolve("detsim"), "-Pinstall", "-Dmaven.javadoc.skip=true", "-Dmaven.source.skip=true"))
                 .contains("BUILD SUCCESS");
-        copy(MODULE.resolve("src/test/projects/shop"), folder.resolve("shop"));
     }
 
     private static void copy(Path from, Path to) throws IOException {
