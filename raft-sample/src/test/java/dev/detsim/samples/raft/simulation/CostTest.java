@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class CostTest {
     private static final Map<String, Long> EXPECTED =
-            Map.of("raft steps", 21_805L, "raft kilobytes", 29_658L, "echo steps", 21_154L, "echo kilobytes", 6_069L);
+            Map.of("raft steps", 22_279L, "raft kilobytes", 31_031L, "echo steps", 21_154L, "echo kilobytes", 6_069L);
 
     @Test
     void stepsAndAllocationStayWithinFivePercent() throws Exception {

@@ -75,8 +75,9 @@ final class SafetyProperties {
      */
     boolean leaderRules(RaftStatus leader) {
         takeEvents();
-        Long firstCommit = firstCommitByTerm.putIfAbsent(leader.term(), leader.commitIndex());
+        Long firstCommit = firstCommitByTerm.get(leader.term());
         if (firstCommit == null) {
+            firstCommitByTerm.put(leader.term(), leader.commitIndex());
             return votes.elect(leader.id(), leader.term(), leader.cluster());
         }
         return leader.commitIndex() == firstCommit || leader.log().termAt(leader.commitIndex()) == leader.term();

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -51,10 +52,10 @@ final class SimulatedCluster {
         cluster.startNodes();
         sim.always("persistent state", cluster.safety::persistentState);
         sim.always("election safety", cluster.safety::electionSafety);
-        sim.always("leader rules", () -> cluster.eachLeader(cluster.safety::leaderRules));
+        sim.always("leader rules", cluster.eachLeader(cluster.safety::leaderRules));
         sim.always("state machine safety", cluster.safety::stateMachineSafety);
         sim.always("one vote per term", cluster.safety::oneVotePerTerm);
-        sim.always("leader completeness", 16, () -> cluster.eachLeader(cluster.safety::leaderCompleteness));
+        sim.always("leader completeness", 16, cluster.eachLeader(cluster.safety::leaderCompleteness));
         sim.always("log matching", 64, cluster::logMatching);
         return cluster;
     }
@@ -118,13 +119,15 @@ final class SimulatedCluster {
         return Stream.of(servers).filter(Objects::nonNull).map(RaftServer::status);
     }
 
-    private boolean eachLeader(Predicate<RaftStatus> rule) {
-        for (RaftServer s : servers) {
-            if (s != null && s.status().role() == Role.LEADER && !rule.test(s.status())) {
-                return false;
+    private BooleanSupplier eachLeader(Predicate<RaftStatus> rule) {
+        return () -> {
+            for (RaftServer s : servers) {
+                if (s != null && s.status().role() == Role.LEADER && !rule.test(s.status())) {
+                    return false;
+                }
             }
-        }
-        return true;
+            return true;
+        };
     }
 
     private boolean logMatching() {
