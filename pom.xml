@@ -29,6 +29,11 @@
     <module>detsim-runner</module>
     <module>detsim-junit</module>
     <module>integrations/detsim-bom</module>
+    <module>integrations/junit-fallback/1</module>
+    <module>integrations/junit-fallback/2</module>
+    <module>integrations/junit-fallback/3</module>
+    <module>integrations/junit-fallback/4</module>
+    <module>integrations/junit-fallback/5</module>
     <module>raft-sample</module>
   </modules>
 

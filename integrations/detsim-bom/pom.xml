@@ -17,15 +17,6 @@
     </license>
   </licenses>
 
-  <!-- The other artifacts that only manage versions. Importing this POM does not import them. -->
-  <modules>
-    <module>../junit-fallback/1</module>
-    <module>../junit-fallback/2</module>
-    <module>../junit-fallback/3</module>
-    <module>../junit-fallback/4</module>
-    <module>../junit-fallback/5</module>
-  </modules>
-
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>dev.detsim</groupId><artifactId>detsim-hooks</artifactId><version>${project.version}</version></dependency>

@@ -23,8 +23,8 @@ class BuildCoverageTest {
 
     @Test
     void continuousIntegrationRunsBothCommands() {
-        assertThat(Repository.text(".ci/run").lines()).containsSubsequence("mvn -B verify",
-                "mvn -B -Pothers -DskipTests package");
+        assertThat(Repository.text(".ci/run").lines()).containsSubsequence("step mvn -B verify",
+                "step mvn -B -Pothers -DskipTests package");
     }
 
     @Test
