@@ -7,6 +7,10 @@ import java.util.Comparator;
  * The threads of one world whose monitor has become free, taken off the VM's list by this or another world. A thread
  * stays flagged until its own world takes it, so that what a world finds after a step is what its own steps have
  * flagged.
+ *
+ * <p>The VM releases a monitor first, and lists its successor afterwards. If the releasing thread is outside the world, the entry can
+ * therefore arrive at any later time, when the successor has long had the monitor and may be waiting for another one. Such a stale entry
+ * must not affect the schedule, so an entry counts only while its thread is the successor of the monitor that it waits for.
  */
 public final class Inbox {
     private static final Comparator<SimThread> BY_NUMBER = Comparator.comparingInt(t -> t.number);
@@ -23,20 +27,20 @@ public final class Inbox {
         count = count + 1;
     }
 
-    /** Whether nothing has arrived. */
-    public boolean isEmpty() {
-        return count == 0;
-    }
-
-    /** Whether a thread is there, or on the VM's list, which others may be taking. */
+    /** Returns whether {@link #deliver()} would wake a thread. */
     boolean hasArrived() {
-        if (VmList.isEmpty() && !VmList.isLocked()) {
-            return count != 0;
+        if (VmList.isEmpty() && !VmList.isLocked() && count == 0) {
+            return false;
         }
         VmList.lock();
         try {
             VmList.route();
-            return count != 0;
+            for (int i = 0; i < count; i++) {
+                if (MonitorOwner.isSuccessor(arrived[i].vehicle())) {
+                    return true;
+                }
+            }
+            return false;
         } finally {
             VmList.unlock();
         }
@@ -54,7 +58,9 @@ public final class Inbox {
         for (int i = 0; i < n; i++) {
             SimThread t = taken[i];
             taken[i] = null;
-            DetsimVirtualThreads.get().unblock(t.vehicle());
+            if (MonitorOwner.isSuccessor(t.vehicle())) {
+                DetsimVirtualThreads.get().unblock(t.vehicle());
+            }
         }
     }
 

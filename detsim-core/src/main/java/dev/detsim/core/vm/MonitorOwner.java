@@ -18,6 +18,10 @@ public final class MonitorOwner {
     private static final boolean IN_TABLE = DetsimVm.flag("UseObjectMonitorTable");
     private static final int INFLATED = 2;
     private static final long OWNER_OF_MONITOR = DetsimVm.fieldOffset("ObjectMonitor", "_owner");
+    /** {@code ObjectMonitor::_succ}, which follows {@code _recursions} and the two ends of the entry list. */
+    private static final long SUCCESSOR_OF_MONITOR =
+            DetsimVm.fieldOffset("ObjectMonitor", "_recursions") + 3 * Long.BYTES;
+    private static final long THREAD_ID = U.objectFieldOffset(Thread.class, "tid");
 
     private MonitorOwner() {
     }
@@ -50,6 +54,21 @@ public final class MonitorOwner {
     /** Whether the VM has put a virtual thread on the list of those that wait to enter a monitor. */
     static boolean isQueued(Thread thread) {
         return U.getLongVolatile(thread, WAITER_OF_THREAD) != 0;
+    }
+
+    /** Returns whether a virtual thread waits for a monitor whose last owner has chosen it to try next. */
+    static boolean isSuccessor(Thread thread) {
+        return isQueued(thread)
+                && U.getLongVolatile(null, monitorOf(thread) + SUCCESSOR_OF_MONITOR) == U.getLong(thread, THREAD_ID);
+    }
+
+    /** Fails unless {@link #isSuccessor} recognizes a thread that is on the VM's list, and has not run since. */
+    static void checkSuccessor(Thread listed) {
+        if (!isSuccessor(listed)) {
+            throw new IllegalStateException("the VM's ObjectMonitor does not keep its successor at offset ["
+                    + SUCCESSOR_OF_MONITOR
+                    + "], as JDK 25 does. Run the simulation on a JDK 25 such as Eclipse Temurin.");
+        }
     }
 
     /** Whether a thread waits for this monitor; false if its header does not tell. */

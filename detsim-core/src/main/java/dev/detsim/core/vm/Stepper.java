@@ -200,7 +200,7 @@ public final class Stepper {
     }
 
     private void deliver() {
-        if (turns.isAnyAtMonitor() || !inbox.isEmpty()) {
+        if (turns.isAnyAtMonitor()) {
             inbox.deliver();
         }
     }
@@ -332,7 +332,7 @@ public final class Stepper {
     /** Whether the loop would do nothing before its next choice: all that it does then, or that a step does at its end, is denied here. */
     private boolean mayChoose(SimThread t) {
         return turns.mayChoose(t.state) && !finished && external.isEmpty() && !t.dead && t.makesRoom()
-                && inbox.isEmpty() && !unwinder.isPending() && course.isCalm();
+                && !unwinder.isPending() && course.isCalm();
     }
 
     /** Whether the work of a device for a thread is over at once; one that is to end does not get that far. */

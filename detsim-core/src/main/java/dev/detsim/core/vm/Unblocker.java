@@ -72,6 +72,7 @@ public final class Unblocker {
             boolean wasEmpty = VmList.isEmpty();
             Thread last = listed();
             VmList.check(wasEmpty, last);
+            MonitorOwner.checkSuccessor(last);
             if (DetsimVirtualThreads.get().isLastListed(last)) {
                 return last;
             }
