@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.IntStream;
@@ -23,6 +24,9 @@ import org.junit.jupiter.api.Test;
 class ContendedLocksTest {
     private static final int WORLDS = 4;
     private static final int ROUNDS = 30;
+    /** The number of parallel runs, to be raised for a stress test. */
+    private static final int RUNS = Integer.getInteger("contended.runs", WORLDS * ROUNDS);
+    private static final int RUNS_PER_PROGRESS_LINE = 10_000;
 
     private final Object monitor = new Object();
     private final ReentrantLock lock = new ReentrantLock();
@@ -33,15 +37,25 @@ class ContendedLocksTest {
         for (long seed = 0; seed < ROUNDS; seed++) {
             alone.add(Worlds.run(RunOptions.of(seed), this::shortSections));
         }
+        var finished = new AtomicInteger();
         try (ExecutorService pool = Executors.newFixedThreadPool(WORLDS)) {
             List<Future<?>> sweeps = new ArrayList<>();
             for (int i = 0; i < WORLDS; i++) {
-                sweeps.add(pool.submit(() -> alone
-                        .forEach(r -> ForeignLockTest.assertSame(r,
-                                Worlds.run(RunOptions.of(r.seed()), this::shortSections)))));
+                sweeps.add(pool.submit(() -> repeat(alone, finished)));
             }
             for (Future<?> sweep : sweeps) {
                 sweep.get();
+            }
+        }
+    }
+
+    private void repeat(List<RunResult> alone, AtomicInteger finished) {
+        for (int i = 0; i < RUNS / WORLDS; i++) {
+            RunResult expected = alone.get(i % ROUNDS);
+            ForeignLockTest.assertSame(expected, Worlds.run(RunOptions.of(expected.seed()), this::shortSections));
+            int count = finished.incrementAndGet();
+            if (count % RUNS_PER_PROGRESS_LINE == 0) {
+                System.out.println(count + " of " + RUNS + " runs had the expected hash");
             }
         }
     }
