@@ -17,6 +17,7 @@ final class VmSymbols {
         if (DetsimVm.LIBRARY.toString().endsWith(".dll")) {
             return 0;
         }
+        boolean wasInterrupted = Thread.interrupted(); // An interrupt would close the channel.
         try (FileChannel file = FileChannel.open(DetsimVm.LIBRARY); Arena arena = Arena.ofConfined()) {
             SymbolTable symbols =
                     SymbolTable.of(file.map(FileChannel.MapMode.READ_ONLY, 0, file.size(), arena).asByteBuffer());
@@ -24,6 +25,10 @@ final class VmSymbols {
             return value == 0 ? 0 : DetsimVm.function(EXPORTED).address() - symbols.valueOf(EXPORTED) + value;
         } catch (IOException e) {
             throw new IllegalStateException("cannot read the symbols of libjvm", e);
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 }

@@ -5,12 +5,12 @@ import dev.detsim.fs.model.HostEntry;
 import dev.detsim.fs.model.HostTree;
 import java.io.File;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
+import java.io.InputStream;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
 import java.util.List;
@@ -56,13 +56,19 @@ public final class RealHostTree implements HostTree {
         }
     }
 
+    /** Uses a stream, because a channel would close if the calling thread is interrupted. */
     @Override
     public int read(String path, long position, byte[] to, int length) {
         DetsimMode.enterReal();
-        try (FileChannel file = FileChannel.open(Path.of(path), StandardOpenOption.READ)) {
-            return Math.max(0, file.read(ByteBuffer.wrap(to, 0, length), position));
-        } catch (IOException e) {
+        try (InputStream file = Files.newInputStream(Path.of(path))) {
+            return file.skip(position) < position ? 0 : file.readNBytes(to, 0, length);
+        } catch (AccessDeniedException e) {
             return -Errno.EACCES;
+        } catch (NoSuchFileException e) {
+            return -Errno.ENOENT;
+        } catch (IOException e) {
+            throw new IllegalStateException("cannot read the host's file [" + path + "] for a simulated disk: " + e
+                    + ". Expected a readable file that stays unchanged while the simulation runs", e);
         } finally {
             DetsimMode.exitReal();
         }

@@ -3,12 +3,11 @@ package dev.detsim.fs.jdk;
 import dev.detsim.fs.model.Disk;
 import dev.detsim.fs.model.RegularFile;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 
 /**
  * The files of a disk that were written in its world, for people to look at.
@@ -32,15 +31,12 @@ record WrittenFiles(Disk disk) {
 
     private static void copy(RegularFile file, Path to) throws IOException {
         Files.createDirectories(to.getParent());
-        try (FileChannel out = FileChannel.open(to, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING,
-                StandardOpenOption.WRITE)) {
+        try (OutputStream out = Files.newOutputStream(to)) {
             for (long at = 0; at < file.size();) {
                 ByteBuffer bytes = ByteBuffer.allocate(CHUNK);
                 file.read(at, bytes);
                 at += bytes.flip().remaining();
-                while (bytes.hasRemaining()) {
-                    out.write(bytes);
-                }
+                out.write(bytes.array(), 0, bytes.remaining());
             }
         }
     }
