@@ -24,6 +24,12 @@ final class DetsimLoaders {
         }
     }
 
+    /** Returns whether a simulated process has made a class loader or a {@code URLClassPath}. */
+    static boolean isMadeInWorld(Object loaderOrClassPath) {
+        return loaderOrClassPath instanceof ClassLoader loader ? loader.assertionLock instanceof OfProcess
+                : !DetsimAppenders.isShared(loaderOrClassPath);
+    }
+
     /** Whether the class is one that a process has made for itself. */
     static boolean isOfProcess(Class<?> type) {
         ClassLoader loader = type.getClassLoader();

@@ -84,7 +84,7 @@ final class BodyRewriter extends MethodVisitor {
         if (enter && row.mode() == Row.Mode.INIT) {
             super.visitLdcInsn(method.owner().replace('/', '.'));
             method.fit(row, row.mode().enter(), NAME).emit(mv);
-        } else if (enter && row.mode() == Row.Mode.SHARED) {
+        } else if (enter && (row.mode() == Row.Mode.SHARED || row.mode() == Row.Mode.LOADER)) {
             super.visitVarInsn(Opcodes.ALOAD, 0);
             method.fit(row, row.mode().enter(), RECEIVER).emit(mv);
         } else if (row.mode() == Row.Mode.INIT) {

@@ -178,6 +178,8 @@ public sealed interface Row {
         REAL("real", "DetsimMode.enterReal", "DetsimMode.exitReal"),
         /** The same, unless the receiver, which the first hook is given, was made in the world. */
         SHARED("shared", "DetsimLoggerHooks.enterShared", "DetsimMode.exitReal"),
+        /** The thread leaves real mode if the receiver, a class loader or its class path, was made in the world. */
+        LOADER("loader", "DetsimLoaderCall.enter", "DetsimLoaderCall.exit"),
         /** Nobody else in the world runs, unless the thread blocks. */
         STEP("step", "DetsimMode.enterStep", "DetsimMode.exitStep"),
         /** The thread initialises a class, whose name the first hook is given. */

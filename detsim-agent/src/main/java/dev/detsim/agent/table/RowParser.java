@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the table; {@code rewrites/README.md} describes its syntax. */
 final class RowParser {
     private static final String KINDS =
-            "set, call, inherit, field, own, after, entry, head, arg, result, exit, refuse, real, shared, step, init";
+            "set, call, inherit, field, own, after, entry, head, arg, result, exit, refuse, real, shared, loader, step, init";
     private static final String HOOK = "a hook [DetsimTimeHooks.nanoTime]";
 
     private final Map<String, List<Place>> sets = new HashMap<>();
@@ -74,6 +74,7 @@ final class RowParser {
             case "refuse" -> refusal(source, c);
             case "real" -> bracket(source, c, Row.Mode.REAL);
             case "shared" -> bracket(source, c, Row.Mode.SHARED);
+            case "loader" -> bracket(source, c, Row.Mode.LOADER);
             case "step" -> bracket(source, c, Row.Mode.STEP);
             case "init" -> bracket(source, c, Row.Mode.INIT);
             default -> throw new IllegalArgumentException("[" + c.kind() + "] is not a kind of rule; expected "

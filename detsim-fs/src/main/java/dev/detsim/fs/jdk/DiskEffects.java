@@ -69,7 +69,7 @@ final class DiskEffects {
     /** To be called before a look at a name, or at what it stands for: the disk to look at. */
     Disk look(String path, boolean follow) {
         Disk disk = disks.current();
-        if (disk.isChanged(path, follow)) {
+        if (disk.isChanged(path, follow) && !DetsimLoaderCall.isActive()) {
             point("look at", path);
         }
         return disk;

@@ -120,7 +120,8 @@ final class OpenFiles {
     /** The count, 0 at the end, or a negated errno; at the file's own position if {@code position} is -1. */
     int read(int fd, ByteBuffer to, long position) {
         OpenFile file = settled(fd);
-        if (file != null && file.inode() instanceof RegularFile read && !read.pristine()) {
+        if (file != null && file.inode() instanceof RegularFile read && !read.pristine()
+                && !DetsimLoaderCall.isActive()) {
             read.enter();
             try {
                 return readShared(fd, file, to, position);

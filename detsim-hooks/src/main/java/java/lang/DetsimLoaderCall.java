@@ -1,0 +1,70 @@
+package java.lang;
+
+import dev.detsim.hooks.Nullable;
+
+/**
+ * Lets a class loader of a simulated process read its node's disk when it is called in real mode. The JVM loads classes while it links,
+ * reflects or transforms, and real mode sees only the host's files.
+ *
+ * <p>The thread returns to its world for the call, but leaves no trace there, as in a class initializer: the caller may hold a lock of the
+ * whole JVM, and whether it makes the call can depend on the JVM's caches.
+ */
+public final class DetsimLoaderCall {
+    /** The initializer's name. One with a slash and a dot uses the process's own static fields of the JDK, such as its open jars. */
+    private static final String INITIALIZER = "java/lang/ClassLoader.loadClass";
+
+    private final @Nullable DetsimLoaderCall outer;
+    /** The nesting of real mode that this call has suspended. */
+    private final int realDepth;
+    /** The number of calls within this one that have not left real mode themselves. */
+    private int nested;
+
+    private DetsimLoaderCall(@Nullable DetsimLoaderCall outer, int realDepth) {
+        this.outer = outer;
+        this.realDepth = realDepth;
+    }
+
+    /** Begins a call of a class loader, or of the class path of one. */
+    public static void enter(Object receiver) {
+        DetsimCarrier carrier = DetsimMode.active == 0 ? null : DetsimCarrier.current();
+        if (carrier == null || carrier.current == null) {
+            return;
+        }
+        DetsimContinuation thread = carrier.current;
+        if (carrier.real > 0 && carrier.outer != null && DetsimLoaders.isMadeInWorld(receiver)) {
+            thread.loaderCall = new DetsimLoaderCall(thread.loaderCall, carrier.real);
+            while (carrier.real > 0) {
+                DetsimMode.exitReal();
+            }
+            DetsimHolderTable statics = DetsimHolderTable.current();
+            thread.world.enterInitializer(INITIALIZER);
+            statics.enter();
+        } else if (thread.loaderCall != null) {
+            thread.loaderCall.nested++;
+        }
+    }
+
+    /** Undoes {@link #enter}. */
+    public static void exit() {
+        DetsimContinuation thread = mounted();
+        DetsimLoaderCall call = thread == null ? null : thread.loaderCall;
+        if (thread != null && call != null && call.nested-- == 0) {
+            thread.loaderCall = call.outer;
+            thread.world.exitInitializer();
+            for (int i = 0; i < call.realDepth; i++) {
+                DetsimMode.enterReal();
+            }
+        }
+    }
+
+    /** Returns whether the calling thread is in such a call. Its reads have no scheduling points, and no faults. */
+    public static boolean isActive() {
+        DetsimContinuation thread = mounted();
+        return thread != null && thread.loaderCall != null;
+    }
+
+    private static @Nullable DetsimContinuation mounted() {
+        DetsimCarrier carrier = DetsimMode.active == 0 ? null : DetsimCarrier.current();
+        return carrier == null ? null : carrier.current;
+    }
+}
