@@ -19,7 +19,7 @@ final class DetsimForeignLocks {
     private static final long EXCLUSIVE_OWNER = U.objectFieldOffset(AbstractOwnableSynchronizer.class,
             "exclusiveOwnerThread");
     /** Locks whose state is 0 when they are free. */
-    private static final Class<?> LOCK = DetsimMembers.type("java.util.concurrent.locks.ReentrantLock$Sync");
+    static final Class<?> LOCK = DetsimMembers.type("java.util.concurrent.locks.ReentrantLock$Sync");
     private static final Class<?> READ_WRITE_LOCK =
             DetsimMembers.type("java.util.concurrent.locks.ReentrantReadWriteLock$Sync");
     /** The part of a read-write lock's state that counts writers. */
@@ -49,6 +49,9 @@ final class DetsimForeignLocks {
             return false;
         }
         DetsimContinuation me = carrier.current;
+        if (DetsimLockQueue.isLock(lock)) {
+            return DetsimLockHooks.awaitTurn(lock, me);
+        }
         Thread owner = (Thread) U.getReferenceVolatile(lock, EXCLUSIVE_OWNER);
         if (owner == null) {
             return isInTransit(lock, me);
@@ -115,12 +118,12 @@ final class DetsimForeignLocks {
                 || blocker instanceof AbstractQueuedSynchronizer.ConditionObject || TREE_BIN.isInstance(blocker);
     }
 
-    private static DetsimContinuation continuationOf(Thread thread) {
+    static DetsimContinuation continuationOf(Thread thread) {
         DetsimContinuation c = DetsimThreads.of(thread);
         return c != null ? c : DetsimVirtualThreads.get().continuationOf(thread);
     }
 
-    private static boolean isOf(DetsimWorld world, Thread thread) {
+    static boolean isOf(DetsimWorld world, Thread thread) {
         DetsimContinuation c = continuationOf(thread);
         return c != null && c.world == world;
     }
@@ -131,13 +134,12 @@ final class DetsimForeignLocks {
      * of its world.
      */
     private static boolean isInTransit(AbstractQueuedSynchronizer lock, DetsimContinuation me) {
-        boolean plain = LOCK.isInstance(lock);
-        if (!plain && !READ_WRITE_LOCK.isInstance(lock)) {
+        if (!READ_WRITE_LOCK.isInstance(lock)) {
             return false;
         }
         int state = U.getIntVolatile(lock, STATE);
         if (state != 0) {
-            return plain || (state & EXCLUSIVE) != 0;
+            return (state & EXCLUSIVE) != 0;
         }
         Thread first = lock.getFirstQueuedThread();
         return first == me.visible() || first != null && !isOf(me.world, first);
