@@ -79,11 +79,11 @@ final class WorldRun {
     }
 
     private static synchronized void begin(DetsimWorld begun) {
+        Unblocker.acquire(); // First, because it can fail.
         if (DetsimMode.active++ == 0) {
             SharedOutput.begin();
         }
         DetsimAccessPoints.plainWorlds += begun.hasPlainPoints ? 1 : 0;
-        Unblocker.acquire();
     }
 
     private static synchronized void end(DetsimWorld ended) {

@@ -1,6 +1,7 @@
 package dev.detsim.core.vm;
 
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /**
  * Holds the JVM's unblocker thread while worlds run. That thread lets virtual threads go on when their monitor becomes
@@ -18,6 +19,11 @@ public final class Unblocker {
     private static final int LONGEST = 10;
     /** Looks in vain with no world after which the thread is given back: about a tenth of a second. */
     private static final int LINGER = 10;
+    /** Maximum number of polls while the thread is captured. Their pauses add up to about a minute. */
+    private static final int MAX_POLLS = 150_000;
+    private static final String ADVICE = "a simulation needs working virtual threads. Make sure that no virtual threads"
+            + " outside simulations occupy all carriers, and try the JVM without other agents and with -Xshare:off";
+
     private static final Object GUARD = new Object();
     private static int worlds;
     private static boolean captured;
@@ -28,10 +34,10 @@ public final class Unblocker {
     /** A world begins; returns when the thread is ours. */
     public static void acquire() {
         synchronized (GUARD) {
-            worlds++;
             if (!captured) {
                 capture();
             }
+            worlds++;
         }
     }
 
@@ -90,13 +96,39 @@ public final class Unblocker {
         });
         synchronized (monitor) {
             thread.start();
-            // A thread that is still on its carrier has the carrier's state, which may be blocked by something else.
-            while (thread.getState() != Thread.State.BLOCKED || !MonitorOwner.isQueued(thread)) {
-                Thread.onSpinWait();
-            }
+            awaitQueued(thread);
             MonitorOwner.check(thread, monitor);
         }
         return thread;
+    }
+
+    /** Waits until a virtual thread has queued for a monitor, and fails if the thread ends instead. */
+    static void awaitQueued(Thread thread) {
+        // A thread that is still on its carrier has the carrier's state, which may be blocked by something else.
+        await(() -> !thread.isAlive() || thread.getState() == Thread.State.BLOCKED && MonitorOwner.isQueued(thread),
+                MAX_POLLS, "a new virtual thread to reach a monitor");
+        if (!thread.isAlive()) {
+            throw new IllegalStateException("virtual thread [" + thread.getName() + "] ended before it ran its task: "
+                    + ADVICE);
+        }
+    }
+
+    /** Polls a condition with growing pauses, and fails if it does not become true. */
+    static void await(BooleanSupplier condition, int maxPolls, String what) {
+        boolean wasInterrupted = false;
+        try {
+            for (int polls = 0; !condition.getAsBoolean(); polls++) {
+                if (polls == maxPolls) {
+                    throw new IllegalStateException("timed out waiting for [" + what + "]: " + ADVICE);
+                }
+                wasInterrupted |= Thread.interrupted(); // An interrupt would end each pause at once.
+                DetsimPatience.pause(polls);
+            }
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     private static boolean mayLeave() {
@@ -116,16 +148,12 @@ public final class Unblocker {
         private volatile boolean kept;
 
         void awaitHeld() {
-            while (!held) {
-                Thread.onSpinWait();
-            }
+            await(() -> held, MAX_POLLS, "the JVM to unblock a virtual thread");
         }
 
         void keepAt(Thread thread) {
             last = thread;
-            while (!kept) {
-                Thread.onSpinWait();
-            }
+            await(() -> kept, MAX_POLLS, "the JVM to unblock its remaining virtual threads");
         }
 
         /** Lets the unblocker go if it was not to be kept. */

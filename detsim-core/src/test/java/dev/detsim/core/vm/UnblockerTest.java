@@ -55,6 +55,22 @@ class UnblockerTest {
         }
     }
 
+    @Test
+    void aThreadThatEndsWithoutReachingItsMonitorIsReported() {
+        Thread ended = Thread.ofVirtual().name("broken").start(() -> {});
+        assertThatThrownBy(() -> Unblocker.awaitQueued(ended)).isInstanceOf(IllegalStateException.class)
+                .hasMessageStartingWith("virtual thread [broken] ended before it ran its task")
+                .hasMessageContaining("-Xshare:off");
+    }
+
+    @Test
+    void aWaitThatNeverEndsIsReportedAndKeepsTheInterrupt() {
+        Thread.currentThread().interrupt();
+        assertThatThrownBy(() -> Unblocker.await(() -> false, 10, "nothing"))
+                .hasMessageStartingWith("timed out waiting for [nothing]");
+        assertThat(Thread.interrupted()).isTrue();
+    }
+
     private static void requireRefusal(boolean wasEmpty, Thread listed) {
         assertThatThrownBy(() -> VmList.check(wasEmpty, listed)).isInstanceOf(IllegalStateException.class)
                 .hasMessage("this JVM does not keep its list of unblocked virtual threads where JDK 25 does."
