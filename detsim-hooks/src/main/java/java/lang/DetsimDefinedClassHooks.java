@@ -113,6 +113,11 @@ public final class DetsimDefinedClassHooks {
         return type;
     }
 
+    /** Replaces the generation of classes for a dynamic class data archive. */
+    public static Object[] noHolderClasses(String[] lines) {
+        return new Object[0];
+    }
+
     /** {@code RandomString.make} of Byte Buddy. */
     public static String member() {
         return MEMBER;

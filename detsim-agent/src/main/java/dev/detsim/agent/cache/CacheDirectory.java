@@ -66,7 +66,6 @@ public record CacheDirectory(Optional<Path> path) {
             Path fresh = createPrivate(shared.resolve("detsim." + System.nanoTime()));
             try {
                 UserPrincipal user = Files.getOwner(fresh);
-                // No regular expression: it would give classes a hash that the cache would mistake for one from the JDK's archive.
                 Path directory = shared.resolve("detsim-" + user.getName().replace('\\', '_'));
                 if (!Files.exists(directory, NOFOLLOW_LINKS)) {
                     fresh.toFile().renameTo(directory.toFile()); // fails only if another JVM was faster

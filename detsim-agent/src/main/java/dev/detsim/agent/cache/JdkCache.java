@@ -55,7 +55,7 @@ public final class JdkCache {
     }
 
     /**
-     * The identity hashes of the classes in the JDK's archive; empty if the JVM that made this cache had no archive.
+     * The identity hashes of the classes in the JDK's archive; empty if they could not be read.
      */
     public long[] hashes() {
         return hashes;

@@ -4,7 +4,6 @@ import dev.detsim.agent.jdk.JdkImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -37,15 +36,6 @@ public final class JdkClasses {
     static boolean hasArchive() {
         return Runtime.version().feature() < 27
                 && Files.exists(Path.of(System.getProperty("java.home"), "lib", "server", "classes.jsa"));
-    }
-
-    /** The names of those in the archive that the JDK comes with; at least one. */
-    static List<String> archived() throws IOException {
-        Path list = Path.of(System.getProperty("java.home"), "lib", "classlist");
-        try (Stream<String> lines = Files.exists(list) ? Files.lines(list) : Stream.of("java/lang/Object")) {
-            return lines.filter(line -> !line.startsWith("#") && !line.startsWith("@"))
-                    .map(line -> line.split(" ", 2)[0].replace('/', '.')).toList();
-        }
     }
 
     private static void visitModule(Path module, Visitor visitor) throws IOException {

@@ -114,7 +114,7 @@ public final class Startup {
         DetsimReflectionHooks.use(Substitutes.of(table, hooks));
         DetsimNatives.admitted = Natives.admitted();
         log.step("table of " + table.rows().size() + " rewrite rules");
-        Optional<JdkCache> found = known.result().filter(JdkCache::hasHashes).or(() -> ArchiveJvm.make(directory, jar));
+        Optional<JdkCache> found = known.result().filter(JdkCache::hasHashes);
         JdkCache cache = found.isPresent() ? found.get()
                 : directory.make(jar.digest(), relevance, rewriter, new JdkNeeds(table, jar.hooks()), log::step);
         DetsimArchive.use(cache.hashes());
@@ -144,6 +144,7 @@ public final class Startup {
         ClassHashes.settle(instrumentation);
         DetsimOldObjects.renewOptions();
         log.step("hashes of classes");
+        ArchiveBypass.install(instrumentation);
         instrumentation.addTransformer(rewriting, true);
         instrumentation.setNativeMethodPrefix(rewriting, NativeBodies.PREFIX);
         DetsimOldObjects.loadedClasses = instrumentation::getAllLoadedClasses;
