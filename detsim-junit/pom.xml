@@ -64,7 +64,7 @@
       <id>junit-fallback</id>
       <activation><property><name>maven.version</name></property></activation>
       <dependencies>
-        <dependency><groupId>dev.detsim</groupId><artifactId>detsim-junit-fallback-1</artifactId><version>${project.version}</version><type>pom</type></dependency>
+        <dependency><groupId>dev.detsim</groupId><artifactId>detsim-junit-fallback-1</artifactId><version>${project.version}</version><type>pom</type><scope>runtime</scope></dependency>
       </dependencies>
     </profile>
     <profile>
