@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The supervisor of a node's processes. It starts and ends one at a time, and restarts them according to the node's policy. */
 final class Supervisor {
+    private static final String SYSTEM_LOADER_FIELD =
+            Runtime.version().feature() < 26 ? "java/lang/ClassLoader.scl" : "java/lang/ClassLoader$Holder.scl";
+
     /** Exit statuses as a shell reports them: 128 plus the signal number. */
     private static final int KILLED = 137;
     private static final int TERMINATED = 143;
@@ -118,7 +121,7 @@ final class Supervisor {
         note(NodeEvent.STARTED, incarnations == 1 ? "starts" : "restarts (run " + incarnations + ")");
         if (program != null) {
             log.fold(Kind.PROCESS, program.fingerprint());
-            process.fields().write("java/lang/ClassLoader.scl", program); // its system class loader
+            process.fields().write(SYSTEM_LOADER_FIELD, program);
         }
         mainStatus = 0;
         loader = program;
