@@ -20,6 +20,7 @@
   <dependencies>
     <dependency><groupId>dev.detsim</groupId><artifactId>detsim-runner</artifactId></dependency>
     <!-- The project brings JUnit and jqwik. Any other scope would let detsim change their versions. -->
+    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-commons</artifactId><scope>provided</scope><optional>true</optional></dependency>
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-engine</artifactId><scope>provided</scope><optional>true</optional></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik-api</artifactId><version>${jqwik.version}</version><scope>provided</scope><optional>true</optional></dependency>
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>provided</scope><optional>true</optional></dependency>
