@@ -22,7 +22,8 @@ final class ArchiveBypass implements ClassFileTransformer {
      * also shows it the classes that the other transformers load.
      */
     static void install(Instrumentation instrumentation) {
-        for (String argument : VM.getRuntimeArguments()) {
+        String[] arguments = VM.getRuntimeArguments(); // Null if the JVM has no options.
+        for (String argument : arguments == null ? new String[0] : arguments) {
             if (argument.contains("SharedArchiveFile=") || argument.contains("AOTCache=")) {
                 instrumentation.addTransformer(new ArchiveBypass(), false);
                 return;
