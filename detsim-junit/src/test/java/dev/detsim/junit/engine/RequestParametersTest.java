@@ -48,7 +48,7 @@ class RequestParametersTest {
         System.setProperty(name, platform.options.remove(name));
         try {
             assertThat(platform.run(selectClass(Probes.Leaks.class)).getFirst().error())
-                    .containsPattern("reproduce: .* -D" + name + "=true");
+                    .containsPattern("reproduce: .* \"?-D" + name + "=true");
         } finally {
             System.clearProperty(name);
         }
