@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -17,6 +18,10 @@ import java.util.concurrent.Future;
 final class ProgramRuns {
     /** The first run of a library in a JVM rewrites its classes. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
+    /** Precedes the failure of a run in its result. */
+    static final String FAILED = "failed by ";
+    /** Precedes each thread that a run has left behind in its result. */
+    static final String LEFTOVER = "left behind ";
 
     private ProgramRuns() {
     }
@@ -33,7 +38,13 @@ final class ProgramRuns {
                 runs.add(() -> worlds == 0 ? new ProgramRun(name, s, result(name, s), "") : world(name, s));
             }
         }
-        Files.write(Path.of(args[0]), lines(runs, Math.max(1, worlds)));
+        try {
+            Files.write(Path.of(args[0]), lines(runs, Math.max(1, worlds)));
+        } catch (ExecutionException e) {
+            // A library may have replaced the handler of uncaught exceptions, and its threads would keep the JVM alive.
+            e.printStackTrace();
+            System.exit(1);
+        }
         System.exit(0); // On a plain JVM some programs leave threads behind.
     }
 
@@ -64,8 +75,8 @@ final class ProgramRuns {
             case Program program -> program.run(seed);
         }));
         run.failure().ifPresent(Throwable::printStackTrace);
-        run.failure().map(failure -> "failed by " + failure).ifPresent(results::add);
-        run.leftovers().forEach(thread -> results.add("left behind " + thread));
+        run.failure().map(failure -> FAILED + failure).ifPresent(results::add);
+        run.leftovers().forEach(thread -> results.add(LEFTOVER + thread));
         return new ProgramRun(name, seed, String.join(", ", results), Long.toHexString(run.hash()));
     }
 

@@ -54,14 +54,14 @@ class ProgramsTest {
         assertSameEverywhere(QUICK, 3);
     }
 
-    /** To save time, the programs share three JVMs and run two seeds each. */
+    /** To save time, the programs share two JVMs and run two seeds each. Only the long test compares them with a plain JVM. */
     @Test
-    void allOtherProgramsGiveTheResultsOfAPlainJvmAndReplay() throws Exception {
+    void allOtherProgramsPassAndReplay() throws Exception {
         List<String> others = programs().stream().filter(program -> !QUICK.contains(program)).toList();
-        List<List<ProgramRun>> runs = inAll(List.of(Jvm.plain(), Jvm.worlds(1), Jvm.worlds(2)), others, 2);
-        assertThat(runs.get(1)).hasSize(2 * others.size());
-        assertThat(runs.get(1).stream().map(ProgramRun::withoutHash)).as("a plain JVM").isEqualTo(runs.get(0));
-        assertThat(runs.get(2)).as("two worlds at once").isEqualTo(runs.get(1));
+        List<List<ProgramRun>> runs = inAll(List.of(Jvm.worlds(1), Jvm.worlds(2)), others, 2);
+        assertThat(runs.get(0)).hasSize(2 * others.size()).allSatisfy(run -> assertThat(run.result()).as(run.program())
+                .isNotBlank().doesNotContain(ProgramRuns.FAILED, ProgramRuns.LEFTOVER));
+        assertThat(runs.get(1)).as("two worlds at once").isEqualTo(runs.get(0));
     }
 
     private static void assertSameEverywhere(List<String> programs, int seeds) throws Exception {
