@@ -9,7 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FalsePassTest {
     private static final String GUIDE = "docs/getting-started/installation.md";
     private static final String FAILED = "BUILD FAILED";
+    private static final Pattern DAEMON_LOG = Pattern.compile("daemon-(\\d+)\\.out\\.log");
 
     @TempDir
     private Path directory;
@@ -87,6 +90,22 @@ class FalsePassTest {
                     .doesNotContain(UserProject.found("(ran \\d+ at)", first));
         } finally {
             project.run("./gradlew --stop");
+            awaitDaemons(directory.resolve("daemons"));
+        }
+    }
+
+    /**
+     * A daemon still writes to its registry after {@code --stop} has returned, which would race with the deletion of the directory.
+     * The timeout is for containers whose first process leaves zombies.
+     */
+    private static void awaitDaemons(Path registry) throws IOException {
+        if (!Files.isDirectory(registry)) {
+            return;
+        }
+        try (var files = Files.walk(registry)) {
+            files.map(file -> DAEMON_LOG.matcher(file.getFileName().toString())).filter(Matcher::matches)
+                    .flatMap(log -> ProcessHandle.of(Long.parseLong(log.group(1))).stream()).toList()
+                    .forEach(daemon -> daemon.onExit().completeOnTimeout(daemon, 30, TimeUnit.SECONDS).join());
         }
     }
 
