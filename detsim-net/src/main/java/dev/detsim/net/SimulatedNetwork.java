@@ -52,7 +52,7 @@ public final class SimulatedNetwork extends PickedTraffic implements NetworkDriv
 
     /** A network without faults for {@code context}'s world. */
     public SimulatedNetwork(DriverContext context) {
-        this(context, new Network(context::draws, new NetworkTrace(context), context.plan().settings().hasFormat4()));
+        this(context, new Network(context::draws, new NetworkTrace(context)));
     }
 
     private SimulatedNetwork(DriverContext context, Network network) {

@@ -34,14 +34,12 @@ public final class DrawnFaults implements Iterator<FaultEvent> {
     private final Quorum quorum;
     private final List<String> names;
     private final int targets;
-    private final boolean hasFormat3;
     private final List<FaultKind> kinds;
     private final List<FaultEvent> active = new ArrayList<>();
     private long time;
 
-    /** Faults for the nodes of these names, from a time on. Plans before format 3 keep the faults that their seeds had. */
-    public DrawnFaults(Draws draws, Faults wishes, List<String> names, long begin, boolean hasFormat3) {
-        this.hasFormat3 = hasFormat3;
+    /** Faults for the nodes of these names, from a time on. */
+    public DrawnFaults(Draws draws, Faults wishes, List<String> names, long begin) {
         this.draws = draws;
         this.wishes = wishes;
         this.names = names;
@@ -61,7 +59,7 @@ public final class DrawnFaults implements Iterator<FaultEvent> {
         if (all.size() > 1 && all.contains(FaultKind.POWER_OFF) && draws.chance(POWER_ALONE)) {
             return List.of(FaultKind.POWER_OFF);
         }
-        if (hasFormat3 && all.size() > 1 && all.contains(FaultKind.REORDERING) && draws.chance(LATE_ALONE)) {
+        if (all.size() > 1 && all.contains(FaultKind.REORDERING) && draws.chance(LATE_ALONE)) {
             return List.of(FaultKind.REORDERING);
         }
         Set<FaultKind> chosen = EnumSet.noneOf(FaultKind.class);
@@ -111,7 +109,7 @@ public final class DrawnFaults implements Iterator<FaultEvent> {
                     5 + draws.below(196));
             case LOSS, CORRUPTION -> new FaultEvent(kind, time, duration, List.of(), 1 + draws.below(30));
             case REORDERING -> new FaultEvent(kind, time, duration, List.of(),
-                    (hasFormat3 && kinds.size() == 1 ? 21 : 1) + draws.below(30));
+                    (kinds.size() == 1 ? 21 : 1) + draws.below(30));
             case DISK_STALL -> new FaultEvent(kind, time, duration, some(1), 0);
             case DISK_ERROR -> new FaultEvent(kind, time, duration, some(1), 10 + draws.below(91));
             case CLOCK_JUMP -> new FaultEvent(kind, time, duration, some(1), jump());

@@ -35,8 +35,6 @@ import org.jspecify.annotations.Nullable;
 /** Carries faults out, drawn or listed in the plan of the run: each strikes at its time or just before an effect, and ends at its time,
  * between two steps of the loop. */
 public final class Nemesis {
-    /** By how much a packet may be late that others overtake, before plan format 3. */
-    private static final Duration OVERTAKEN = Duration.ofMillis(50);
     /** Half of the overtaken packets are later than a quarter of the fault's duration, within these bounds in nanoseconds. */
     private static final long LEAST_LATE = 30_000_000;
     private static final long MOST_LATE = 300_000_000;
@@ -54,7 +52,6 @@ public final class Nemesis {
     private List<FaultEvent> placed = List.of();
     /** Null unless the faults are chosen from the seed. */
     private @Nullable StartUpGuard guard;
-    private boolean hasFormat3;
     private final SimNodes nodes;
     private final List<SimNode> targets;
     private final List<String> names;
@@ -75,11 +72,10 @@ public final class Nemesis {
     }
 
     private Iterator<FaultEvent> drawn(RunPlan run, Faults wishes, String stream) {
-        Faults allowed = hasFormat3 || wishes.kinds().size() < 2 ? wishes : wishes.without(FaultKind.SILENT_CONNECTION);
-        DrawnFaults drawn = new DrawnFaults(new Draws(run.key(), stream), scaled(allowed, run.settings().faultRate()),
-                names, clock.now(), hasFormat3);
+        DrawnFaults drawn = new DrawnFaults(new Draws(run.key(), stream), scaled(wishes, run.settings().faultRate()),
+                names, clock.now());
         drawn.impossible().ifPresent(kinds -> log.count(kinds, 1));
-        guard = hasFormat3 ? new StartUpGuard() : null;
+        guard = new StartUpGuard();
         return drawn;
     }
 
@@ -109,7 +105,6 @@ public final class Nemesis {
 
     /** The first fault will strike: one that the plan lists, or else one of the wishes, chosen by the named random stream. */
     public void start(RunPlan run, Faults wishes, String stream) {
-        hasFormat3 = run.settings().hasFormat3();
         plan = run.faults().map(this::listed).orElseGet(() -> drawn(run, wishes, stream));
         placed.forEach(e -> effects.before(e, () -> {
             drawn(e);
@@ -212,10 +207,8 @@ public final class Nemesis {
             case BRIDGE -> network.arrange(ordered(e), Partition.BRIDGE);
             case MAJORITIES_RING -> network.arrange(ordered(e), Partition.MAJORITIES_RING);
             case HOLD -> network.from(chosen(e).get(0)).hold();
-            case REORDERING -> hasFormat3
-                    ? network.reordering(e.strength() / 100.0,
-                            Duration.ofNanos(Math.clamp(e.duration() / 4, LEAST_LATE, MOST_LATE)), VERY_LATE)
-                    : network.reordering(e.strength() / 100.0, OVERTAKEN);
+            case REORDERING -> network.reordering(e.strength() / 100.0,
+                    Duration.ofNanos(Math.clamp(e.duration() / 4, LEAST_LATE, MOST_LATE)), VERY_LATE);
             case CORRUPTION -> network.corruption(e.strength() / 100.0);
             case DISK_STALL -> chosen(e).get(0).fail(DiskError.STALL, 1);
             case DISK_ERROR -> brokenDisk(chosen(e).get(0), e.strength() / 100.0);

@@ -150,7 +150,7 @@ class DrawnFaultsPropertiesTest {
     }
 
     private static DrawnFaults drawn(long seed, Faults wishes, int targets) {
-        return new DrawnFaults(new Draws(seed, "faults"), wishes, names(targets), 0, true);
+        return new DrawnFaults(new Draws(seed, "faults"), wishes, names(targets), 0);
     }
 
     private static List<String> names(int count) {

@@ -88,7 +88,7 @@ class PlanTextPropertiesTest {
     /** As the product draws them. */
     private static List<FaultEvent> faults(long seed, int count) {
         Faults all = Faults.swarm().quorum(0);
-        return Stream.generate(new DrawnFaults(new Draws(seed, "faults"), all, NODES, 0, true)::next).limit(count)
+        return Stream.generate(new DrawnFaults(new Draws(seed, "faults"), all, NODES, 0)::next).limit(count)
                 .map(PlanTextPropertiesTest::placed).toList();
     }
 

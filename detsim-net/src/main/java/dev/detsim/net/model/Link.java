@@ -87,7 +87,7 @@ public final class Link {
     private void send(long now, int length, Verdict verdict, LongConsumer arrival) {
         for (int i = verdict.copies(); i > 0; i--) {
             long travel = latency() + verdict.nanos();
-            if (local() && network.hasFormat4) {
+            if (local()) {
                 travel = Math.max(travel, line.lastArrival - now);
                 line.lastArrival = now + travel;
             }
@@ -232,7 +232,7 @@ public final class Link {
     }
 
     private Journey packet(long now, int length, boolean datagram, @Nullable Object message) {
-        int fragments = datagram && network.hasFormat4 ? Math.ceilDiv(length + UDP_HEADER, FRAGMENT) : 1;
+        int fragments = datagram ? Math.ceilDiv(length + UDP_HEADER, FRAGMENT) : 1;
         return new Journey(now, from, to, way.source, way.target, length, datagram, message, fragments);
     }
 

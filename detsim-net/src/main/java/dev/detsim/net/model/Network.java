@@ -25,7 +25,6 @@ public final class Network {
     // Looked up by both numbers, never iterated.
     private final Map<Long, Line> lines = new HashMap<>();
     private final boolean shortOfMemory;
-    final boolean hasFormat4;
     private long connections;
 
     /**
@@ -33,10 +32,8 @@ public final class Network {
      *
      * @param streams makes the stream of random numbers for a purpose
      * @param tap     watches everything
-     * @param hasFormat4 whether datagrams are fragmented, and keep their order within a host, as from plan format 4 on
      */
-    public Network(Function<String, Draws> streams, Tap tap, boolean hasFormat4) {
-        this.hasFormat4 = hasFormat4;
+    public Network(Function<String, Draws> streams, Tap tap) {
         this.streams = streams;
         this.tap = tap;
         rules = new LinkRules(tap::effective);

@@ -32,7 +32,7 @@ final class Lab implements Tap {
     long lost;
 
     Lab(long seed) {
-        network = new Network(purpose -> new Draws(seed, purpose), this, true);
+        network = new Network(purpose -> new Draws(seed, purpose), this);
     }
 
     HostStack host(int number) {

@@ -13,16 +13,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A large datagram is lost with any of its IP fragments, except under plans that were saved before that was simulated. */
+/** A large datagram is lost with any of its IP fragments. */
 @SuppressWarnings("AddressSelection") // a node has one address
 class FragmentsTest {
     /** With a loss of 5%, a datagram of 41 fragments arrives with a probability of 12%. */
     @ParameterizedTest
-    @CsvSource({"4, 1000, 170, 200", "4, 60000, 5, 50", "3, 60000, 170, 200"})
-    void ofTwoHundredDatagrams(int format, int bytes, int least, int most) {
+    @CsvSource({"1000, 170, 200", "60000, 5, 50"})
+    void ofTwoHundredDatagrams(int bytes, int least, int most) {
         var received = new AtomicInteger();
 
-        var run = Worlds.run(RunOptions.of(PlanText.parse("format " + format + "\ndelays none")),
+        var run = Worlds.run(RunOptions.of(PlanText.parse("format 5\ndelays none")),
                 sim -> send(sim, bytes, received));
 
         assertThat(run.failure()).isEmpty();

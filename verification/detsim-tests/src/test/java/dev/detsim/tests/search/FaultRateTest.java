@@ -19,7 +19,7 @@ class FaultRateTest {
     private static final Faults KILLS = Faults.swarm().only(FaultKind.KILL);
 
     private static long kills(String option) {
-        var run = Worlds.run(RunOptions.of(PlanText.parse("format 3\n" + option)), sim -> {
+        var run = Worlds.run(RunOptions.of(PlanText.parse("format 5\n" + option)), sim -> {
             sim.faults(KILLS, List.of(sim.node("n").main(() -> listen(() -> {})).start()));
             Thread.sleep(Duration.ofSeconds(500));
         });
@@ -41,9 +41,9 @@ class FaultRateTest {
         assertThat(kills("option faultrate 4") / usual).isBetween(3.0, 5.0);
     }
 
-    private static int starts(int format, long seed) {
+    private static int starts(long seed) {
         var starts = new AtomicInteger();
-        Worlds.run(RunOptions.of(PlanText.parse("format " + format + "\nseed " + seed)), sim -> {
+        Worlds.run(RunOptions.of(PlanText.parse("format 5\nseed " + seed)), sim -> {
             sim.faults(KILLS, List.of(sim.node("slow").main(() -> {
                 Thread.sleep(3000);
                 listen(starts::incrementAndGet);
@@ -57,8 +57,7 @@ class FaultRateTest {
     @Test
     void aNodeThatStartsSlowlyStillGetsToServe() {
         for (long seed = 0; seed < 10; seed++) {
-            assertThat(starts(3, seed)).isGreaterThanOrEqualTo(5);
-            assertThat(starts(2, seed)).isZero();
+            assertThat(starts(seed)).isGreaterThanOrEqualTo(5);
         }
     }
 }
