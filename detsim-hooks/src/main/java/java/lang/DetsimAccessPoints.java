@@ -81,7 +81,6 @@ public final class DetsimAccessPoints {
             plain(0);
             plainCall(null, 0);
             ownCall(null, 0);
-            DetsimCallPoints.plain(0);
             DetsimCallPoints.plainCall(null, 0);
             DetsimPlainHooks.adds(null, null, null, 0);
             DetsimPlainHooks.puts(null, 0, null, null, null);
@@ -133,8 +132,7 @@ public final class DetsimAccessPoints {
 
     /** Called before a call that already has its point, so that others may also run within the call. */
     public static void receiver(Object target, int site) {
-        if (plainWorlds != 0 && inPlainWorld(site) instanceof DetsimContinuation thread
-                && thread.world.hasFormat3Points) {
+        if (plainWorlds != 0 && inPlainWorld(site) instanceof DetsimContinuation thread) {
             thread.called = target;
         }
     }
@@ -143,7 +141,7 @@ public final class DetsimAccessPoints {
     static void entered(Object target) {
         DetsimContinuation thread = inPlainWorld(WITHIN_JDK);
         if (thread != null) {
-            thread.isInCalled = thread.called == target && thread.world.hasFormat3Points;
+            thread.isInCalled = thread.called == target;
         }
     }
 
@@ -182,7 +180,7 @@ public final class DetsimAccessPoints {
      */
     static void beforeInitializing(Class<?> type) {
         if (DetsimMode.active != 0 && Thread.currentCarrierThread() instanceof DetsimCarrier c && c.inside != null
-                && c.inside.hasFormat3Points && c.current != null && c.current.pins > 0) {
+                && c.current != null && c.current.pins > 0) {
             access(type.getName().hashCode());
         }
     }
@@ -222,6 +220,6 @@ public final class DetsimAccessPoints {
     }
 
     private static boolean isShared(Object target) {
-        return target != null && DetsimObjectKinds.isThreadSafe(target, DetsimWorld.current().hasCallPoints);
+        return target != null && DetsimObjectKinds.isThreadSafe(target);
     }
 }

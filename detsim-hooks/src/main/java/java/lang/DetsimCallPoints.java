@@ -6,7 +6,7 @@ import jdk.internal.vm.annotation.ForceInline;
 
 /**
  * Scheduling points before calls that reach JDK code, for the calls that {@link DetsimAccessPoints} does not cover. They use the same
- * budget of accesses, but only in worlds with {@link DetsimWorld#hasCallPoints}. A call on an object without shared state does not count.
+ * budget of accesses. A call on an object without shared state does not count.
  *
  * <p>
  * Hooks whose names begin with {@code own} or {@code plain} are for code whose plain memory has points in some worlds, and those that begin with {@code memory}
@@ -21,41 +21,11 @@ public final class DetsimCallPoints {
     private DetsimCallPoints() {
     }
 
-    /** Called before a call that is a point under every seed. */
-    @ForceInline
-    public static void shared(int site) {
-        if (DetsimMode.active != 0) {
-            countShared(site);
-        }
-    }
-
-    @DontInline
-    private static void countShared(int site) {
-        if (running() != null) {
-            DetsimAccessPoints.access(site);
-        }
-    }
-
     /** Called before a call on a thread-safe object that is usually made for each byte or element. */
     @ForceInline
     public static void frequent(int site) {
         if (DetsimMode.active != 0) {
             countFrequent(site);
-        }
-    }
-
-    /** Called before a call that accesses plain memory through its arguments, such as {@code System.arraycopy}. */
-    @ForceInline
-    public static void plain(int site) {
-        if (DetsimAccessPoints.plainWorlds != 0) {
-            countPlain(site);
-        }
-    }
-
-    @DontInline
-    private static void countPlain(int site) {
-        if (running() != null) {
-            DetsimAccessPoints.plain(site);
         }
     }
 
@@ -123,7 +93,7 @@ public final class DetsimCallPoints {
         }
     }
 
-    /** Counts a call on a thread-safe object. Returns the object's kind, or {@code NONE} if the calling thread has no such points. */
+    /** Counts a call on a thread-safe object. Returns the object's kind, or {@code NONE} outside a world. */
     @DontInline
     private static int count(Object target, int site) {
         DetsimContinuation thread = running();
@@ -146,10 +116,10 @@ public final class DetsimCallPoints {
         }
     }
 
-    /** Returns the calling thread if it is in a world that has these points, else null. */
+    /** Returns the calling thread if it is in a world, else null. */
     @ForceInline
     private static @Nullable DetsimContinuation running() {
-        return Thread.currentCarrierThread() instanceof DetsimCarrier c && c.inside != null && c.inside.hasCallPoints
+        return Thread.currentCarrierThread() instanceof DetsimCarrier c && c.inside != null
                 ? c.current : null;
     }
 }

@@ -71,7 +71,7 @@ public final class DetsimClassInitHooks {
     /** Head of {@code ObjectStreamClass.lookup}. Describing a class initializes it, but the JVM keeps the description for all worlds. */
     public static void describing(Class<?> type, boolean includesOthers) {
         DetsimWorld w = DetsimWorld.current();
-        if (DetsimClasses.on && w != null && w.hasFormat5 && type != null && type.getClassLoader() != null
+        if (DetsimClasses.on && w != null && type != null && type.getClassLoader() != null
                 && java.io.Serializable.class.isAssignableFrom(type) && !Enum.class.isAssignableFrom(type)
                 && !type.isArray()) {
             U.ensureClassInitialized(type);

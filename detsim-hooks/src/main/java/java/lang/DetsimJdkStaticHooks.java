@@ -77,12 +77,6 @@ public final class DetsimJdkStaticHooks {
         return read(real, field, DetsimProcess.INITIAL);
     }
 
-    /** The same for a field that all processes share in a plan of format 4 or earlier. */
-    public static Object initialSinceFormat5(Object real, String field) {
-        DetsimWorld w = DetsimWorld.current();
-        return w != null && w.hasFormat5 ? initial(real, field) : real;
-    }
-
     /** The same for a flag. */
     public static boolean initialFlag(boolean real, String field) {
         return DetsimMode.active == 0 ? real : (Boolean) read((Object) real, field, DetsimProcess.INITIAL);

@@ -33,7 +33,7 @@ public final class DetsimNetHooks {
     /** Returns whether the calling process has turned IPv6 off. Like the JDK, it reads the property at its first use of the network. */
     public static boolean isIPv4Only() {
         DetsimWorld w = DetsimWorld.current();
-        return w != null && w.hasFormat5 && Boolean.TRUE.equals(DetsimJdkStaticHooks.special(null, PREFERS_IPV4));
+        return w != null && Boolean.TRUE.equals(DetsimJdkStaticHooks.special(null, PREFERS_IPV4));
     }
 
     /** Returns the addresses that the calling process can use. */

@@ -45,7 +45,8 @@ public final class DetsimObjectKinds {
     private static final class Entry {
         final Class<?> type;
         final int kind;
-        final boolean isThreadSafeInFormat1;
+        /** Also true for the iterators and views of concurrent collections, whose kind does not show it. */
+        final boolean isConcurrentOrSynchronized;
         /** The offsets of the fields that may hold a thread-safe collection, or null if there are none. */
         final long @Nullable [] delegates;
 
@@ -53,7 +54,7 @@ public final class DetsimObjectKinds {
             this.type = type;
             this.kind = kind;
             this.delegates = delegates;
-            isThreadSafeInFormat1 = isThreadSafeInFormat1(type);
+            isConcurrentOrSynchronized = isConcurrentOrSynchronized(type);
         }
     }
 
@@ -65,10 +66,10 @@ public final class DetsimObjectKinds {
         return target == null ? NONE : kind(target, entry(target.getClass()), MAX_DEPTH);
     }
 
-    /** Returns whether a collection is thread-safe; without {@code hasCallPoints}, by the narrower rule of plan format 1. */
-    static boolean isThreadSafe(Object target, boolean hasCallPoints) {
+    /** Returns whether a collection is thread-safe. */
+    static boolean isThreadSafe(Object target) {
         Entry entry = entry(target.getClass());
-        return entry.isThreadSafeInFormat1 || hasCallPoints && kind(target, entry, MAX_DEPTH) == THREAD_SAFE;
+        return entry.isConcurrentOrSynchronized || kind(target, entry, MAX_DEPTH) == THREAD_SAFE;
     }
 
     private static int kind(Object target, Entry entry, int depth) {
@@ -150,7 +151,7 @@ public final class DetsimObjectKinds {
         return isCollection && !isPlainCollection;
     }
 
-    private static boolean isThreadSafeInFormat1(Class<?> type) {
+    private static boolean isConcurrentOrSynchronized(Class<?> type) {
         Class<?> ofJdk = type;
         while (ofJdk.getClassLoader() != null) {
             ofJdk = ofJdk.getSuperclass();

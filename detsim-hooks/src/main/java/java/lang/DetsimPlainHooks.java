@@ -24,8 +24,7 @@ public final class DetsimPlainHooks {
 
     /** {@code Matcher.replaceAll} has found a match, and is about to replace it. */
     public static void replaces(Object matcher, Object text, String replacement) {
-        if (DetsimAccessPoints.plainWorlds != 0 && DetsimWorld.current() instanceof DetsimWorld w
-                && w.hasFormat3Points) {
+        if (DetsimAccessPoints.plainWorlds != 0) {
             DetsimAccessPoints.within(matcher);
         }
     }

@@ -11,7 +11,7 @@ import jdk.internal.misc.Unsafe;
  */
 public final class DetsimPoolHooks {
     /** The parallelism that {@code CompletableFuture} gives a common pool without threads. */
-    public static final int LEAST_ASYNC_PARALLELISM = 2;
+    private static final int LEAST_ASYNC_PARALLELISM = 2;
     private static final Unsafe U = Unsafe.getUnsafe();
     private static final long PARALLELISM = U.objectFieldOffset(ForkJoinPool.class, "parallelism");
     private static final long QUEUES = U.objectFieldOffset(ForkJoinPool.class, "queues");

@@ -4,12 +4,9 @@ package java.lang;
 public abstract class DetsimWaits {
     /** Whether any wait ends for no reason. */
     final boolean mayEndEarly;
-    /** Whether {@code Condition.await} is among them. */
-    final boolean conditionsMayEndEarly;
 
-    protected DetsimWaits(boolean mayEndEarly, boolean includesConditions) {
+    protected DetsimWaits(boolean mayEndEarly) {
         this.mayEndEarly = mayEndEarly;
-        conditionsMayEndEarly = mayEndEarly && includesConditions;
     }
 
     /**

@@ -14,7 +14,7 @@ import org.objectweb.asm.tree.MethodNode;
  * both, and a thread that is killed there holds no monitor for which it has no handler yet.
  */
 public final class AccessPoints {
-    private static final String HOOKS = "java/lang/DetsimAccessPoints";
+    static final String HOOKS = "java/lang/DetsimAccessPoints";
     private static final String SHARED = "access";
     private final MethodNode method;
     private final ToIntFunction<FieldInsnNode> modifiers;

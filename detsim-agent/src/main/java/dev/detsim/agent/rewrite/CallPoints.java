@@ -11,8 +11,8 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
- * Inserts scheduling points before the calls of a method that reach JDK code, as {@link JdkCalls} says. The points have hooks of their
- * own, which do nothing while a plan of format 1 runs: such a plan counts only the points of {@link AccessPoints}.
+ * Inserts scheduling points before the calls of a method that reach JDK code, as {@link JdkCalls} says. It runs beside
+ * {@link AccessPoints}, which inserts the points of the most common calls without resolving them.
  */
 public final class CallPoints {
     private static final String HOOKS = "java/lang/DetsimCallPoints";
@@ -93,7 +93,8 @@ public final class CallPoints {
     private void insertBefore(MethodInsnNode call, Kind kind) {
         boolean isStatic = call.getOpcode() == Opcodes.INVOKESTATIC;
         if (kind == Kind.ALWAYS || kind == Kind.FREQUENT) {
-            before(call, kind == Kind.ALWAYS || scope == Scope.ALL_SEEDS ? "shared" : "frequent");
+            before(call,
+                    kind == Kind.ALWAYS || scope == Scope.ALL_SEEDS ? accessHook("access") : hook("frequent", "(I)V"));
         } else if (kind == Kind.OBJECT && !isStatic) {
             onReceiver(call, scope.call);
         } else if (kind == Kind.PLAIN && scope != Scope.NO_SEEDS) {
@@ -106,7 +107,7 @@ public final class CallPoints {
         if (!ignoresReceiver) {
             onReceiver(call, scope == Scope.ALL_SEEDS ? scope.call : "plainCall");
         } else if (!call.desc.startsWith("()")) {
-            before(call, scope == Scope.ALL_SEEDS ? "shared" : "plain");
+            before(call, accessHook(scope == Scope.ALL_SEEDS ? "access" : "plain"));
         }
     }
 
@@ -124,8 +125,12 @@ public final class CallPoints {
         code.underArguments(call, false, hook(hook, "(Ljava/lang/Object;I)V"), sites.next(call));
     }
 
-    private void before(MethodInsnNode call, String hook) {
-        code.before(call, new LdcInsnNode(sites.next(call)), hook(hook, "(I)V"));
+    private void before(MethodInsnNode call, MethodInsnNode hook) {
+        code.before(call, new LdcInsnNode(sites.next(call)), hook);
+    }
+
+    private static MethodInsnNode accessHook(String name) {
+        return new MethodInsnNode(Opcodes.INVOKESTATIC, AccessPoints.HOOKS, name, "(I)V", false);
     }
 
     private static MethodInsnNode hook(String name, String descriptor) {

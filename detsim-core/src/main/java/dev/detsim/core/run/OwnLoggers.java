@@ -1,7 +1,5 @@
 package dev.detsim.core.run;
 
-import dev.detsim.core.plan.PlanSettings;
-import dev.detsim.core.plan.PlanSettings.Option;
 import java.util.Arrays;
 import java.util.List;
 
@@ -27,21 +25,6 @@ public final class OwnLoggers {
             System.setProperty(PROPERTY, asked + (settled.isEmpty() ? ",-" + String.join(",-", PACKAGES)
                     : "," + String.join(",", settled)));
         }
-    }
-
-    /**
-     * Returns the settings of a simulation's plan as they were when the plan was written. Under format 1, all worlds shared SLF4J and
-     * Logback by default. The scheduling points in each node's own copy would shift the accesses that such a plan counts.
-     */
-    public static PlanSettings asWritten(PlanSettings plan, ClassLoader test) {
-        String asked = JvmOptions.valueOf(Option.SHARE, System.getProperties());
-        if (!plan.isFormat1() || plan.get(Option.SHARE).isPresent() || PACKAGES.stream().anyMatch(asked::contains)) {
-            return plan;
-        }
-        List<String> own = PACKAGES.stream().filter(name -> test.getResource(name.replace('.', '/')) != null
-                && !Rewritten.isShared(name.replace('.', '/'))).toList();
-        return own.isEmpty() ? plan
-                : plan.with(Option.SHARE, (asked.isEmpty() ? "" : asked + ",") + String.join(",", own));
     }
 
     /** Nested, so that it is linked only where the agent has defined the hooks. */

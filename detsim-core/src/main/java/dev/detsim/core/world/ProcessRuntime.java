@@ -65,9 +65,7 @@ final class ProcessRuntime extends DetsimRuntime {
         SimProcess process = processes.current();
         if (process.pool() == null) {
             int wanted = Integer.getInteger(PARALLELISM, Math.max(1, processors - 1));
-            // Before plan format 5, a pool without threads starts with the parallelism that CompletableFuture would give it.
-            int none = DetsimWorld.current().hasFormat5 ? 0 : DetsimPoolHooks.LEAST_ASYNC_PARALLELISM;
-            var pool = DetsimPoolHooks.configured(DetsimPoolHooks.newCommonPool(wanted > 0 ? wanted : none));
+            var pool = DetsimPoolHooks.configured(DetsimPoolHooks.newCommonPool(Math.max(0, wanted)));
             if (process.pool() == null) { // The constructor of a factory or handler may have let another thread run.
                 process.pool(pool);
             }

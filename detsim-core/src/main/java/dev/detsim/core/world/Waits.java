@@ -25,8 +25,8 @@ final class Waits extends DetsimWaits {
     private final EventLog events;
     private final WakeUps wakeUps;
 
-    Waits(Threads threads, Turns turns, EventLog events, WakeUps wakeUps, boolean includesConditions) {
-        super(wakeUps.any(), includesConditions);
+    Waits(Threads threads, Turns turns, EventLog events, WakeUps wakeUps) {
+        super(wakeUps.any());
         this.threads = threads;
         this.turns = turns;
         this.events = events;

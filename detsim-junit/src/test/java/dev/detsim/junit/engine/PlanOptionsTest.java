@@ -59,14 +59,6 @@ class PlanOptionsTest {
     }
 
     @Test
-    void aPlanThatWasWrittenInFormat1SharesItsLoggers() throws IOException {
-        assertThat(engine().run(NeedsOptions.class, "hasItsOwnLoggers")).as("without the plan").isEmpty();
-        Files.writeString(corpus.resolve("plan.txt"), "# hash 0123456789abcdef with detsim development\nseed 0\n");
-
-        assertThat(engine().run(NeedsOptions.class, "hasItsOwnLoggers")).get().asString().contains("shared loggers");
-    }
-
-    @Test
     void aPlanForAnotherAgentFailsWithTheRemedy() throws IOException {
         Files.writeString(corpus.resolve("plan.txt"), "format 2\noption points off\nseed 0\n");
 

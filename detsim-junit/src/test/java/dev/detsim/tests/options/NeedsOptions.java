@@ -2,7 +2,6 @@ package dev.detsim.tests.options;
 
 import dev.detsim.Sim;
 import dev.detsim.junit.Simulation;
-import org.slf4j.LoggerFactory;
 
 /** Simulations that fail only under an option that is not the default. */
 public final class NeedsOptions {
@@ -21,15 +20,6 @@ public final class NeedsOptions {
             throw new AssertionError("stale value");
         }
         writer.join();
-    }
-
-    /** Fails only if the nodes share Logback. */
-    @Simulation(seeds = 1, races = "off")
-    void hasItsOwnLoggers(Sim sim) throws Exception {
-        Object other = sim.node("other").main(() -> Thread.sleep(1_000)).start().call(LoggerFactory::getILoggerFactory);
-        if (other == LoggerFactory.getILoggerFactory()) {
-            throw new AssertionError("shared loggers");
-        }
     }
 
     /** Fails only if {@link Counter} is in {@code detsim.share}, and assertions are off. */

@@ -11,7 +11,6 @@ import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.plan.Sample;
 import dev.detsim.core.race.RaceRules;
 import dev.detsim.core.run.JvmOptions;
-import dev.detsim.core.run.OwnLoggers;
 import dev.detsim.runner.jvm.AssertionStatus;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings;
@@ -70,7 +69,7 @@ public record Planner(Subject subject, SimBody body, Defaults defaults, Instant 
 
     /** A saved plan decides everything but the watchdog. One in format 1 does not say whether reads can be stale. */
     private SweepPlan replay(Path file, Settings settings, RaceRules races) {
-        var plan = read(file, settings);
+        var plan = read(file);
         var options = RunOptions.of(plan);
         return plan(Seeds.of(List.of(options.seed())),
                 plan.settings().isFormat1() ? withStaleReads(options, races) : options,
@@ -100,14 +99,15 @@ public record Planner(Subject subject, SimBody body, Defaults defaults, Instant 
                 .with(Option.ASSERTIONS, AssertionStatus.of(subject.type().getClassLoader()).toString());
     }
 
-    private RunPlan read(Path file, Settings settings) {
+    private RunPlan read(Path file) {
         var text = PlanFile.given(file);
         if (text.isBlank()) {
             throw new IllegalArgumentException(
                     ("detsim.plan [%s] is empty: expected a plan. detsim.planTo writes one only if a seed fails, or if you run"
                             + " a single seed, as with detsim.seed=0").formatted(file));
         }
-        var plan = migrated(text, settings);
+        var plan = PlanText.parse(text);
+        JvmOptions.checkAgent(plan.settings(), System.getProperties());
         if (plan.test().isEmpty()) {
             return plan;
         }
@@ -117,14 +117,6 @@ public record Planner(Subject subject, SimBody body, Defaults defaults, Instant 
                             .formatted(file, EditedText.excerpt(plan.test()), subject.qualified()));
         }
         return plan.named(subject.qualified());
-    }
-
-    /** Parses a plan. One that an earlier release has written, as its hash shows, gets the defaults of that release. */
-    private RunPlan migrated(String text, Settings settings) {
-        var plan = PlanText.parse(text);
-        JvmOptions.checkAgent(plan.settings(), System.getProperties());
-        return PlanText.hash(text).isEmpty() || settings.plainTests().areSimulated() ? plan
-                : plan.with(OwnLoggers.asWritten(plan.settings(), subject.type().getClassLoader()));
     }
 
     /** A plain test sees the processor count that its build gives the JVM, as it would without detsim. */

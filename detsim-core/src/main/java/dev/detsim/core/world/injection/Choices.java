@@ -59,9 +59,6 @@ public final class Choices {
     public void enablePoints(DetsimWorld hooks) {
         hooks.hasPlainPoints = schedule.switches().plain();
         hooks.hasLibraryPoints = schedule.switches().libraries();
-        hooks.hasFormat3Points = plan.settings().hasFormat3();
-        hooks.hasFormat5 = plan.settings().hasFormat5();
-        hooks.hasCallPoints = !plan.settings().isFormat1();
     }
 
     public Schedule schedule() {

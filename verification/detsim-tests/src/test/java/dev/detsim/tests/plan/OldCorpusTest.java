@@ -2,7 +2,6 @@ package dev.detsim.tests.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
@@ -37,11 +36,5 @@ class OldCorpusTest {
     void reproducesItsFailure(String name) throws IOException {
         assertThat(failure(plan(name))).contains("overbooked");
         assertThat(failure(PlanText.parse(PlanText.of(plan(name))))).as("written again").contains("overbooked");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"sellsTheLastSeatOnce-3", "countsPlainSeats-1"})
-    void wouldMissItWithThePointsOfFormat2(String name) throws IOException {
-        assertThat(failure(plan(name).with(PlanSettings.DEFAULT))).isNotEqualTo(Optional.of("overbooked"));
     }
 }

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 
 /** {@code ConcurrentLinkedDeque} is not linearizable on a real JVM (JDK-8256833), so its polls are not atomic in a simulation either. */
 class DequeTest {
-    private static long failures(int format, SimBody body) {
-        return LongStream.range(0, 600).mapToObj(seed -> PlanText.parse("format " + format + "\nseed " + seed))
+    private static long failures(SimBody body) {
+        return LongStream.range(0, 600).mapToObj(seed -> PlanText.parse("format 5\nseed " + seed))
                 .filter(plan -> !Worlds.run(RunOptions.of(plan), body).passed()).count();
     }
 
@@ -33,7 +33,7 @@ class DequeTest {
 
     @Test
     void theAnomalyIsFoundThroughTheClassAndThroughItsInterface() {
-        assertThat(failures(3, _ -> {
+        assertThat(failures(_ -> {
             var deque = new ConcurrentLinkedDeque<String>();
             pollTheLast(deque, () -> deque.removeLast());
         })).isPositive();
@@ -41,13 +41,12 @@ class DequeTest {
             Deque<String> deque = new ConcurrentLinkedDeque<>();
             pollTheLast(deque, deque::pollLast);
         };
-        assertThat(failures(3, throughInterface)).isPositive();
-        assertThat(failures(2, throughInterface)).as("an older plan").isZero();
+        assertThat(failures(throughInterface)).isPositive();
     }
 
     @Test
     void aDequeWithALockHasNoAnomaly() {
-        assertThat(failures(3, _ -> {
+        assertThat(failures(_ -> {
             var deque = new LinkedBlockingDeque<String>();
             pollTheLast(deque, deque::pollLast);
         })).isZero();
@@ -56,7 +55,7 @@ class DequeTest {
     @Test
     void eachElementIsStillTakenOnceAsOnARealJvm() throws Exception {
         takeFromBothEnds();
-        assertThat(failures(3, _ -> takeFromBothEnds())).isZero();
+        assertThat(failures(_ -> takeFromBothEnds())).isZero();
     }
 
     private static void takeFromBothEnds() throws Exception {

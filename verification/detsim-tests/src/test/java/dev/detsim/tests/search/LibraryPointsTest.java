@@ -19,9 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Some seeds preempt threads at the plain memory of libraries. */
 class LibraryPointsTest {
-    private static long failures(Class<?> library, int format) {
+    private static long failures(Class<?> library) {
         return LongStream.range(0, 500)
-                .mapToObj(seed -> RunOptions.of(PlanText.parse("format " + format + "\nseed " + seed)))
+                .mapToObj(seed -> RunOptions.of(PlanText.parse("format 5\nseed " + seed)))
                 .map(options -> Worlds.run(options, _ -> {
                     var shared = (IntSupplier) library.getConstructor().newInstance();
                     Runnable use = () -> assertThat(shared.getAsInt()).isOne();
@@ -32,7 +32,7 @@ class LibraryPointsTest {
     }
 
     @Test
-    void aLazyInitializationInAJarIsFoundUnlessThePlanIsOlder(@TempDir Path directory) throws Exception {
+    void aLazyInitializationInAJarIsFound(@TempDir Path directory) throws Exception {
         var name = LazyLibrary.class.getName().replace('.', '/') + ".class";
         var jar = directory.resolve("library.jar");
         try (var out = new JarOutputStream(Files.newOutputStream(jar));
@@ -43,8 +43,7 @@ class LibraryPointsTest {
         try (var loader = new URLClassLoader(new URL[] {jar.toUri().toURL()}, ClassLoader.getPlatformClassLoader())) {
             var library = loader.loadClass(LazyLibrary.class.getName());
 
-            assertThat(failures(library, 3)).isPositive();
-            assertThat(failures(library, 2)).isZero();
+            assertThat(failures(library)).isPositive();
         }
     }
 }
