@@ -1,6 +1,10 @@
 package dev.detsim.core.plan;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
@@ -32,6 +36,14 @@ public final class EditedText {
             return decode(Files.readAllBytes(file), file);
         } catch (OutOfMemoryError e) {
             throw tooLargeForHeap("[" + file + "]", Files.size(file), e);
+        }
+    }
+
+    /** Opens a file for reading part of it. The reader keeps the mark, and replaces invalid bytes. */
+    public static Reader open(Path file) throws IOException {
+        try (InputStream mark = Files.newInputStream(file)) {
+            Charset encoding = encoding(mark.readNBytes(2));
+            return new BufferedReader(new InputStreamReader(Files.newInputStream(file), encoding));
         }
     }
 

@@ -39,7 +39,7 @@ final class PlanReader {
     /** What may be said once: of two such lines, one would not count. */
     private static final Pattern ONCE =
             Pattern.compile("(seed|test|date|processors|time-limit|disks|operations|faults|switches|delays|schedule"
-                    + "|format|option \\S+|speed \\S+|delay at \\d+)(?= |$)");
+                    + "|failure|format|option \\S+|speed \\S+|delay at \\d+)(?= |$)");
     private static final Pattern FORMERLY_RANDOM =
             Pattern.compile("^(processors|disks|operations|faults|switches|delays|schedule) drawn$");
     /** Those of all languages and editors, and byte-order marks, which files have within that were put together. */
@@ -90,7 +90,7 @@ final class PlanReader {
 
     RunPlan read(String text) {
         try {
-            return readLines(text);
+            return withHeadline(withOptions(readLines(text)), text);
         } catch (OutOfMemoryError e) {
             // The message needs memory too.
             turns.items.clear();
@@ -101,6 +101,21 @@ final class PlanReader {
                     "the plan" + (plan.test().isEmpty() ? "" : " of [" + EditedText.excerpt(plan.test()) + "]"),
                     text.length(), e);
         }
+    }
+
+    /** Format 1 does not record options. */
+    private static RunPlan withOptions(RunPlan read) {
+        return read.settings().isFormat1() ? read.with(read.settings().with(PlanSettings.Option.OTHERS, "inherited"))
+                : read;
+    }
+
+    /** A corpus plan without the line {@code failure} states its failure in a comment above its trace hash. */
+    private static RunPlan withHeadline(RunPlan read, String text) {
+        List<String> comments = text.lines().takeWhile(line -> isForPeople(line.strip()))
+                .filter(line -> line.startsWith("#")).toList();
+        return read.failure().isPresent() || PlanText.hash(String.join("\n", comments)).isEmpty() ? read
+                : read.stating(comments.stream().takeWhile(line -> PlanText.hash(line).isEmpty())
+                        .flatMap(line -> StatedFailure.inHeadline(line).stream()).findFirst());
     }
 
     /** Keeps no line, because the plan of a long run has millions. */
@@ -161,6 +176,7 @@ final class PlanReader {
                 // for people only
             }
             case "format", "option" -> plan = plan.with(plan.settings().read(line));
+            case "failure" -> plan = plan.stating(Optional.of(StatedFailure.parse(line)));
             case "seed" -> plan = plan.seeded(seed(line));
             case "test" -> plan = plan.named(match(line, Pattern.compile("test (.+)"), "test NAME").group(1));
             case "date" -> plan = plan.dated(date(line.replaceFirst("^date ?", "")));
@@ -186,7 +202,7 @@ final class PlanReader {
             case "schedule" -> schedule(line);
             case "turn" -> turns.add(turn(match(line, TURN, "turn NODE.RUN/THREAD 65ns POINTS")));
             default -> throw new IllegalArgumentException(
-                    "expected a line that starts with seed, test, date, processors, time-limit, disks, format, option,"
+                    "expected a line that starts with seed, test, failure, date, processors, time-limit, disks, format, option,"
                             + " operations, operation, faults, fault, switches, speed, delays, delay, schedule or turn");
         }
     }

@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The settings that shape a run and are not chosen from its seed. In a plan of format 2 or later, an option that is not listed has its default
- * value. A plan of format 1 was written without options, so it takes those that it does not list from the JVM that runs it.
+ * The settings that shape a run and are not chosen from its seed. An option that is not listed has its default value, unless the
+ * plan {@linkplain #inheritsOptions inherits its options}.
  *
  * @param format  the format of the plan, which also selects the set of scheduling points that the plan counts
  * @param options the options that differ from their defaults
@@ -44,7 +44,9 @@ public record PlanSettings(int format, Map<Option, String> options) {
         /** The shrunk input of a jqwik property, as a {@link Sample}. */
         SAMPLE(Sample.EXPECTED),
         /** The assignment of a jqwik property's fixed inputs to seeds, as an {@link InputOrder}. */
-        INPUTS(InputOrder.EXPECTED);
+        INPUTS(InputOrder.EXPECTED),
+        /** The plan does not record its options, so it takes those that it does not list from the JVM that runs it. */
+        OTHERS("inherited");
 
         private final String expected;
 
@@ -56,7 +58,7 @@ public record PlanSettings(int format, Map<Option, String> options) {
             return switch (this) {
                 case RACES -> RaceRules.parse(value).filter(rules -> rules.mode() == RaceRules.Mode.STALE).isPresent();
                 case MEMORY, SHARE -> !value.contains(" ");
-                case POINTS, STATICS, STRICT -> value.equals(expected);
+                case POINTS, STATICS, STRICT, OTHERS -> value.equals(expected);
                 case FAULTRATE -> isFaultRate(value);
                 case SAMPLE -> Sample.parse(value).isPresent();
                 case INPUTS -> InputOrder.parse(value).isPresent();
@@ -93,6 +95,11 @@ public record PlanSettings(int format, Map<Option, String> options) {
     /** Returns whether the plan has what format 5 has added: faster time in timed loops, and more of the JDK's behavior for each process. */
     public boolean hasFormat5() {
         return format >= 5;
+    }
+
+    /** Returns whether the options that are not listed come from the JVM that runs the plan. */
+    public boolean inheritsOptions() {
+        return options.containsKey(Option.OTHERS);
     }
 
     /** Returns the factor by which randomly chosen faults are more frequent than the test asks for. */

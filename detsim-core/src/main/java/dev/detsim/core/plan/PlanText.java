@@ -3,6 +3,7 @@ package dev.detsim.core.plan;
 import dev.detsim.Delays;
 import dev.detsim.DiskSpeed;
 import dev.detsim.FaultKind;
+import dev.detsim.RunResult;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.Locale;
@@ -21,6 +22,7 @@ import java.util.stream.Collectors;
  * option races stale
  * seed 42
  * test com.example.CacheTest.evicts
+ * failure java.lang.AssertionError in com.example.Cache.get: the entry was evicted
  * date 2028-02-29T23:59:50Z
  * processors 2
  * time-limit 600s
@@ -71,12 +73,19 @@ public final class PlanText {
     private PlanText() {
     }
 
+    /** Returns the text of the plan of a run, which states the run's failure if it has one. */
+    public static String of(RunPlan plan, RunResult run) {
+        return of(plan.stating(StatedFailure.of(run)), run.hash());
+    }
+
     /** The text of the plan of a run that had this hash. Its first line says that, and what ran it. */
     public static String of(RunPlan plan, long hash) {
         String version = PlanText.class.getPackage().getImplementationVersion();
+        String lines = of(plan);
         return "# trace hash " + HexFormat.of().toHexDigits(hash) + ", written by detsim "
                 + (version == null ? "development" : version)
-                + " on JDK " + System.getProperty("java.vm.version") + '\n' + of(plan);
+                + " on JDK " + System.getProperty("java.vm.version") + SavedPlan.CHECKSUM + SavedPlan.checksum(lines)
+                + '\n' + lines;
     }
 
     /** The hash of the run that a plan was written of; empty if its text does not say. */
@@ -90,6 +99,7 @@ public final class PlanText {
     public static String of(RunPlan plan) {
         StringBuilder text = new StringBuilder(plan.settings().text());
         text.append("seed ").append(plan.seed()).append(plan.test().isEmpty() ? "" : "\ntest " + plan.test())
+                .append(plan.failure().map(shown -> "\nfailure " + shown).orElse(""))
                 .append("\ndate ").append(plan.date()).append("\nprocessors ")
                 .append(plan.processors().map(Object::toString).orElse(RANDOM)).append("\ntime-limit ")
                 .append(seconds(plan.timeLimit().toNanos()))

@@ -22,18 +22,19 @@ import java.util.Optional;
  * @param date      when the world begins, by its own clock
  * @param processors how many processors each machine has, in place of what the seed draws
  * @param operations the names of the operations of the workload that run; all of them if there is no list
- * @param settings  the format of the plan, and the options that shape the run
+ * @param settings  the options that shape the run
+ * @param failure   the failure that the plan has shown; it has no effect on the run
  */
 public record RunPlan(long seed, String test, Duration timeLimit, Optional<List<FaultEvent>> faults, ThreadPlan threads,
         Optional<DiskSpeed> disks, Instant date, Optional<Integer> processors,
-        Optional<List<String>> operations, PlanSettings settings) {
+        Optional<List<String>> operations, PlanSettings settings, Optional<StatedFailure> failure) {
     /** How many processors a machine has where nothing says another number. */
     public static final int USUAL_PROCESSORS = 4;
 
     /** All is drawn from the seed, but for the date: 1 January 2025. Ten minutes of virtual time. */
     public static RunPlan of(long seed) {
         return new RunPlan(seed, "", Duration.ofMinutes(10), Optional.empty(), ThreadPlan.DRAWN, Optional.empty(),
-                StartDate.DEFAULT, Optional.empty(), Optional.empty(), PlanSettings.DEFAULT);
+                StartDate.DEFAULT, Optional.empty(), Optional.empty(), PlanSettings.DEFAULT, Optional.empty());
     }
 
     /** Returns the name of the operation that stands for an episode. */
@@ -43,17 +44,26 @@ public record RunPlan(long seed, String test, Duration timeLimit, Optional<List<
 
     /** The same with another seed. */
     public RunPlan seeded(long seed) {
-        return new RunPlan(seed, test, timeLimit, faults, threads, disks, date, processors, operations, settings);
+        return new RunPlan(seed, test, timeLimit, faults, threads, disks, date, processors, operations, settings,
+                failure);
     }
 
     /** The same for another test. */
     public RunPlan named(String test) {
-        return new RunPlan(seed, test, timeLimit, faults, threads, disks, date, processors, operations, settings);
+        return new RunPlan(seed, test, timeLimit, faults, threads, disks, date, processors, operations, settings,
+                failure);
     }
 
     /** Returns a copy with other settings. */
     public RunPlan with(PlanSettings others) {
-        return new RunPlan(seed, test, timeLimit, faults, threads, disks, date, processors, operations, others);
+        return new RunPlan(seed, test, timeLimit, faults, threads, disks, date, processors, operations, others,
+                failure);
+    }
+
+    /** Returns a copy that states this failure, or none. */
+    public RunPlan stating(Optional<StatedFailure> shown) {
+        return new RunPlan(seed, test, timeLimit, faults, threads, disks, date, processors, operations, settings,
+                shown);
     }
 
     /** What all is drawn from: seed and test. */
@@ -63,45 +73,49 @@ public record RunPlan(long seed, String test, Duration timeLimit, Optional<List<
 
     /** The same with another limit of virtual time. */
     public RunPlan limited(Duration timeLimit) {
-        return new RunPlan(seed, test, timeLimit, faults, threads, disks, date, processors, operations, settings);
+        return new RunPlan(seed, test, timeLimit, faults, threads, disks, date, processors, operations, settings,
+                failure);
     }
 
     /** The same with these faults only. */
     public RunPlan struck(List<FaultEvent> faults) {
         return new RunPlan(seed, test, timeLimit, Optional.of(faults), threads, disks, date, processors, operations,
-                settings);
+                settings, failure);
     }
 
     /** The same with threads that run as this says. */
     public RunPlan scheduled(ThreadPlan threads) {
-        return new RunPlan(seed, test, timeLimit, faults, threads, disks, date, processors, operations, settings);
+        return new RunPlan(seed, test, timeLimit, faults, threads, disks, date, processors, operations, settings,
+                failure);
     }
 
     /** The same with disks of this speed. */
     public RunPlan on(DiskSpeed speed) {
         return new RunPlan(seed, test, timeLimit, faults, threads, Optional.of(speed), date, processors, operations,
-                settings);
+                settings, failure);
     }
 
     /** The same with these operations of the workload alone. */
     public RunPlan doing(List<String> names) {
         return new RunPlan(seed, test, timeLimit, faults, threads, disks, date, processors, Optional.of(names),
-                settings);
+                settings, failure);
     }
 
     /** The same in a world that begins at this date, between 1970 and 2200. */
     public RunPlan dated(Instant begin) {
-        return new RunPlan(seed, test, timeLimit, faults, threads, disks, begin, processors, operations, settings);
+        return new RunPlan(seed, test, timeLimit, faults, threads, disks, begin, processors, operations, settings,
+                failure);
     }
 
     /** The same on machines with as many processors as the seed draws. */
     RunPlan onAnyProcessors() {
-        return new RunPlan(seed, test, timeLimit, faults, threads, disks, date, Optional.empty(), operations, settings);
+        return new RunPlan(seed, test, timeLimit, faults, threads, disks, date, Optional.empty(), operations, settings,
+                failure);
     }
 
     /** The same on machines with so many processors. */
     public RunPlan onProcessors(int number) {
         return new RunPlan(seed, test, timeLimit, faults, threads, disks, date, Optional.of(number), operations,
-                settings);
+                settings, failure);
     }
 }

@@ -73,7 +73,7 @@ public final class JvmOptions {
     }
 
     private static boolean differs(PlanSettings plan, Option option, String here) {
-        return !plan.get(option).orElse(plan.isFormat1() ? here : "").equals(here);
+        return !plan.get(option).orElse(plan.inheritsOptions() ? here : "").equals(here);
     }
 
     /** Returns the value of an option in these system properties, without white space; empty if it is not set. */

@@ -7,6 +7,7 @@ import dev.detsim.SimBody;
 import dev.detsim.StuckError;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.vm.Unblocker;
 import dev.detsim.core.world.World;
 import dev.detsim.core.world.diagnostics.Outcome;
@@ -99,7 +100,7 @@ final class WorldRun {
         Stuck stuck = awaitEnd() ? null : stuck();
         boolean ended = stuck == null || stop(stuck.error);
         Outcome.End end = world.outcome.state();
-        options.planFile().ifPresent(file -> write(file, PlanText.of(world.choices.asRun(), end.hash())));
+        Optional<RunPlan> asRun = options.planFile().map(_ -> world.choices.asRun());
         if (world.drivers.disks() != null) {
             options.disksTo().ifPresent(directory -> world.drivers.disks().writeTo(Path.of(directory)));
         }
@@ -115,6 +116,7 @@ final class WorldRun {
         RunResult whole = new RunResult(options.seed(), Optional.ofNullable(failure), end.steps(), end.nanos(),
                 end.hash(), world.recording(), new TreeMap<>(end.counters()), leftovers, world.races.found(),
                 world.tests.verdicts(failure), missingServers(failure));
+        asRun.ifPresent(plan -> write(options.planFile().orElseThrow(), PlanText.of(plan, whole)));
         return world.outcome.momentOf(failure).map(whole::until).orElse(whole);
     }
 

@@ -18,11 +18,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The lines {@code format} and {@code option} of a plan. */
 class PlanSettingsTest {
     @Test
-    void aPlanWithoutAFormatHasTheFirstAndKeepsIt() {
+    void aPlanWithoutAFormatInheritsItsOptionsAlsoWhenWrittenAgain() {
         RunPlan old = PlanText.parse("seed 3");
 
-        assertThat(old.settings().isFormat1()).isTrue();
-        assertThat(PlanText.of(old)).startsWith("seed 3\n");
+        assertThat(old.settings().inheritsOptions()).isTrue();
+        assertThat(PlanText.parse(PlanText.of(old))).isEqualTo(old);
+        assertThat(PlanText.parse("format 2\nseed 3").settings().inheritsOptions()).isFalse();
         assertThat(PlanText.of(RunPlan.of(3))).startsWith("format 5\nseed 3\n");
     }
 

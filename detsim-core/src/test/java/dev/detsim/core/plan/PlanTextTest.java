@@ -9,7 +9,6 @@ import dev.detsim.FaultKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PlanTextTest {
-    private static final PlanSettings FORMAT_1 = new PlanSettings(1, Map.of());
+    private static final PlanSettings FORMAT_1 = PlanText.parse("format 1").settings();
     private static final RunPlan PLAN = RunPlan.of(-7).named("a test").limited(Duration.ofMillis(1_500)).struck(
             List.of(new FaultEvent(FaultKind.KILL, 1_250_000_000, 600_000_000, List.of("n1", "n3"), 0).before(3),
                     new FaultEvent(FaultKind.KILL, 0, 1, List.of("n2"), 0)
@@ -145,7 +144,7 @@ class PlanTextTest {
             hold-ups listed;delays none           | line 1 already sets [delays]: expected only one such line; remove one
             time-limit 20000000000s               | expected a time of at most 9223372036s
             time-limit 0.0s                       | expected a time limit greater than 0, such as time-limit 600s
-            sead 3                                | expected a line that starts with seed, test, date, processors, time-limit, disks, format, option, operations, operation, faults, fault, switches, speed, delays, delay, schedule or turn
+            sead 3                                | expected a line that starts with seed, test, failure, date, processors, time-limit, disks, format, option, operations, operation, faults, fault, switches, speed, delays, delay, schedule or turn
             date today                            | expected a date from 1970 to 2199, such as 2028-02-29, or a date and time
             processors 0                          | expected processors random, or processors 4
             date 2027-02-29                       | expected a date from 1970 to 2199

@@ -56,7 +56,7 @@ class CorpusTest {
         assertThat(bench.err()).contains("saved the plan of this failure to " + kept + ". Commit the file");
         assertThat(kept).content().startsWith("# org.opentest4j.AssertionFailedError: seed below seven").contains(
                 "\nseed 7\n",
-                "\ntest " + TEST + "\n");
+                "\ntest " + TEST + "\nfailure org.opentest4j.AssertionFailedError in " + TEST + ": seed below seven");
         bench.worlds.runs.clear();
         assertThat(run()).get().asString().startsWith("seed 7 failed").contains("-Ddetsim.plan=" + kept);
         assertThat(bench.seeds()).containsOnly(7L);

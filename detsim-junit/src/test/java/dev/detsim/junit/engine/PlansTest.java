@@ -62,13 +62,6 @@ class PlansTest {
     }
 
     @Test
-    void planOfFormat1SaysThatItHasFewerPoints() throws IOException {
-        Files.writeString(plan, "seed 3\n");
-        assertThat(run()).isEmpty();
-        assertThat(bench.err()).contains("this plan has format 1", "add the line [format 5]");
-    }
-
-    @Test
     void planInAnotherEncodingIsNamed() throws IOException {
         Files.write(plan, "seed 3\n# prüfen".getBytes(StandardCharsets.ISO_8859_1));
         assertThat(run()).contains("line 2 of [" + plan + "] is not valid UTF-8: save the file as UTF-8");

@@ -1,10 +1,11 @@
 package dev.detsim.runner.jvm;
 
+import dev.detsim.core.plan.StatedFailure;
 import dev.detsim.runner.sweep.FailureKind;
 import org.jspecify.annotations.Nullable;
 
 /** An exception from another JVM. It looks the same, but has a type that nobody can catch. */
-public final class RemoteThrowable extends Throwable implements FailureKind.StandIn {
+public final class RemoteThrowable extends Throwable implements FailureKind.StandIn, StatedFailure.StandIn {
     private static final long serialVersionUID = 1L;
 
     private final String type;
@@ -31,6 +32,7 @@ public final class RemoteThrowable extends Throwable implements FailureKind.Stan
     }
 
     /** The name of its class there. */
+    @Override
     public String type() {
         return type;
     }

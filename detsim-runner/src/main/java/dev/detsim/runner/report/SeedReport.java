@@ -1,6 +1,7 @@
 package dev.detsim.runner.report;
 
 import dev.detsim.Race;
+import dev.detsim.core.plan.StatedFailure;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.TraceEvent;
 import dev.detsim.runner.json.NotWritten;
@@ -31,12 +32,13 @@ import java.util.Optional;
  * @param events     what happened
  * @param steps      the same in plain words
  * @param report     the report for people
+ * @param stated     the failure as a plan states it
  */
 public record SeedReport(long seed, String headline, String command, Optional<String> script,
         Optional<Boolean> reproduced, Optional<String> remark, Optional<Cause> cause, BigDecimal seconds, long step,
         String hash,
         Optional<String> date, Optional<Needs> takes, List<String> waiting, List<Race> races, List<Event> events,
-        List<String> steps, Optional<String> report) {
+        List<String> steps, Optional<String> report, @NotWritten Optional<StatedFailure> stated) {
     private static final int NANO_DIGITS = 9;
 
     /**
@@ -119,7 +121,8 @@ public record SeedReport(long seed, String headline, String command, Optional<St
                 again.run().map(_ -> failure.isDeterministic()), again.remark(), Cause.of(shown.failure()),
                 seconds(shown.nanos()), shown.steps(), Figures.hash(shown.hash()), failure.date().map(Object::toString),
                 again.reduction().map(Needs::of), failure.told().waiting(), failure.first().races(),
-                Event.of(failure.events()), Steps.of(failure), Optional.of(Plain.text(report)));
+                Event.of(failure.events()), Steps.of(failure), Optional.of(Plain.text(report)),
+                StatedFailure.of(shown));
     }
 
     /** One of which only the first run is known. */
@@ -128,6 +131,6 @@ public record SeedReport(long seed, String headline, String command, Optional<St
         return new SeedReport(run.seed(), Plain.text(Failure.headline(run)), command, Optional.empty(),
                 Optional.empty(), Optional.empty(), Cause.of(run.failure()), seconds(run.nanos()), run.steps(),
                 Figures.hash(run.hash()), failure.date().map(Object::toString), Optional.empty(), List.of(), List.of(),
-                List.of(), List.of(), Optional.empty());
+                List.of(), List.of(), Optional.empty(), StatedFailure.of(run));
     }
 }

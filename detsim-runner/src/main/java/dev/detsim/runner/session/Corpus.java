@@ -13,9 +13,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -35,6 +37,7 @@ final class Corpus {
     private final Path directory;
     /** A plan may run for several tests. Once it has not passed for one of them, no other test marks it as passing. */
     private final Set<Path> notPassing = new HashSet<>();
+    private final Map<Path, PlanHead> heads = new HashMap<>();
 
     Corpus(Path directory) {
         this.directory = directory;
@@ -71,8 +74,10 @@ final class Corpus {
         return directory;
     }
 
+    /** Reads each file only once, because every test asks for the heads of all plans. */
     Stream<PlanHead> heads() {
-        return files().stream().filter(file -> !Files.isDirectory(file)).map(PlanHead::read);
+        return files().stream().filter(file -> !Files.isDirectory(file))
+                .map(file -> heads.computeIfAbsent(file, PlanHead::read));
     }
 
     List<Path> files() {
@@ -159,6 +164,7 @@ final class Corpus {
 
     /** Removes a plan that {@link #add} has written. */
     void remove(Path plan) {
+        heads.remove(plan);
         try {
             Files.deleteIfExists(plan);
         } catch (IOException e) {
@@ -169,10 +175,11 @@ final class Corpus {
         }
     }
 
-    /** Compares the parsed plans, so that comments and deprecated keywords make no difference. */
+    /** Compares the parsed plans, so that comments, deprecated keywords and the wording of the failure make no difference. */
     private static boolean isSamePlan(String kept, String added) {
         try {
-            return PlanText.parse(kept).equals(PlanText.parse(added));
+            return PlanText.parse(kept).stating(Optional.empty())
+                    .equals(PlanText.parse(added).stating(Optional.empty()));
         } catch (IllegalArgumentException malformed) {
             // The run of the corpus reports a malformed plan. A single seed skips that run.
             return false;
@@ -189,7 +196,7 @@ final class Corpus {
 
     private static String plan(SeedReport failure, Trial trial) {
         return failure.takes().map(SeedReport.Needs::plan)
-                .orElseGet(() -> PlanText.of(trial.plan().options(failure.seed()).plan(),
+                .orElseGet(() -> PlanText.of(trial.plan().options(failure.seed()).plan().stating(failure.stated()),
                         HexFormat.fromHexDigitsToLong(failure.hash())));
     }
 }

@@ -1,15 +1,11 @@
 package dev.detsim.runner.session;
 
+import dev.detsim.core.plan.EditedText;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.runner.sweep.Subject;
-import java.io.BufferedInputStream;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.Reader;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -29,7 +25,7 @@ record PlanHead(Path file, Optional<String> test, Optional<String> overload) {
 
     /** Reads a file leniently. Errors in it are reported by the test that runs it. */
     static PlanHead read(Path file) {
-        try (var text = open(file)) {
+        try (var text = EditedText.open(file)) {
             var head = lines(text);
             var test = find(TEST, head);
             for (var part = head; test.isEmpty() && !part.isEmpty(); test = find(TEST, part)) {
@@ -44,7 +40,7 @@ record PlanHead(Path file, Optional<String> test, Optional<String> overload) {
 
     /** Returns whether a file of any name begins like a plan. */
     static boolean isPlan(Path file) {
-        try (var text = open(file)) {
+        try (var text = EditedText.open(file)) {
             return ANY_PLAN.matcher(lines(text)).find();
         } catch (IOException unreadable) {
             return false;
@@ -55,20 +51,6 @@ record PlanHead(Path file, Optional<String> test, Optional<String> overload) {
     boolean isFor(Subject subject) {
         return (!subject.isOverloaded() || overload.stream().allMatch(subject.id()::equals))
                 && test.stream().allMatch(PlanText.test(subject.qualified())::equals);
-    }
-
-    private static Reader open(Path file) throws IOException {
-        var bytes = new BufferedInputStream(Files.newInputStream(file));
-        try {
-            bytes.mark(2);
-            int mark = bytes.read() << 8 | bytes.read();
-            bytes.reset();
-            return new BufferedReader(new InputStreamReader(bytes,
-                    mark == 0xFEFF || mark == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            bytes.close();
-            throw e;
-        }
     }
 
     /** Reads the next {@link #HEAD} characters, and the rest of their last line unless that is longer still. */

@@ -146,10 +146,10 @@ public final class Reducer {
                     .toPlan();
             var run = runner.run(placed, Optional.empty());
             if (isAlike(failed, run)) {
-                return PlanText.of(placed, run.hash());
+                return PlanText.of(placed, run);
             }
         }
-        return PlanText.of(found.trigger().toPlan(), found.run().hash());
+        return PlanText.of(found.trigger().toPlan(), found.run());
     }
 
     private boolean isAlike(RunResult failed, RunResult other) {

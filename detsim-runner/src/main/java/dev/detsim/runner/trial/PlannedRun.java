@@ -3,7 +3,6 @@ package dev.detsim.runner.trial;
 import dev.detsim.RunResult;
 import dev.detsim.SimBody;
 import dev.detsim.core.plan.PlanFit;
-import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.runner.option.Mode;
@@ -41,11 +40,6 @@ public record PlannedRun(String text, SeedRunner runner, Supplier<Fingerprint> f
 
     @Override
     public RunResult run(RunOptions options, SimBody body) {
-        if (options.plan().settings().isFormat1()) {
-            err.println("detsim: warning: this plan has format 1, so it runs with fewer scheduling points than format "
-                    + PlanSettings.FORMAT + ". If you wrote it by hand, add the line [format " + PlanSettings.FORMAT
-                    + "]");
-        }
         try (var file = new PlanFile()) {
             var written = options.planFile().isPresent() ? options : options.planWrittenTo(file.name());
             var result = runner.run(written, body);

@@ -67,12 +67,12 @@ public record Planner(Subject subject, SimBody body, Defaults defaults, Instant 
         return plan(seeds(settings), withStaleReads(sized, races), dates(settings), settings);
     }
 
-    /** A saved plan decides everything but the watchdog. One in format 1 does not say whether reads can be stale. */
+    /** A saved plan decides everything but the watchdog. One that inherits its options does not say whether reads can be stale. */
     private SweepPlan replay(Path file, Settings settings, RaceRules races) {
         var plan = read(file);
         var options = RunOptions.of(plan);
         return plan(Seeds.of(List.of(options.seed())),
-                plan.settings().isFormat1() ? withStaleReads(options, races) : options,
+                plan.settings().inheritsOptions() ? withStaleReads(options, races) : options,
                 StartDates.only(plan.date()), settings);
     }
 

@@ -1,0 +1,147 @@
+package dev.detsim.core.plan;
+
+import dev.detsim.DeadlockError;
+import dev.detsim.InvariantViolation;
+import dev.detsim.RunResult;
+import dev.detsim.StuckError;
+import dev.detsim.TimeLimitError;
+import dev.detsim.UncaughtError;
+import dev.detsim.core.trace.ProgramFrames;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The failure that a plan has shown, as in the line {@code failure java.lang.AssertionError in com.example.Desk.take: 2 seats sold}. It has
+ * no line number, and the values in its message are not compared, so it still identifies its bug after most edits.
+ *
+ * @param type    the name of the exception's class
+ * @param method  the program's innermost method in the stack trace; empty for any
+ * @param message the beginning of the message; empty for any
+ */
+public record StatedFailure(String type, String method, String message) {
+    private static final String ABORTED = "org.opentest4j.TestAbortedException";
+    /** Kotlin allows spaces in the name of a method, but no colon. */
+    private static final Pattern LINE = Pattern.compile("failure ([^\\s:]+)(?: in ([^:]*[^\\s:]))?(?: ?: ?(.*))?");
+    private static final Pattern HEADLINE =
+            Pattern.compile("([\\w$.]*(?:[.$][A-Z]\\w*|Error|Exception|Failure))(?:: ?(.*))?");
+    /** The name of the thread depends on the schedule. */
+    private static final Pattern UNCAUGHT = Pattern.compile("^uncaught exception in thread .*? of node \\S+: ");
+    /** The parts of a name that the compiler numbers: lambdas and anonymous classes. */
+    private static final Pattern GENERATED =
+            Pattern.compile("(?<=\\.)lambda\\$(?=.*\\$\\d)|(\\$lambda)?\\$\\d+(?=[.$]|$)");
+    /** The messages of these errors describe the run, and their stack traces do not show the bug. */
+    private static final List<String> KNOWN_BY_TYPE =
+            List.of(DeadlockError.class.getName(), TimeLimitError.class.getName(), StuckError.class.getName());
+    /** A headline leaves out the class of detsim's own errors. These are the beginnings that their messages have had. */
+    private static final List<OwnError> OWN_ERRORS = List.of(new OwnError(DeadlockError.class, "deadlock: "),
+            new OwnError(TimeLimitError.class, "the time limit of "),
+            new OwnError(TimeLimitError.class, "the test did not finish within "),
+            new OwnError(StuckError.class, "no scheduling point was reached "),
+            new OwnError(StuckError.class, "a thread is stuck: "),
+            new OwnError(UncaughtError.class, "uncaught exception in thread "),
+            new OwnError(InvariantViolation.class, "invariant ["));
+
+    private record OwnError(Class<?> type, String beginning) {
+    }
+
+    /** An exception that stands in for one from another JVM. */
+    public interface StandIn {
+        /** Returns the name of the original exception's class. */
+        String type();
+    }
+
+    /** Returns the statement of a run's failure; empty if the run passed, was aborted, or only missed a position of its plan. */
+    public static Optional<StatedFailure> of(RunResult run) {
+        return failuresOf(run).findFirst().map(StatedFailure::of);
+    }
+
+    /** Returns the statement of an exception. */
+    public static StatedFailure of(Throwable thrown) {
+        return shortened(typeOf(thrown), methodOf(thrown), textOf(thrown));
+    }
+
+    /** Returns the failures of a run and of each of its tests, without failed assumptions and missed positions. */
+    static Stream<Throwable> failuresOf(RunResult run) {
+        return allOf(run).filter(thrown -> !isAssumption(thrown) && !isMissedPlace(thrown));
+    }
+
+    static Stream<Throwable> allOf(RunResult run) {
+        return Stream.concat(run.failure().stream(),
+                run.tests().values().stream().flatMap(test -> test.failure().stream()));
+    }
+
+    static boolean isAssumption(Throwable thrown) {
+        return typeOf(thrown).equals(ABORTED) || Stream.<Class<?>>iterate(thrown.getClass(),
+                type -> type != Object.class, Class::getSuperclass).anyMatch(type -> type.getName().equals(ABORTED));
+    }
+
+    static boolean isMissedPlace(Throwable thrown) {
+        return typeOf(thrown).equals(MissedPlace.class.getName());
+    }
+
+    /** Parses a line that begins with {@code failure}. */
+    static StatedFailure parse(String line) {
+        Matcher parts = PlanReader.match(line, LINE, "failure CLASS, or failure CLASS in CLASS.METHOD: MESSAGE");
+        return new StatedFailure(parts.group(1), group(parts, 2), group(parts, 3));
+    }
+
+    /** Returns the failure in the comment with which a corpus plan begins; empty for any other comment. */
+    static Optional<StatedFailure> inHeadline(String comment) {
+        String text = PlanReader.spaced(comment.substring(1)).replaceFirst(" …$", "");
+        return OWN_ERRORS.stream().filter(own -> text.startsWith(own.beginning)).findFirst()
+                .map(own -> shortened(own.type.getName(), "", text))
+                .or(() -> Optional.of(HEADLINE.matcher(text)).filter(Matcher::matches)
+                        .map(parts -> shortened(parts.group(1), "", group(parts, 2))));
+    }
+
+    private static String group(Matcher parts, int number) {
+        return Optional.ofNullable(parts.group(number)).orElse("");
+    }
+
+    private static StatedFailure shortened(String type, String method, String text) {
+        return KNOWN_BY_TYPE.contains(type) ? new StatedFailure(type, "", "")
+                : new StatedFailure(type, method, MessagePattern.beginning(UNCAUGHT.matcher(text).replaceFirst("")));
+    }
+
+    /** Returns whether an exception is this failure. */
+    public boolean matches(Throwable thrown) {
+        return differences(thrown) == 0;
+    }
+
+    /** Returns whether an exception may be this failure after an edit: it differs in only one of class, method and message. */
+    boolean resembles(Throwable thrown) {
+        return differences(thrown) == 1 && (type.equals(typeOf(thrown)) || !method.isEmpty() || !message.isEmpty());
+    }
+
+    private long differences(Throwable thrown) {
+        return Stream.of(type.equals(typeOf(thrown)), method.isEmpty() || method.equals(methodOf(thrown)),
+                MessagePattern.matches(message, UNCAUGHT.matcher(textOf(thrown)).replaceFirst("")))
+                .filter(isSame -> !isSame).count();
+    }
+
+    static String typeOf(Throwable thrown) {
+        return thrown instanceof StandIn standIn ? standIn.type() : thrown.getClass().getName();
+    }
+
+    private static String methodOf(Throwable thrown) {
+        return ProgramFrames.withCauses(thrown).findFirst()
+                .map(frame -> GENERATED.matcher(frame.getClassName() + "." + frame.getMethodName()).replaceAll(""))
+                .map(name -> PlanReader.spaced(name.replace(':', ' '))).orElse("");
+    }
+
+    /** Uses {@code toString}, which is the same for an exception from another JVM, and is what a headline quotes. */
+    static String textOf(Throwable thrown) {
+        String text = thrown.toString();
+        return text.startsWith(typeOf(thrown)) ? text.substring(typeOf(thrown).length()).replaceFirst("^: ?", "")
+                : text;
+    }
+
+    /** Returns its line in a plan, without the keyword. */
+    @Override
+    public String toString() {
+        return type + (method.isEmpty() ? "" : " in " + method) + (message.isEmpty() ? "" : ": " + message);
+    }
+}

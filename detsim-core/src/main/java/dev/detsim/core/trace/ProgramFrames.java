@@ -1,0 +1,43 @@
+package dev.detsim.core.trace;
+
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Selects the frames of a stack trace that belong to the program under test. */
+public final class ProgramFrames {
+    /** Maximum number of an exception's causes that are examined. */
+    public static final int MOST_CAUSES = 3;
+    /** The API and the modules; code under test lives in dev.detsim.tests and dev.detsim.samples. */
+    private static final Pattern DETSIM =
+            Pattern.compile("dev\\.detsim\\.([A-Z].*|(api|core|net|fs|natives|check|runner|junit|agent)\\..*)"
+                    + "|java\\.lang\\.Detsim.*"
+                    + "|java\\.lang\\.VirtualThread.*"
+                    + "|java\\.lang\\.reflect\\..*"
+                    + "|jdk\\.internal\\.(reflect|vm)\\..*");
+    /** The JDK, test frameworks and assertion libraries. */
+    private static final Pattern LIBRARIES =
+            Pattern.compile("(java|jdk|kotlin\\.test|com\\.google\\.common\\.truth"
+                    + "|org\\.(junit|testng|spockframework|codehaus\\.groovy|assertj|awaitility|hamcrest|mockito|opentest4j)|groovy)\\..*");
+
+    private ProgramFrames() {
+    }
+
+    /** Returns whether a frame belongs to detsim, or to the JDK code through which detsim calls a test. */
+    public static boolean isDetsim(StackTraceElement frame) {
+        return DETSIM.matcher(frame.getClassName()).matches();
+    }
+
+    /** Returns the program's frames in an exception, the innermost first. */
+    public static Stream<StackTraceElement> of(Throwable thrown) {
+        return Arrays.stream(thrown.getStackTrace())
+                .filter(frame -> !isDetsim(frame) && !LIBRARIES.matcher(frame.getClassName()).matches());
+    }
+
+    /** Returns the program's frames in an exception, followed by those in its causes. */
+    public static Stream<StackTraceElement> withCauses(Throwable thrown) {
+        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(1 + MOST_CAUSES)
+                .flatMap(ProgramFrames::of);
+    }
+}
