@@ -15,6 +15,7 @@ import dev.detsim.net.model.rule.Latency;
 import dev.detsim.net.model.rule.Rule;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -39,11 +40,11 @@ class PickedTraffic implements Traffic {
         this.filters = filters;
     }
 
-    private Traffic and(Predicate<Journey> condition, String words) {
+    private PickedTraffic and(Predicate<Journey> condition, String words) {
         return and(condition, words, Optional.empty());
     }
 
-    private Traffic and(Predicate<Journey> condition, String words, Optional<String> node) {
+    private PickedTraffic and(Predicate<Journey> condition, String words, Optional<String> node) {
         List<Optional<String>> more = new ArrayList<>(filters);
         more.add(node);
         return new PickedTraffic(faults, picked.and(condition), name + words, more);
@@ -59,6 +60,13 @@ class PickedTraffic implements Traffic {
     public Traffic to(Node node) {
         int number = faults.number(node);
         return and(packet -> packet.to() == number, " to " + node.name(), Optional.of(node.name()));
+    }
+
+    /** Selects the packets to any of these nodes. */
+    final PickedTraffic toAny(List<? extends Node> nodes) {
+        BitSet numbers = faults.numbers(nodes);
+        return and(packet -> packet.to() >= 0 && numbers.get(packet.to()),
+                " to " + String.join(", ", nodes.stream().map(Node::name).toList()));
     }
 
     @Override

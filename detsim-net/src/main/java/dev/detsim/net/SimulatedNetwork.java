@@ -166,6 +166,11 @@ public final class SimulatedNetwork extends PickedTraffic implements NetworkDriv
     }
 
     @Override
+    public Fault reorderingTo(List<? extends Node> receivers, double rate, Duration least, Duration most) {
+        return toAny(receivers).reordering(rate, new Latency.LogUniform(least.toNanos(), most.toNanos()));
+    }
+
+    @Override
     public void silenceOne(Node node) {
         int number = faults.number(node);
         faults.silence(packet -> packet.from() == number, 1);

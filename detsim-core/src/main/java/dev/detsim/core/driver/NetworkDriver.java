@@ -30,6 +30,9 @@ public interface NetworkDriver extends DetsimNetwork, Network {
     /** Delays a share of all packets, with a long tail: half of them by more than {@code median}, one in 100 by more than {@code rarely}. */
     Fault reordering(double rate, Duration median, Duration rarely);
 
+    /** Delays a share of the packets to these nodes. Every order of magnitude between the two bounds is equally likely. */
+    Fault reorderingTo(List<? extends Node> receivers, double rate, Duration least, Duration most);
+
     /** Makes one connection of a node silent for good, if it has any. */
     void silenceOne(Node node);
 

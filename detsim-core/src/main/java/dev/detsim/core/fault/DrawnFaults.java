@@ -21,10 +21,13 @@ public final class DrawnFaults implements Iterator<FaultEvent> {
     private static final long SHORTEST = 20_000_000;
     private static final long LEAST_QUIET = 1_000_000;
     private static final double OVERLAP = 0.3;
-    /** The share of seeds with nothing but losses of power, which show soonest what a program forgets to force to its disk. */
-    private static final double POWER_ALONE = 0.25;
-    /** The share of the other seeds with nothing but late packets. A bug that needs several late messages rarely shows among other faults. */
-    private static final double LATE_ALONE = 0.125;
+    /**
+     * Kinds that get seeds of their own, because other faults hide their bugs. Power failures show what a program forgets to fsync. A late
+     * message does harm only if the rest of the system makes progress meanwhile.
+     */
+    private static final List<FaultKind> ALONE = List.of(FaultKind.POWER_OFF, FaultKind.REORDERING);
+    /** The share of the remaining seeds that each of these kinds gets, in turn. */
+    private static final double ALONE_SHARE = 0.25;
     /** The last effect that a fault waits for is the 256th: two to the power of one less. */
     private static final int MOST_EFFECTS = 9;
     /** With 4 more a power of two: a clock jumps by two hours at most. */
@@ -56,11 +59,10 @@ public final class DrawnFaults implements Iterator<FaultEvent> {
 
     /** A seed that has some kinds only finds what a mix of all kinds hides. */
     private List<FaultKind> subset(Set<FaultKind> all) {
-        if (all.size() > 1 && all.contains(FaultKind.POWER_OFF) && draws.chance(POWER_ALONE)) {
-            return List.of(FaultKind.POWER_OFF);
-        }
-        if (all.size() > 1 && all.contains(FaultKind.REORDERING) && draws.chance(LATE_ALONE)) {
-            return List.of(FaultKind.REORDERING);
+        for (FaultKind kind : ALONE) {
+            if (all.size() > 1 && all.contains(kind) && draws.chance(ALONE_SHARE)) {
+                return List.of(kind);
+            }
         }
         Set<FaultKind> chosen = EnumSet.noneOf(FaultKind.class);
         while (chosen.isEmpty()) {
@@ -108,14 +110,27 @@ public final class DrawnFaults implements Iterator<FaultEvent> {
             case SLOW_LINK -> new FaultEvent(kind, time, duration, shuffled().subList(0, Math.min(2, targets)),
                     5 + draws.below(196));
             case LOSS, CORRUPTION -> new FaultEvent(kind, time, duration, List.of(), 1 + draws.below(30));
-            case REORDERING -> new FaultEvent(kind, time, duration, List.of(),
-                    (kinds.size() == 1 ? 21 : 1) + draws.below(30));
+            case REORDERING -> reordering(duration);
             case DISK_STALL -> new FaultEvent(kind, time, duration, some(1), 0);
             case DISK_ERROR -> new FaultEvent(kind, time, duration, some(1), 10 + draws.below(91));
             case CLOCK_JUMP -> new FaultEvent(kind, time, duration, some(1), jump());
             case BANDWIDTH -> new FaultEvent(kind, time, duration, List.of(), 20 + draws.below(181));
             case BRIDGE, MAJORITIES_RING -> new FaultEvent(kind, time, duration, shuffled(), 0);
         };
+    }
+
+    /**
+     * Delays packets in the whole network, to all targets, or to some of them. If only the packets to targets are late, the other nodes keep
+     * working at full speed. About half of those packets are late, so that every combination of late and prompt messages is likely.
+     */
+    private FaultEvent reordering(long duration) {
+        List<String> receivers = switch (draws.below(3)) {
+            case 0 -> List.of();
+            case 1 -> some(targets);
+            default -> some(1 + draws.below(targets));
+        };
+        int percent = receivers.isEmpty() ? 1 + draws.below(50) : 30 + draws.below(41);
+        return new FaultEvent(FaultKind.REORDERING, time, duration, receivers, percent);
     }
 
     /** Half strike at their time, mostly while nobody does anything; the others in the middle of some work, mostly near its beginning. */

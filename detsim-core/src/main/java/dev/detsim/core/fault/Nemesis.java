@@ -40,6 +40,9 @@ public final class Nemesis {
     private static final long MOST_LATE = 300_000_000;
     /** One in a hundred is later than this, so that a single message can arrive after a timeout or an election. */
     private static final Duration VERY_LATE = Duration.ofSeconds(2);
+    /** Bounds for the delay of a packet to a named receiver: from a few round trips to longer than most timeouts. */
+    private static final Duration SHORTEST_DELAY = Duration.ofMillis(10);
+    private static final Duration LONGEST_DELAY = Duration.ofSeconds(3);
     /** What a drawn link holds of what does not fit through it. */
     private static final Duration QUEUE = Duration.ofMillis(500);
     private final Clock clock;
@@ -207,8 +210,7 @@ public final class Nemesis {
             case BRIDGE -> network.arrange(ordered(e), Partition.BRIDGE);
             case MAJORITIES_RING -> network.arrange(ordered(e), Partition.MAJORITIES_RING);
             case HOLD -> network.from(chosen(e).get(0)).hold();
-            case REORDERING -> network.reordering(e.strength() / 100.0,
-                    Duration.ofNanos(Math.clamp(e.duration() / 4, LEAST_LATE, MOST_LATE)), VERY_LATE);
+            case REORDERING -> reorder(network, e);
             case CORRUPTION -> network.corruption(e.strength() / 100.0);
             case DISK_STALL -> chosen(e).get(0).fail(DiskError.STALL, 1);
             case DISK_ERROR -> brokenDisk(chosen(e).get(0), e.strength() / 100.0);
@@ -247,6 +249,15 @@ public final class Nemesis {
     private static Fault pause(SimNode m) {
         m.pause();
         return m::resume;
+    }
+
+    private Fault reorder(NetworkDriver network, FaultEvent e) {
+        double rate = e.strength() / 100.0;
+        if (e.targets().isEmpty()) {
+            return network.reordering(rate, Duration.ofNanos(Math.clamp(e.duration() / 4, LEAST_LATE, MOST_LATE)),
+                    VERY_LATE);
+        }
+        return network.reorderingTo(chosen(e), rate, SHORTEST_DELAY, LONGEST_DELAY);
     }
 
     private Fault slow(NetworkDriver network, FaultEvent e) {

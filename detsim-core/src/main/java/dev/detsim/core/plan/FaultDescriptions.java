@@ -31,7 +31,8 @@ final class FaultDescriptions {
                     + " ms of extra latency" + lasts;
             case HOLD -> "packets from " + names + " are held back" + lasts + ", then delivered";
             case LOSS -> strength + "% of packets are lost, and as many datagrams duplicated," + lasts;
-            case REORDERING -> strength + "% of packets are reordered" + lasts;
+            case REORDERING ->
+                strength + "% of packets" + (targets.isEmpty() ? "" : " to " + names) + " are reordered" + lasts;
             case CORRUPTION -> strength + "% of packets are corrupted and dropped" + lasts;
             case BANDWIDTH -> "network bandwidth is limited to " + strength + " kB/s" + lasts;
             case CLOCK_JUMP -> "the clock of " + names + " jumps " + Durations.text(Math.abs(strength * 1_000_000L))

@@ -100,8 +100,9 @@ final class FaultReader {
 
     private static void checkTargets(FaultKind kind, List<String> targets) {
         switch (kind) {
-            case LOSS, REORDERING, CORRUPTION, BANDWIDTH ->
+            case LOSS, CORRUPTION, BANDWIDTH ->
                 check(kind, targets, 0, 0, "no node, because this fault affects all packets");
+            case REORDERING -> check(kind, targets, 0, Integer.MAX_VALUE, "the receivers, or no node for all packets");
             case PAUSE, HOLD, CLOCK_JUMP, DISK_STALL, DISK_ERROR, RESET, RESET_ONE_WAY, SILENT_CONNECTION ->
                 check(kind, targets, 1, 1, "one node");
             case SLOW_LINK -> check(kind, targets, 1, 2, "the sender, or sender and receiver as in n1,n2");

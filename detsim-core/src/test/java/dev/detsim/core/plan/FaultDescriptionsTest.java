@@ -26,6 +26,7 @@ class FaultDescriptionsTest {
             hold n1 at 1s for 3s | packets from n1 are held back for 3 s, then delivered
             loss at 1s for 3s of 12% | 12% of packets are lost, and as many datagrams duplicated, for 3 s
             reordering at 1s for 3s of 12% | 12% of packets are reordered for 3 s
+            reordering n1,n2 at 1s for 3s of 40% | 40% of packets to n1, n2 are reordered for 3 s
             corruption at 1s for 3s of 12% | 12% of packets are corrupted and dropped for 3 s
             bandwidth at 1s for 3s to 100kB/s | network bandwidth is limited to 100 kB/s for 3 s
             clock-jump n1 at 1s for 3s by -1500ms | the clock of n1 jumps 1.5 s back, and is corrected 3 s later

@@ -28,6 +28,14 @@ public interface Latency {
         }
     }
 
+    /** Log-uniform: every order of magnitude between the two positive bounds is equally likely. */
+    record LogUniform(long least, long most) implements Latency {
+        @Override
+        public long draw(Draws draws) {
+            return (long) (least * StrictMath.pow((double) most / least, draws.unit()));
+        }
+    }
+
     /** Log-normal: half of the packets take more than {@code median}, one in a hundred more than {@code rarely}. */
     record LongTail(long median, long rarely) implements Latency {
         /** The standard normal distribution exceeds this once in a hundred times. */

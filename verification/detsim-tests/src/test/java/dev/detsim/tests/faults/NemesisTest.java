@@ -71,8 +71,8 @@ class NemesisTest {
 
     /**
      * A fault takes 0.4 s of quiet and in seven of ten cases its own 0.6 s: 3 s hold about 3.7. A quarter of the seeds has losses of power
-     * alone. In the others all kinds are alike, so each has its share of them, but for those that the quorum forbids and for the luck of a
-     * hundred subsets of kinds.
+     * alone, and a quarter of the rest has late packets alone. In the others all kinds are alike, so each has its share of them, but for those
+     * that the quorum forbids and for the luck of a hundred subsets of kinds.
      */
     @Test
     void kindsAreDrawnAsOftenAsOneAnother() {
@@ -82,9 +82,11 @@ class NemesisTest {
         assertThat(all).isBetween(300L, 460L);
         for (FaultKind kind : FaultKind.values()) {
             long drawn = total(runs, "drawn.", kind);
-            assertThat(drawn).describedAs("drawn " + kind)
-                    .isBetween(kind == FaultKind.POWER_OFF ? all / 5 : all / KINDS / 4,
-                            kind == FaultKind.POWER_OFF ? all / 2 : all * 3 / KINDS);
+            long least =
+                    kind == FaultKind.POWER_OFF ? all / 5 : kind == FaultKind.REORDERING ? all / 8 : all / KINDS / 4;
+            long most =
+                    kind == FaultKind.POWER_OFF ? all / 2 : kind == FaultKind.REORDERING ? all / 3 : all * 3 / KINDS;
+            assertThat(drawn).describedAs("drawn " + kind).isBetween(least, most);
             assertThat(total(runs, "effective.", kind)).describedAs("effective " + kind).isGreaterThan(drawn / 2);
         }
     }

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -118,6 +119,14 @@ class LateMessageTest {
     void aRepairInTheBackgroundIsFound() {
         assertThat(failures(false, 1000).findFirst().orElseThrow().failure().orElseThrow())
                 .hasStackTraceContaining("a read after another");
+    }
+
+    /** About 28 of 1,000 seeds fail, which is 2.5 standard deviations above the bound. */
+    @Tag("slow")
+    @Test
+    void aRepairInTheBackgroundIsFoundOften() {
+        assertThat(failures(false, 1000).limit(15)).hasSize(15).allSatisfy(
+                run -> assertThat(run.failure().orElseThrow()).hasStackTraceContaining("a read after another"));
     }
 
     @Test
