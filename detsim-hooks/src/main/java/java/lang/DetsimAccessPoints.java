@@ -44,7 +44,7 @@ public final class DetsimAccessPoints {
     @DontInline
     private static void countAccess(int site) {
         if (isDue(site)) {
-            ask(site, true);
+            ask(true);
         }
     }
 
@@ -59,7 +59,7 @@ public final class DetsimAccessPoints {
     @DontInline
     private static void countCall(Object target, int site) {
         if (isDue(site)) {
-            ask(site, isShared(target));
+            ask(isShared(target));
         }
     }
 
@@ -168,8 +168,8 @@ public final class DetsimAccessPoints {
             if (isPlain) {
                 c.current.called = target;
             }
-            if (c.current.isDue(site)) {
-                askForOwn(target, site, isPlain);
+            if (c.current.isDueAtShared(site)) {
+                askForOwn(target, isPlain);
             }
         }
     }
@@ -185,28 +185,28 @@ public final class DetsimAccessPoints {
         }
     }
 
-    private static void askForOwn(Object target, int site, boolean isPlainWorld) {
+    private static void askForOwn(Object target, boolean isPlainWorld) {
         boolean isShared = isShared(target);
         if (isPlainWorld && !isShared) {
             askForPlain();
         } else {
-            ask(site, isShared);
+            ask(isShared);
         }
     }
 
     @ForceInline
     private static boolean isDue(int site) {
         return Thread.currentCarrierThread() instanceof DetsimCarrier c && c.inside != null && c.current != null
-                && c.current.isDue(site);
+                && c.current.isDueAtShared(site);
     }
 
     /** A dead thread only gives its locks back, unless it is in a loop. */
-    private static void ask(int site, boolean isSeen) {
+    private static void ask(boolean isSeen) {
         DetsimCarrier c = DetsimCarrier.current();
         if (c.current.dead) {
             c.inside.spun();
         } else {
-            c.inside.access(site, isSeen);
+            c.inside.access(isSeen);
         }
     }
 

@@ -15,8 +15,7 @@ import jdk.internal.vm.annotation.ForceInline;
 public final class DetsimCallPoints {
     /** Of this many frequent calls, one counts as an access. */
     private static final int FREQUENT_CALLS = 32;
-    /** A thread has more accesses left than this only inside a class initialiser that runs once in a JVM. */
-    private static final int UNLIMITED = Integer.MAX_VALUE / 2;
+
 
     private DetsimCallPoints() {
     }
@@ -110,7 +109,7 @@ public final class DetsimCallPoints {
     @DontInline
     private static void countFrequent(int site) {
         DetsimContinuation thread = running();
-        if (thread != null && thread.accesses < UNLIMITED
+        if (thread != null && !thread.isInSharedInitializer()
                 && (thread.world.hasPlainPoints || ++thread.frequentCalls % FREQUENT_CALLS == 0)) {
             DetsimAccessPoints.access(site);
         }

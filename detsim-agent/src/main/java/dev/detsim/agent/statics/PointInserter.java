@@ -4,6 +4,7 @@ import dev.detsim.agent.rewrite.AccessLevel;
 import dev.detsim.agent.rewrite.AccessPoints;
 import dev.detsim.agent.rewrite.CallPoints;
 import dev.detsim.agent.rewrite.MethodReferences;
+import dev.detsim.agent.rewrite.PollingLoops;
 import dev.detsim.agent.rewrite.RaceHooks;
 import dev.detsim.agent.rewrite.SiteIds;
 import java.util.function.Function;
@@ -37,6 +38,7 @@ final class PointInserter {
             if (level != AccessLevel.NONE) {
                 Predicate<AbstractInsnNode> isProbe = Probes.of(method)::have;
                 SiteIds sites = new SiteIds(site.node().name, method, level);
+                changed |= PollingLoops.insert(site.node().name, method, site::modifiers);
                 changed |= new AccessPoints(method, level, sites, site::modifiers, isProbe).insert();
                 changed |=
                         !listsConstants(site, method)

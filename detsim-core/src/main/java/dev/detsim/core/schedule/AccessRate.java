@@ -3,46 +3,46 @@ package dev.detsim.core.schedule;
 import dev.detsim.core.plan.SwitchRates;
 
 /**
- * How many accesses that others can see a thread makes between two that are scheduling points. A thread begins with many points:
- * threads that are started together meet at their beginning, and short ones have nothing else. The longer it runs, the more
- * chances it has, and the fewer it needs. Where young threads go first, few points find more: an older one stops in the middle of
- * something, and the youngest runs to its end.
+ * Chooses the number of accesses between two scheduling points of a thread. A new thread has many points, because short threads that start
+ * together can only interleave at their beginning. A thread that computes for long without waiting or waking another has few, because
+ * points cost far more than accesses.
  */
 public final class AccessRate {
-    /** In plain memory, the first accesses are all points, as short threads make few: there are 4 before every other one is. */
+    /** With points in plain memory, the mean distance after n points is n<sup>2</sup> divided by this. */
     private static final int PLAIN_START = 16;
-    private final SwitchRates rates;
-    private final boolean grows;
+    /** The mean distance grows by one for each this many nanoseconds of uninterrupted work. */
+    private static final int THINNING = 16_384 * CpuTime.ACCESS_NANOS;
+    /** The same for a node's thread that is alone in its process. Other processes cannot see its memory. */
+    private static final int THINNING_ALONE = 16 * CpuTime.ACCESS_NANOS;
+    private static final int LONGEST_DISTANCE = 1_024;
 
-    /** As many on average as the rates say: at once, or when the thread has run for a while. */
-    AccessRate(SwitchRates rates, boolean grows) {
+    private final SwitchRates rates;
+    private final boolean startsDense;
+
+    AccessRate(SwitchRates rates, boolean startsDense) {
         this.rates = rates;
-        this.grows = grows;
+        this.startsDense = startsDense;
     }
 
-    /** How many accesses a loop has made from one point to the next, if {@code granted} lay between them. */
-    public int weight(int granted) {
-        return rates.accesses() == 0 ? Math.max(1, granted) : granted;
+    /** Returns whether a running thread gets fewer points only as long as no other thread of its process is ready. */
+    public boolean isSparse(ThreadState thread, Turns turns) {
+        return !thread.process.isOfTest && thread.workSinceProgress > Turns.TIME_SLICE / 4 && rates.accesses() > 0
+                && turns.isAloneInProcess(thread);
     }
 
     /**
-     * The accesses until the next point: each is as likely to be one.
+     * Returns the number of accesses until a thread's next point. It is exponentially distributed, so each access is as likely to be one.
      *
-     * @param points how many points the thread has had
-     * @param drawn  64 random bits
+     * @param points the number of points that the thread has had
+     * @param random 64 random bits
      */
-    public int next(long points, long drawn) {
-        long mean = grows ? Math.min(rates.accesses(), grown(points)) : rates.accesses();
-        return exponential(mean, drawn);
-    }
-
-    /** Turns 64 random bits into an exponentially distributed number with this mean. */
-    static int exponential(long mean, long random) {
-        double unit = (random >>> 11) * 0x1.0p-53;
-        return (int) (-Math.log(1 - unit) * mean);
-    }
-
-    private long grown(long points) {
-        return rates.plain() ? points * points / PLAIN_START : points;
+    public int next(ThreadState thread, boolean isSparse, long points, long random) {
+        if (rates.accesses() == 0) {
+            return 0;
+        }
+        long young = rates.plain() ? points * points / PLAIN_START : points;
+        long usual = startsDense ? Math.min(rates.accesses(), young) : rates.accesses();
+        long thinned = Math.min(LONGEST_DISTANCE, thread.workSinceProgress / (isSparse ? THINNING_ALONE : THINNING));
+        return (int) (-Math.log(1 - (random >>> 11) * 0x1.0p-53) * Math.max(usual, thinned));
     }
 }

@@ -25,14 +25,6 @@ public final class HoldUpCounter {
         firstTime = now + next.pause();
     }
 
-    /** Makes delays as frequent as at the start of a run, unless a plan lists them. */
-    public void restart(long now) {
-        if (coming instanceof DrawnHoldUps drawn) {
-            drawn.restart();
-            await(now);
-        }
-    }
-
     /** A thread has come to a scheduling point at this virtual time: is it held up there? */
     public boolean isDue(long now) {
         return ++point >= firstPoint && now >= firstTime;

@@ -15,8 +15,6 @@ public final class NodeSpeeds {
     /** The fastest nodes take between this and twice as much, the slowest sixteen times as long. */
     private static final int FASTEST_NANOS = 2_000;
     private static final int SPEEDS = 5;
-    /** What a step takes at least, in nanoseconds. */
-    private static final int LEAST_STEP = 50;
     /** One timer in 32 ends that many times later than most. */
     private static final int DOUBLINGS = 5;
     private final long key;
@@ -43,7 +41,7 @@ public final class NodeSpeeds {
 
     /** The least time that the next step of a thread takes, in nanoseconds; the longest ones take twice as long. */
     int least(ThreadState thread) {
-        return LEAST_STEP + (thread.at == Point.GO_ON ? of(thread) : 0);
+        return thread.at == Point.GO_ON ? Math.max(1, of(thread)) : 1;
     }
 
     /** The speed of the thread's node, in nanoseconds. */

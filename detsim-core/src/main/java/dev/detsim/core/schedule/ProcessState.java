@@ -13,8 +13,8 @@ public final class ProcessState {
     final List<ThreadState> held = new ArrayList<>();
     /** How fast its host is, in nanoseconds, or 0 if nobody has asked yet. */
     int speed;
-    /** The number of its threads that wait for an injected delay to end. */
-    int delayedThreads;
+    /** Whether it is the process of the test body, which has the first thread of the world. */
+    boolean isOfTest;
     private int pauses;
     private @Nullable Carriers carriers;
     /** Its threads, in the order in which they were made. */
@@ -45,6 +45,7 @@ public final class ProcessState {
     }
 
     void add(ThreadState t) {
+        isOfTest |= t.number == 0;
         t.previous = last;
         if (last == null) {
             first = t;

@@ -1,54 +1,61 @@
 package dev.detsim.core.schedule;
 
+import dev.detsim.Delays;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.plan.SwitchRates;
 import dev.detsim.core.plan.ThreadPlan;
 import dev.detsim.core.random.Draws;
+import java.util.List;
 
 /**
- * Who runs when, and how long it takes.
+ * The choices that decide when the threads of a run execute.
  *
- * @param strategy who runs
- * @param pace     how long it takes
- * @param switches how often the strategy is asked
- * @param speeds   how fast nodes are
- * @param accesses how many accesses lie between two at which the strategy is asked
- * @param holdUps  when a thread waits for no reason of its own
- * @param sites    the same, by code site
- * @param busy     how fast time passes for threads that never wait
- * @param sparse   when a thread has fewer scheduling points
- * @param timed    how fast time passes in stress tests that run by the clock
+ * @param strategy chooses the next thread
+ * @param pace     chooses the latency of each step
+ * @param switches how often threads are preempted
+ * @param speeds   the wakeup latency of each node
+ * @param accesses chooses the accesses that are scheduling points
+ * @param holdUps  the delays that a plan lists by the number of their scheduling point
+ * @param jitter   chooses delays by time
+ * @param sites    chooses delays by code site
+ * @param budget   limits the chosen delays
  */
-public record Schedule(Strategy strategy, Pace pace, SwitchRates switches, NodeSpeeds speeds,
-        AccessRate accesses, HoldUpCounter holdUps, SiteDelays sites, BusyThreads busy, SparsePoints sparse,
-        TimedLoops timed) {
-    /** The schedule of a plan: what it lists, and what its seed draws. */
+public record Schedule(Strategy strategy, Pace pace, SwitchRates switches, NodeSpeeds speeds, AccessRate accesses,
+        HoldUpCounter holdUps, Jitter jitter, SiteDelays sites, DelayBudget budget) {
+    /** Returns the schedule of a plan. The seed chooses whatever the plan does not list. */
     public static Schedule of(RunPlan plan) {
         ThreadPlan threads = plan.threads();
         long key = threads.variant() == 0 ? plan.key() : Draws.key(plan.key(), "variant " + threads.variant());
-        Draws draws = new Draws(key, "schedule");
-        boolean prefersYoung = draws.chance(0.25);
-        boolean hasFormat3 = plan.settings().hasFormat3();
-        SwitchRates switches = threads.switches().orElseGet(() -> DrawnRates.of(key, prefersYoung, hasFormat3));
-        NodeSpeeds speeds = new NodeSpeeds(threads.speeds(), key);
-        SiteDelays sites = new SiteDelays(plan, key, prefersYoung);
-        HoldUpCounter holdUps = new HoldUpCounter(threads.holdUps().map(ComingHoldUp::listed)
-                .orElseGet(() -> DrawnHoldUps.of(key, threads.often())));
-        Schedule drawn = new Schedule(new RandomStrategy(switches, draws, new Draws(key, "carriers"), prefersYoung),
-                new DrawnPace(draws, speeds),
-                switches, speeds, new AccessRate(switches, !prefersYoung), holdUps, sites,
-                new BusyThreads(plan.settings(), sites.outlastsTimers()),
-                new SparsePoints(plan.settings().hasFormat4(), switches), new TimedLoops(plan.settings().hasFormat5()));
+        SearchStrategy search = SearchStrategy.of(key, threads);
+        boolean prefersYoung = search == SearchStrategy.YOUNGEST_FIRST;
+        boolean choosesDelays = threads.holdUps().isEmpty();
+        boolean isAlways = threads.often() == Delays.ALWAYS;
+        SwitchRates switches = threads.switches().orElseGet(() -> search.switchRates(key));
+        var draws = new Draws(key, "schedule");
+        var speeds = new NodeSpeeds(threads.speeds(), key);
+        var budget = new DelayBudget();
+        var listed = threads.holdUps().orElse(List.of());
+        var random = new Schedule(new RandomStrategy(switches, draws, new Draws(key, "carriers"), prefersYoung),
+                new DrawnPace(draws, speeds), switches, speeds, new AccessRate(switches, !prefersYoung),
+                new HoldUpCounter(ComingHoldUp.listed(listed)),
+                new Jitter(key, budget, choosesDelays && (isAlways || search == SearchStrategy.JITTER), isAlways),
+                new SiteDelays(key, search, choosesDelays, budget, new ListedDelays(listed)), budget);
         if (threads.isCalm()) {
-            CalmStrategy calm = new CalmStrategy(speeds);
-            return drawn.by(calm, calm);
+            var calm = new CalmStrategy(speeds);
+            return random.by(calm, calm);
         }
-        return threads.turns().map(turns -> new ReplayStrategy(turns, drawn)).map(r -> drawn.by(r, r))
-                .orElse(drawn);
+        return threads.turns().map(turns -> new ReplayStrategy(turns, random)).map(replay -> random.by(replay, replay))
+                .orElse(random);
     }
 
-    /** The same with another strategy and pace. */
+    /** Returns a copy with another strategy and pace. */
     public Schedule by(Strategy other, Pace otherPace) {
-        return new Schedule(other, otherPace, switches, speeds, accesses, holdUps, sites, busy, sparse, timed);
+        return new Schedule(other, otherPace, switches, speeds, accesses, holdUps, jitter, sites, budget);
+    }
+
+    /** Makes delays as frequent and as long as at the start of a run. */
+    public void restartDelays(long now) {
+        budget.refill();
+        jitter.restart(now);
     }
 }

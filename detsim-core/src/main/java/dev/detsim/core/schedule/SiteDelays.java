@@ -1,143 +1,81 @@
 package dev.detsim.core.schedule;
 
-import dev.detsim.Delays;
-import dev.detsim.core.plan.HoldUp;
-import dev.detsim.core.plan.RunPlan;
-import dev.detsim.core.plan.ThreadPlan;
-import dev.detsim.core.plan.Visit;
 import dev.detsim.core.random.Draws;
 import dev.detsim.core.time.Clock;
 import dev.detsim.core.trace.SiteCoverage;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Injects delays by code site, so that a line that runs once is searched as well as a line that runs all the time. The n-th visit to a site
+ * Chooses delays by code site, so that a line that runs once is searched as well as a line that runs all the time. The n-th visit to a site
  * is delayed with probability p/n. A site with one visit thus has the probability p, and one with a million visits gets only 14 p delays.
  * Nothing is learned from other runs, so the seed alone decides.
  */
 public final class SiteDelays {
-    /** The share of the seeds that use this search, among those that do not prefer young threads. */
-    private static final double SEEDS = 0.6;
-    /** The share of the same seeds in which a delay can also outlast timers, so that a polling thread sees half-finished work. */
-    private static final double LONG_SEEDS = 0.3;
-    /** A long delay outlasts one timer, and each further one up to this number with probability 2/3. */
-    private static final int MOST_TIMERS = 4;
-    /** A seed's p is 1/4, 1/16 or 1/64. */
-    private static final int PROBABILITIES = 3;
-    private static final long SHORTEST = 16_000;
-    private static final int DOUBLINGS = 11;
-    /** Tests usually poll every 10 to 100 ms. */
-    private static final long LONGEST_POLL = 256_000_000;
-    /**
-     * The total delay of a thread, in nanoseconds, after which its delays become short until it has had as much time to run. Otherwise, a
-     * server with thousands of sites in its start-up code would take minutes to start.
-     */
-    private static final long ALLOWANCE = 40_000_000;
-    private static final long LONG_ALLOWANCE = 2_000_000_000;
+    /** A run's p is one over one of these. */
+    private static final List<Integer> RARITIES = List.of(4, 16, 64);
+    /** A long delay outlasts one timer, and each further one with this probability. */
+    private static final double NEXT_TIMER = 0.5;
 
     private final long runKey;
-    /** Whether the plan leaves the delays to the seed. */
-    private final boolean mayChoose;
-    private final boolean isVariant;
-    private final boolean outlastsTimers;
+    private final SearchStrategy strategy;
+    private final boolean chooses;
+    private final DelayBudget budget;
+    private final ListedDelays listed;
+    private final Map<String, SiteTable> tables = new TreeMap<>();
     /** The key of the current episode's choices. */
     private long key;
-    /** The probability p in units of 2<sup>-32</sup>, or 0 if the seed chooses no delays in this episode. */
+    /** The probability p in units of 2<sup>-32</sup>, or 0 if the seed chooses no delays. */
     private long threshold;
-    private Victims victims = Victims.ALL;
-    private boolean hasSearched;
-    private final Map<String, SiteTable> tables = new TreeMap<>();
-    private final Map<String, Map<Integer, List<HoldUp>>> listed = new TreeMap<>();
-    /** The process of the test body, which has the first thread. */
-    private @Nullable ProcessState test;
+    /** Whether a delay must wait for the previous one to end. A race needs one thread to run, so two delays can cancel each other out. */
+    private boolean isOneAtATime;
+    private long lockstepNanos;
 
-    /** Which threads a seed delays. A race shows when one thread stands still and another does not, so delays can cancel each other out. */
-    private enum Victims {
-        ALL, NOT_THE_TEST, ONE_AT_A_TIME
-    }
-
-    /** Creates the delays of a plan. A variant of the schedule that leaves the delays to the seed always searches by site. */
-    SiteDelays(RunPlan plan, long key, boolean prefersYoung) {
+    /** Creates the delays of a run. {@code mayChoose} tells whether its plan leaves them to the seed. */
+    SiteDelays(long key, SearchStrategy strategy, boolean mayChoose, DelayBudget budget, ListedDelays listed) {
         runKey = key;
-        ThreadPlan threads = plan.threads();
-        // Listing the delays or changing the variant must not change the speed of busy threads, so this comes from the seed alone.
-        double mode = new Draws(plan.key(), "search by site").unit();
-        boolean isAllowed = plan.settings().hasFormat3() && threads.often() != Delays.NONE;
-        mayChoose = isAllowed && threads.holdUps().isEmpty();
-        isVariant = threads.variant() > 0;
-        outlastsTimers = isAllowed && mode < LONG_SEEDS;
-        choose(key, mode < SEEDS && !prefersYoung);
-        for (HoldUp delay : threads.holdUps().orElse(List.of())) {
-            delay.visit().ifPresent(visit -> list(delay, visit.site()));
-        }
+        this.strategy = strategy;
+        this.budget = budget;
+        this.listed = listed;
+        chooses = mayChoose && switch (strategy) {
+            case SITE_DELAYS, LONG_DELAYS, LOCKSTEP -> true;
+            case RANDOM, YOUNGEST_FIRST, JITTER -> false;
+        };
+        choose(key);
     }
 
-    private void choose(long newKey, boolean searches) {
+    private void choose(long newKey) {
         key = newKey;
-        Draws draws = new Draws(key, "delays by site");
-        victims = Victims.values()[draws.below(Victims.values().length)];
-        threshold = mayChoose && (searches || isVariant) ? 1L << 30 - 2 * draws.below(PROBABILITIES) : 0;
-        hasSearched |= threshold > 0;
+        var draws = new Draws(key, "delays by site");
+        boolean isLockstep = strategy == SearchStrategy.LOCKSTEP;
+        threshold = chooses ? (1L << Integer.SIZE) / (isLockstep ? 2 : SearchStrategy.oneOf(RARITIES, draws)) : 0;
+        isOneAtATime = !isLockstep && draws.below(2) == 0;
+        lockstepNanos = DelayBudget.randomDuration(draws);
     }
 
     /** Makes the choices of an episode, as if it were a run of its own. Each thread then needs a new {@linkplain #visitsOf tracker}. */
     public void startEpisode(int episode) {
-        long episodeKey = Draws.key(runKey, "episode " + episode);
-        choose(episodeKey, new Draws(episodeKey, "search by site").chance(SEEDS));
+        choose(Draws.key(runKey, "episode " + episode));
         tables.forEach((node, table) -> table.startEpisode(Draws.key(key, node)));
-    }
-
-    private void list(HoldUp delay, int site) {
-        SiteTable table = table(delay.who());
-        table.setListed(table.slot(site, 0));
-        listed.computeIfAbsent(delay.who(), _ -> new TreeMap<>()).computeIfAbsent(site, _ -> new ArrayList<>())
-                .add(delay);
-    }
-
-    private SiteTable table(String node) {
-        return tables.computeIfAbsent(node, _ -> new SiteTable(Draws.key(key, node)));
     }
 
     /** Returns whether the plan lists or the seed chooses any delays by site. Otherwise, visits need not be counted. */
     public boolean areAny() {
-        return threshold > 0 || !listed.isEmpty();
+        return chooses || !listed.isEmpty();
     }
 
-    /** Returns whether this seed is one that looks for races with threads that poll. */
-    boolean outlastsTimers() {
-        return outlastsTimers;
+    /** Returns the delays that the plan lists. */
+    public ListedDelays listed() {
+        return listed;
     }
 
     /** Returns the tracker for a new thread. */
     public SiteVisits visitsOf(ThreadState thread) {
-        if (test == null) {
-            test = thread.process;
-        }
-        boolean isSpared = victims == Victims.NOT_THE_TEST && thread.number == 0;
-        SiteVisits visits = new SiteVisits(table(thread.process.host), isSpared ? 0 : threshold);
-        // Nodes are spared, because cluster tests often sleep for a moment to let one start.
-        visits.outlastsTimers = outlastsTimers && thread.process == test;
-        visits.allowance = fullAllowance(visits);
-        return visits;
-    }
-
-    private static long fullAllowance(SiteVisits visits) {
-        return visits.outlastsTimers ? LONG_ALLOWANCE : ALLOWANCE;
-    }
-
-    /** Returns the delays that the plan lists for the current visit of a thread on this node. */
-    public List<HoldUp> listedAt(String node, SiteVisits visits) {
-        if (!visits.isListed()) {
-            return List.of();
-        }
-        Visit now = visits.current();
-        return listed.getOrDefault(node, Map.of()).getOrDefault(now.site(), List.of()).stream()
-                .filter(delay -> delay.visit().orElseThrow().includes(now.number())).toList();
+        SiteTable table = tables.computeIfAbsent(thread.process.host,
+                node -> listed.mark(node, new SiteTable(Draws.key(key, node))));
+        return new SiteVisits(table, threshold, thread);
     }
 
     /**
@@ -145,45 +83,41 @@ public final class SiteDelays {
      * skipped, because it would only shift the time.
      */
     public long chosen(SiteVisits visits, Clock clock, BooleanSupplier isAnotherReady) {
-        if (!visits.isChosen() || victims == Victims.ONE_AT_A_TIME && clock.now() < visits.table.delayedUntil) {
+        long now = clock.now();
+        if (!visits.isChosen() || isOneAtATime && budget.isDelaying(now)
+                || strategy == SearchStrategy.LOCKSTEP && visits.number() > 1) {
             return 0;
         }
-        Draws draws = new Draws(visits.key() ^ key);
-        long least = SHORTEST << draws.below(DOUBLINGS);
-        long nanos = Math.clamp(allowance(visits, clock) / 2, SHORTEST, draws.between(least, 2 * least));
-        boolean matters =
-                isAnotherReady.getAsBoolean() || clock.isTimerDueWithin(isLong(visits) ? LONGEST_POLL : nanos);
-        return matters ? spend(visits, clock, nanos) : 0;
+        long nanos = strategy == SearchStrategy.LOCKSTEP ? lockstepNanos
+                : DelayBudget.randomDuration(new Draws(visits.key() ^ key));
+        if (isLong(visits)) {
+            nanos = Math.min(nanos, 16 * DelayBudget.SHORTEST);
+        }
+        boolean matters = isAnotherReady.getAsBoolean()
+                || clock.isTimerDueWithin(isLong(visits) ? budget.available(now) : nanos);
+        return matters ? budget.spendPart(now, nanos) : 0;
     }
 
-    /** Returns the nanoseconds by which a chosen delay that has outlasted {@code timers} timers goes on, to outlast the next one; or 0. */
+    /** Returns the nanoseconds by which a chosen delay that has outlasted {@code timers} timers continues, to outlast the next one; or 0. */
     public long extension(SiteVisits visits, Clock clock, long nanos, int timers) {
-        boolean goesOn = timers == 0 || timers < MOST_TIMERS && new Draws(visits.key() + timers).below(3) > 0;
-        return goesOn && isLong(visits) && clock.isTimerDueWithin(Math.min(LONGEST_POLL, allowance(visits, clock)))
-                ? spend(visits, clock, clock.untilTimer() + nanos) : 0;
+        boolean continues = isLong(visits) && (timers == 0 || new Draws(visits.key() + timers).chance(NEXT_TIMER));
+        return continues && clock.isTimerDueWithin(budget.available(clock.now()) - nanos)
+                ? budget.spend(clock.now(), clock.untilTimer() + nanos) : 0;
     }
 
-    private static boolean isLong(SiteVisits visits) {
-        return visits.outlastsTimers && (Draws.mix(visits.key()) & 1) == 0;
+    /** Nodes get no long delays, because cluster tests often sleep for a moment to let one start. */
+    private boolean isLong(SiteVisits visits) {
+        return strategy == SearchStrategy.LONG_DELAYS && visits.thread.process.isOfTest;
     }
 
-    private long allowance(SiteVisits visits, Clock clock) {
-        return Math.min(fullAllowance(visits), visits.allowance + Math.max(0, clock.now() - visits.allowanceAt));
-    }
-
-    private long spend(SiteVisits visits, Clock clock, long nanos) {
-        visits.allowance = allowance(visits, clock) - nanos;
-        visits.allowanceAt = clock.now() + nanos;
-        visits.table.delayedUntil = visits.allowanceAt;
-        return nanos;
-    }
-
-    /** Returns the instructions that the run has reached and delayed, if the seed has searched by site. */
+    /** Returns the run's strategy, and the instructions that it has reached and delayed if that strategy searches by site. */
     public SiteCoverage coverage() {
-        return hasSearched ? new SiteCoverage(points(false), points(true)) : SiteCoverage.NONE;
+        return new SiteCoverage(strategy.displayName(), points(false), points(true));
     }
 
     private List<Integer> points(boolean onlyDelayed) {
-        return tables.values().stream().flatMapToInt(table -> table.points(onlyDelayed)).distinct().boxed().toList();
+        return chooses
+                ? tables.values().stream().flatMapToInt(table -> table.points(onlyDelayed)).distinct().boxed().toList()
+                : List.of();
     }
 }

@@ -17,8 +17,6 @@ final class SiteTable {
 
     /** The key of the node's random choices in this episode. */
     long key;
-    /** The virtual time at which the node's latest delay by site ends. */
-    long delayedUntil;
 
     private long[] entries = new long[64];
     /** The instruction that each site belongs to, or 0. */
@@ -94,7 +92,6 @@ final class SiteTable {
     /** Counts from 1 again, and makes the choices by another key. */
     void startEpisode(long newKey) {
         key = newKey;
-        delayedUntil = 0;
         for (int slot = 0; slot < entries.length; slot++) {
             earlierVisits[slot] = inRun(slot, (int) (entries[slot] >>> VISITS));
             entries[slot] &= ONE_VISIT - 1;

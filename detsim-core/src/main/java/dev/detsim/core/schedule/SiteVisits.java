@@ -6,7 +6,8 @@ import dev.detsim.core.trace.Point;
 
 /** Follows one thread from site to site, and tells whether the plan or the seed has a delay for its current visit. */
 public final class SiteVisits {
-    final SiteTable table;
+    final ThreadState thread;
+    private final SiteTable table;
     /** The probability that a first visit is delayed, in units of 2<sup>-32</sup>. */
     private final long threshold;
     private int previous;
@@ -16,13 +17,9 @@ public final class SiteVisits {
     private boolean isListed;
     private boolean isChosen;
 
-    /** Whether its delays can outlast timers. */
-    boolean outlastsTimers;
-    /** The delay that the thread may still get, in nanoseconds, and the virtual time at which that was computed. */
-    long allowance;
-    long allowanceAt;
 
-    SiteVisits(SiteTable table, long threshold) {
+    SiteVisits(SiteTable table, long threshold, ThreadState thread) {
+        this.thread = thread;
         this.table = table;
         this.threshold = threshold;
     }
@@ -69,6 +66,11 @@ public final class SiteVisits {
     /** Returns the key of the random choices for the current visit. They do not depend on any other visit. */
     long key() {
         return table.key + ((long) site << 32 | number);
+    }
+
+    /** Returns the number of the current visit within the episode, from 1. */
+    int number() {
+        return number;
     }
 
     boolean isListed() {

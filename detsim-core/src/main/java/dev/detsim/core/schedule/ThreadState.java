@@ -5,6 +5,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A thread as a schedule sees it: who it is, and whether it can run. What it runs is the business of a subclass. */
 public class ThreadState {
+    private static final int BUSY_SLICES = 20;
+    /** Fewer calls take no time, because the JDK makes some only once in a JVM. */
+    private static final int MANY_CALLS = 10_000;
+
     /** Its number in the world, in the order in which threads were made. */
     public final int number;
     final ProcessState process;
@@ -33,21 +37,17 @@ public class ThreadState {
     long heldUp;
     /** Whether it waits for the end of that time. */
     boolean isPutOff;
-    /** How often it has turned in a loop that waits, without doing anything else that others could see. */
-    int idleTurns;
-    /** How many calls that may wait have answered it at once, since it last waited, or moved data. */
-    int vainCalls;
-    /** The number of checks of open sockets since it last waited or moved data. */
-    long socketChecks;
-    /** How many accesses to memory it has made in steps with many of them, since it last waited. */
-    long computed;
-
-    /** The number of accesses that it has been granted since it last waited. */
-    long accessesSinceWait;
-    /** How many accesses it has made while the test slept, since it last waited. */
-    long spun;
-    /** How often it was preempted since it last waited or woke another thread. */
-    long preemptions;
+    /** The number of calls that may wait but have returned at once, since it last waited or moved data. */
+    private long vainCalls;
+    /** Its work in nanoseconds since it last waited, started or woke a thread, or used a device. */
+    long workSinceProgress;
+    /** Its work in nanoseconds since its step began. */
+    long workInStep;
+    /** The nanoseconds of work after which it no longer counts as polling. One long iteration is real work. */
+    private long pollingFor;
+    /** Its streak of iterations of a polling loop, and the epoch of {@link CpuTime} in which that is valid. */
+    long polls;
+    long pollEpoch;
     /** Whether its current wait is an injected delay, after which a spin loop is still one. */
     private boolean isOnlyDelayed;
     private int points;
@@ -71,11 +71,6 @@ public class ThreadState {
      */
     public long position() {
         return points;
-    }
-
-    /** Counts accesses that it has been granted. */
-    public final void granted(int accesses) {
-        accessesSinceWait += accesses;
     }
 
     /** It has come to a point that is no access. */
@@ -136,18 +131,6 @@ public class ThreadState {
         return isPutOff;
     }
 
-    /** Returns whether a thread of its process waits for an injected delay to end. */
-    public final boolean isAnyOfProcessDelayed() {
-        return process.delayedThreads > 0;
-    }
-
-    void putOff(boolean waits) {
-        if (waits != isPutOff) {
-            isPutOff = waits;
-            process.delayedThreads += waits ? 1 : -1;
-        }
-    }
-
     /** Whether it waits for a monitor. */
     public final boolean isAtMonitor() {
         return atMonitor;
@@ -168,9 +151,40 @@ public class ThreadState {
         return isOnlyDelayed;
     }
 
-    /** It has done something that others could see: it is in no loop that only waits. */
+    /** Notes that it has done more than compute or poll. */
     public final void progressed() {
-        idleTurns = 0;
+        workSinceProgress = 0;
+    }
+
+    /** Returns whether it has run for many time slices without waiting or waking another thread. */
+    public final boolean isBusy() {
+        return workSinceProgress > BUSY_SLICES * Turns.TIME_SLICE;
+    }
+
+    final void worked(long nanos) {
+        workSinceProgress += nanos;
+        workInStep += nanos;
+        pollingFor -= nanos;
+    }
+
+    final void polled() {
+        polls = isPolling() ? polls : 0;
+        pollingFor = Turns.TIME_SLICE;
+    }
+
+    /** Notes that it has left its polling loop. */
+    public final void stopsPolling() {
+        pollingFor = 0;
+    }
+
+    /** Returns whether it is in a polling loop. */
+    public final boolean isPolling() {
+        return pollingFor > 0;
+    }
+
+    /** Counts a call that may wait, and returns whether so many have returned at once that the thread must be in a loop. */
+    public final boolean repeatsVainCall() {
+        return ++vainCalls > MANY_CALLS;
     }
 
     /** It is about to turn once more in a loop that waits. */
@@ -187,16 +201,11 @@ public class ThreadState {
     /** It has moved data: its calls are not in vain. */
     public final void moved() {
         vainCalls = 0;
-        socketChecks = 0;
     }
 
     /** It goes on after it has waited: what it did before was no loop. */
     final void hasWaited() {
-        spun = 0;
-        accessesSinceWait = 0;
-        idleTurns = 0;
+        workSinceProgress = 0;
         vainCalls = 0;
-        socketChecks = 0;
-        computed = 0;
     }
 }

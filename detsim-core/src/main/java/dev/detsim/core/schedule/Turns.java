@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * which tells in return who has become {@link #ready}.
  */
 public final class Turns {
+    /** The nanoseconds of work in one step after which a thread lets others run, even without a scheduling point. */
+    static final int TIME_SLICE = 50_000;
     /** A thread that waits for a device less than that does not give up its processor, in nanoseconds. */
     private static final int SHORT_WORK = 10_000;
     private final Strategy strategy;
@@ -22,8 +24,9 @@ public final class Turns {
     private final Trace trace;
     private final BooleanSupplier freed;
     private final ReadySet ready = new ReadySet();
-    private final WaitingLoops loops;
-    private final BusyThreads busy;
+    private final CpuTime cpu;
+    /** The number of threads that wait for an injected delay to end. */
+    private int delayed;
     private int atMonitor;
     /** The thread that has the next turn, or null if none was chosen yet. */
     private @Nullable ThreadState chosen;
@@ -48,27 +51,32 @@ public final class Turns {
     public Turns(Schedule schedule, Clock clock, Trace trace, BooleanSupplier freed) {
         strategy = schedule.strategy();
         pace = schedule.pace();
-        busy = schedule.busy();
         this.clock = clock;
         this.trace = trace;
         this.freed = freed;
-        loops = new WaitingLoops(ready, clock);
+        cpu = new CpuTime(clock, ready);
     }
 
-    /** The loops that only wait. */
-    public WaitingLoops loops() {
-        return loops;
+    /** Returns the meter for the work of threads. */
+    public CpuTime cpu() {
+        return cpu;
+    }
+
+    /** Returns whether a running thread has worked for a whole time slice since its step began. */
+    public boolean isSliceOver(ThreadState running) {
+        return running.workInStep > TIME_SLICE;
+    }
+
+    /** Notes that no thread can run until the next timer. A thread that is only delayed still has work. */
+    public void idle() {
+        if (delayed == 0) {
+            cpu.idle();
+        }
     }
 
     /** Returns whether a thread other than the running one could run. */
     public boolean isAnyReady() {
         return ready.size() > 0 || isAnyFreed();
-    }
-
-    /** Notes that a running thread has done something that other threads could see. */
-    public void progressed(ThreadState t) {
-        t.progressed();
-        busy.progressed(t);
     }
 
     /** How many turns there were. */
@@ -96,13 +104,16 @@ public final class Turns {
     private ThreadState choose() {
         ThreadState t = strategy.next(ready, null);
         ready.remove(t);
-        if (t.at != Point.GO_ON) {
-            busy.resumed(t, clock);
-        } else if (!t.isOnlyDelayed()) {
-            t.hasWaited();
-            busy.progressed(t);
+        int latency = pace.stepTime(t);
+        if (t.at == Point.GO_ON) {
+            if (!t.isOnlyDelayed()) {
+                t.hasWaited();
+            }
+            cpu.wakeUp(t, latency);
+        } else {
+            clock.pass(latency);
         }
-        clock.step(pace.stepTime(t));
+        clock.step();
         trace.fold(Kind.STEP, t.number, clock.now());
         return t;
     }
@@ -111,7 +122,7 @@ public final class Turns {
     public ThreadState take() {
         ThreadState t = chosen;
         chosen = null;
-        loops.beginStep();
+        t.workInStep = 0;
         return t;
     }
 
@@ -210,25 +221,31 @@ public final class Turns {
     }
 
     private void putOff(ThreadState t) {
-        t.putOff(true);
+        t.isPutOff = true;
+        delayed++;
         clock.after(t.heldUp, () -> {
             if (t.isPutOff) {
-                t.putOff(false);
+                endDelay(t);
                 ready(t);
             }
         });
         t.heldUp = 0;
     }
 
+    private void endDelay(ThreadState t) {
+        delayed -= t.isPutOff ? 1 : 0;
+        t.isPutOff = false;
+    }
+
     /** A thread runs out of turn, since it is to end. */
     public void runsToEnd(ThreadState t) {
         remove(t);
-        loops.beginStep();
+        t.workInStep = 0;
     }
 
     /** A thread runs, though it was not chosen; does nothing if it is not ready. */
     public void remove(ThreadState t) {
-        t.putOff(false);
+        endDelay(t);
         ready.remove(t);
         if (t.carriers != null) {
             t.carriers.queue().remove(t);
@@ -242,7 +259,7 @@ public final class Turns {
         t.process.held.remove(t);
         stepEnded(t, false);
         strategy.ended(t);
-        busy.progressed(t);
+        cpu.ended();
         if (t.isAlive) {
             t.isAlive = false;
             t.process.remove(t);

@@ -5,8 +5,6 @@ package dev.detsim.core.time;
  * timer when nobody can run.
  */
 public final class Clock {
-    /** What one read takes, in nanoseconds: a loop that waits for a time must end. */
-    private static final int READ_TIME = 20;
     private final EventQueue timers = new EventQueue();
     private long now;
     private long steps;
@@ -21,15 +19,9 @@ public final class Clock {
         return steps;
     }
 
-    /** Counts a step, and advances the time by its duration in nanoseconds. */
-    public void step(long nanos) {
+    /** Counts a step. */
+    public void step() {
         steps++;
-        now += nanos;
-    }
-
-    /** The code under test reads it. */
-    public void read() {
-        now += READ_TIME;
     }
 
     /** So many nanoseconds pass. */

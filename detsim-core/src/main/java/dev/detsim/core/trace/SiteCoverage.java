@@ -3,12 +3,13 @@ package dev.detsim.core.trace;
 import java.util.List;
 
 /**
- * The scheduling points in the program's code that a run has searched by site.
+ * How a run has searched for concurrency bugs.
  *
- * @param reached the points that a thread has passed
- * @param delayed the points at which a thread was delayed
+ * @param strategy the name of its strategy, or an empty text if that is unknown
+ * @param reached  the scheduling points in the program's code that a thread has passed, if the strategy searches by site
+ * @param delayed  the points at which a thread was delayed
  */
-public record SiteCoverage(List<Integer> reached, List<Integer> delayed) {
-    /** The coverage of a run that did not search by site. */
-    public static final SiteCoverage NONE = new SiteCoverage(List.of(), List.of());
+public record SiteCoverage(String strategy, List<Integer> reached, List<Integer> delayed) {
+    /** The coverage of a run about which nothing is known. */
+    public static final SiteCoverage NONE = new SiteCoverage("", List.of(), List.of());
 }

@@ -1,117 +1,107 @@
 package dev.detsim.core.vm;
 
 import dev.detsim.core.schedule.AccessRate;
-import dev.detsim.core.schedule.BusyThreads;
+import dev.detsim.core.schedule.CpuTime;
 import dev.detsim.core.schedule.Schedule;
-import dev.detsim.core.schedule.SparsePoints;
-import dev.detsim.core.schedule.WaitingLoops;
 import dev.detsim.core.trace.Point;
-import org.jspecify.annotations.Nullable;
 
-/** Scheduling points before accesses to memory, each of which is asked for when a thread has made those that it was granted. */
+/**
+ * The scheduling points before memory accesses. A thread is granted a number of accesses, which the hooks count down without calling the
+ * world. This class makes the grants, and reports what the hooks have counted to {@link CpuTime}.
+ */
 public final class Accesses {
     private final Stepper stepper;
-    private final WaitingLoops loops;
+    private final CpuTime cpu;
     private final AccessRate rate;
-    private final BusyThreads busy;
-    private final SparsePoints sparse;
-    /** The thread of the test body, which is the first of the world. */
-    private @Nullable SimThread test;
 
     Accesses(Stepper stepper, Schedule schedule) {
         this.stepper = stepper;
-        loops = stepper.turns.loops();
+        cpu = stepper.turns.cpu();
         rate = schedule.accesses();
-        busy = schedule.busy();
-        sparse = schedule.sparse();
     }
 
     /** Grants a new thread its first accesses. */
     void created(SimThread t) {
-        if (test == null) {
-            test = t;
+        if (t.number == 0) {
+            t.countNewSites();
         }
         grant(t);
     }
 
-    /**
-     * Grants the thread its next accesses. Drawn from its own stream, since a thread may come by here where only the first world of a JVM
-     * does.
-     */
+    /** Uses the thread's own random stream, because a thread can get here in code that only the first world of a JVM runs. */
     private void grant(SimThread t) {
         long points = t.drawn(DetsimRandom.ACCESSES) - t.earlierGrants;
-        long random = t.draw(DetsimRandom.ACCESSES);
-        t.hasSparsePoints = mayHaveSparsePoints(t);
-        int next = t.hasSparsePoints ? sparse.next(t.state, random) : busy.grant(t.state, rate.next(points, random));
-        t.state.granted(next + 1);
+        t.hasSparsePoints = rate.isSparse(t.state, stepper.turns);
+        int next = rate.next(t.state, t.hasSparsePoints, points, t.draw(DetsimRandom.ACCESSES));
         t.granted += next - t.accesses;
         t.accesses = next;
     }
 
-    /** The process of the test body is exempt, because most races are tested there and it is usually the only busy one. */
-    private boolean mayHaveSparsePoints(SimThread t) {
-        return sparse.appliesTo(t.state, stepper.turns) && test != null && t.process != test.process;
+    /** Charges the work that the hooks have counted since the last call. Shared class initializers run once in a JVM, and are free. */
+    void charge(SimThread t) {
+        long count = t.granted - t.accesses - t.charged;
+        if (t.initializer() != null || t.dead) {
+            return;
+        }
+        if (t.hasLeftLoop) {
+            t.hasLeftLoop = false;
+            t.state.stopsPolling();
+        }
+        if (count > 0) {
+            t.charged += count;
+            cpu.work(t.state, count * t.accessNanos);
+        }
+        if (t.loopIterations > 0) {
+            // An iteration without any counted work cannot have observed another thread.
+            cpu.polled(t.state, Math.min(t.loopIterations, count + 1));
+            t.loopIterations = 0;
+        } else if (!t.state.isPolling()) {
+            t.loop = 0; // An exception may have ended it.
+        }
+        if (t.newSites > 0) {
+            cpu.reachedNewSites(t.newSites);
+            t.newSites = 0;
+        }
     }
 
     /** Gives a thread its usual points back if it has waited, or is no longer alone in its process. */
     void review(SimThread t) {
-        if (t.hasSparsePoints && t.makesRoom() && !mayHaveSparsePoints(t)) {
+        if (t.hasSparsePoints && t.makesRoom() && !rate.isSparse(t.state, stepper.turns)) {
             grant(t);
-        }
-    }
-
-    private void grantAtPoint(SimThread t) {
-        grant(t);
-        if (t.hasSparsePoints) {
-            stepper.clock.passUpToTimer(t.accesses * SparsePoints.NANOS_PER_ACCESS);
         }
     }
 
     /** Makes the thread's scheduling points as frequent as those of a new thread. */
     public void restart(SimThread t) {
         t.earlierGrants = t.drawn(DetsimRandom.ACCESSES);
+        t.state.progressed();
         grant(t);
     }
 
-    /** Others may run before the next access, if they see it; the thread may be killed. */
-    public void shared(SimThread t, int site, boolean isSeen) {
-        if (t.accesses >= 0) {
-            visit(t, isSeen);
-            return;
-        }
-        grantAtPoint(t);
-        if (t.state.isAnyOfProcessDelayed() || test != null && test.sleeps && t.process == test.process) {
-            busy.accessedDuringSleep(t.state, site, t.accesses + 1, stepper.clock);
-        }
-        if (loops.isTurnByAccesses(t.state, rate.weight(t.accesses))) {
-            stepper.spin(t);
-        } else if (isSeen) {
-            stepper.point(t, Point.ACCESS);
-        }
-        endIfDead(t);
+    /** Handles an access to shared memory. {@code isSeen} tells whether other threads can see it. Throws if the thread is killed. */
+    public void shared(SimThread t, boolean isSeen) {
+        access(t, isSeen, CpuTime.ACCESS_NANOS);
     }
 
-    /** The same in plain memory. */
+    /** Handles an access to plain memory. */
     public void plain(SimThread t) {
-        if (t.accesses >= 0) {
-            visit(t, true);
-            return;
-        }
-        grantAtPoint(t);
-        loops.plainAccesses(rate.weight(t.accesses));
-        stepper.point(t, Point.ACCESS);
-        endIfDead(t);
+        access(t, true, 1);
     }
 
-    /** Handles an access that is no scheduling point for the strategy, but at whose site the thread may be delayed. */
-    private void visit(SimThread t, boolean isSeen) {
-        if (isSeen) {
-            stepper.visit(t);
+    /** The hooks count both kinds of access together, so the one that ends a grant is the sample that sets the price of all. */
+    private void access(SimThread t, boolean isSeen, int nanos) {
+        if (t.accesses < 0) {
+            t.accessNanos = nanos;
+            charge(t);
+            grant(t);
+            if (stepper.turns.isSliceOver(t.state)) {
+                stepper.endSlice(t);
+            } else if (isSeen) {
+                stepper.point(t, Point.ACCESS);
+            }
+        } else if (isSeen) {
+            stepper.visit(t); // no point for the strategy, but the thread may be delayed at this site
         }
-        endIfDead(t);
-    }
-
-    private void endIfDead(SimThread t) {
         if (t.dead) {
             throw t.world.deathOf(t);
         }

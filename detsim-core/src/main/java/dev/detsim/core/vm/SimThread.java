@@ -3,6 +3,7 @@ package dev.detsim.core.vm;
 import dev.detsim.core.process.Initializer;
 import dev.detsim.core.process.SimProcess;
 import dev.detsim.core.random.Draws;
+import dev.detsim.core.schedule.CpuTime;
 import dev.detsim.core.schedule.SiteVisits;
 import dev.detsim.core.schedule.ThreadState;
 import dev.detsim.core.time.TimerEntry;
@@ -34,9 +35,12 @@ public final class SimThread extends DetsimContinuation {
     public int deadSpins;
     /** How many accesses it has been granted so far. */
     long granted;
+    /** The number of its accesses that have been charged, and the current price of one in nanoseconds. */
+    long charged;
+    int accessNanos = CpuTime.ACCESS_NANOS;
     /** Number of grants before {@link Accesses#restart}, which do not count towards its age. */
     long earlierGrants;
-    /** Whether its last grant of accesses was a {@linkplain dev.detsim.core.schedule.SparsePoints sparse} one. */
+    /** Whether its last grant of accesses was a {@linkplain dev.detsim.core.schedule.AccessRate#isSparse sparse} one. */
     boolean hasSparsePoints;
     /** Its visits to sites; null if the run does not count them. */
     public @Nullable SiteVisits visits;

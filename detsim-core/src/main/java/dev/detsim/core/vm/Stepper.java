@@ -1,8 +1,9 @@
 package dev.detsim.core.vm;
 
+import dev.detsim.core.schedule.CpuTime;
 import dev.detsim.core.schedule.HoldUpCounter;
+import dev.detsim.core.schedule.Jitter;
 import dev.detsim.core.schedule.Schedule;
-import dev.detsim.core.schedule.TimedLoops;
 import dev.detsim.core.schedule.Turns;
 import dev.detsim.core.time.Clock;
 import dev.detsim.core.trace.Point;
@@ -10,7 +11,6 @@ import dev.detsim.core.trace.Trace;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,8 +36,7 @@ public final class Stepper {
     private Course course;
     private final Inbox inbox = new Inbox();
     private final HoldUpCounter delays;
-    private final TimedLoops timed;
-    private final LongSupplier nextSleepEnd;
+    private final Jitter jitter;
     /** The virtual time from which the course wants to hear of every scheduling point. */
     private long watchedFrom;
     private final boolean plain;
@@ -59,8 +58,7 @@ public final class Stepper {
         turns = new Turns(schedule, clock, trace, inbox::hasArrived);
         accesses = new Accesses(this, schedule);
         delays = schedule.holdUps();
-        timed = schedule.timed();
-        nextSleepEnd = threads::nextSleepEnd;
+        jitter = schedule.jitter();
         baton = new Baton(this, threads);
         deep = new DeepCarriers(baton, this);
         unwinder = new Unwinder(this, threads);
@@ -83,16 +81,15 @@ public final class Stepper {
         return plain;
     }
 
-    /** A read of the clock by a simulated thread: a loop on time must end. False if the thread waits for something else. */
-    public boolean readClock(@Nullable SimThread reader) {
-        if (reader == null || reader.initializer() != null) {
-            return true;
+    /** Charges a short call of a running thread, such as a clock read, and lets other threads run if its time slice is over. */
+    public void call(SimThread t, int nanos) {
+        if (t.initializer() == null) {
+            accesses.charge(t);
+            turns.cpu().work(t.state, nanos);
+            if (turns.isSliceOver(t.state)) {
+                endSlice(t);
+            }
         }
-        if (!reader.dead) {
-            clock.read();
-            timed.read(clock);
-        }
-        return !turns.loops().isTurnByRead();
     }
 
     /** Ends the loop after the step that is being made, if that ever ends. */
@@ -130,7 +127,7 @@ public final class Stepper {
             case RUN -> stepOf(me, SimThread.of(turns.take()));
             case TIMER -> clock.runTimer();
             case JUMP -> {
-                timed.idle();
+                turns.idle();
                 clock.runTimer();
                 deliver();
             }
@@ -149,6 +146,7 @@ public final class Stepper {
         while (t.state.isAtMonitor() && isKeptFromOutside(t) && awaitMonitor(me, t)) {
             resume(me, t);
         }
+        accesses.charge(t);
         if (endsHere) {
             turns.stepEnded(t.state, t.pins > 0);
         }
@@ -246,8 +244,9 @@ public final class Stepper {
 
     /** Lets others run if the strategy says so, and holds the thread up if it is time for that. */
     public void point(SimThread t, Point at) {
+        accesses.charge(t);
         if (at.isProgress()) {
-            turns.progressed(t.state);
+            t.state.progressed();
         }
         if (at != Point.ACCESS) {
             t.state.comesToPoint();
@@ -258,9 +257,10 @@ public final class Stepper {
         if (!t.makesRoom() || t.dead) {
             return;
         }
-        timed.point(clock, nextSleepEnd);
+        jitter.countPoint();
         boolean isDelayDue = delays.isDue(clock.now());
-        if (isDelayDue || clock.now() >= watchedFrom || t.visits != null && t.visits.isDue()) {
+        if (isDelayDue || jitter.isDue(clock.now()) || clock.now() >= watchedFrom
+                || t.visits != null && t.visits.isDue()) {
             course.passes(t, isDelayDue);
         }
         if (!t.dead && turns.makesRoom(t.state, at)) {
@@ -278,20 +278,29 @@ public final class Stepper {
         }
     }
 
-    /** {@code Thread.onSpinWait}. */
-    public void spin(SimThread t) {
+    /** Passes a call by which a thread spins, and that costs so many nanoseconds. */
+    public void spin(SimThread t, int nanos) {
+        chargeWaiting(t, nanos);
+        endSlice(t);
+    }
+
+    /** Offers to preempt a thread that spins or has used up its time slice. */
+    void endSlice(SimThread t) {
         if (++spins % SPINS == 0) {
-            yieldNow(t);
+            giveWay(t);
         } else {
             advance(); // The body of the loop may be so slow that the watchdog would not wait for the next step.
-            turn(t);
             point(t, Point.YIELD);
         }
     }
 
     /** {@code Thread.yield}. */
     public void yieldNow(SimThread t) {
-        turn(t);
+        chargeWaiting(t, CpuTime.SWITCH_NANOS);
+        giveWay(t);
+    }
+
+    private void giveWay(SimThread t) {
         t.state.yields();
         makeRoom(t);
         t.state.goesOn();
@@ -305,8 +314,11 @@ public final class Stepper {
         }
     }
 
-    private void turn(SimThread t) {
-        turns.loops().turn(t.state, t.initializer() != null);
+    private void chargeWaiting(SimThread t, int nanos) {
+        if (t.initializer() == null) {
+            accesses.charge(t);
+            turns.cpu().waiting(t.state, nanos);
+        }
     }
 
     /**

@@ -3,7 +3,6 @@ package dev.detsim.core.vm;
 import dev.detsim.core.process.Numbers;
 import dev.detsim.core.process.SimProcess;
 import dev.detsim.core.random.Draws;
-import dev.detsim.core.time.TimerEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -64,20 +63,6 @@ public final class Threads {
         Numbers made = new Numbers(seed, node, run);
         numbers.add(made);
         return made;
-    }
-
-    /** Returns the virtual time at which the next timed wait ends if that wait is a {@code Thread.sleep}, and otherwise 0. */
-    long nextSleepEnd() {
-        long earliest = Long.MAX_VALUE;
-        boolean isSleep = false;
-        for (SimThread t = head; t != null; t = t.next) {
-            if (DetsimVirtualThreads.get().timerOf(t) instanceof TimerEntry timer && !timer.isDone()
-                    && timer.at() < earliest) {
-                earliest = timer.at();
-                isSleep = t.sleeps;
-            }
-        }
-        return isSleep ? earliest : 0;
     }
 
     /** How many there were so far. */

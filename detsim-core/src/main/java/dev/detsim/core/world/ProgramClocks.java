@@ -1,6 +1,7 @@
 package dev.detsim.core.world;
 
 import dev.detsim.core.process.Uptime;
+import dev.detsim.core.schedule.CpuTime;
 import dev.detsim.core.time.StartDate;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Stepper;
@@ -58,10 +59,10 @@ final class ProgramClocks {
         return date.at(reader == null ? now : reader.process.clock().at(now));
     }
 
-    /** Returns the virtual time. A thread that does nothing but read the clock is treated as spinning. */
+    /** Charges a read of the clock, and returns the virtual time. */
     private long read(@Nullable SimThread reader) {
-        if (!stepper.readClock(reader)) {
-            points.spin();
+        if (reader != null && !isInitializing(reader)) {
+            points.call(reader, CpuTime.CALL_NANOS);
         }
         return stepper.clock.now();
     }

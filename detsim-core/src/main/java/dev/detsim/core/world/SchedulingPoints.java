@@ -1,5 +1,6 @@
 package dev.detsim.core.world;
 
+import dev.detsim.core.schedule.CpuTime;
 import dev.detsim.core.trace.Point;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Stepper;
@@ -46,9 +47,13 @@ final class SchedulingPoints {
 
     /** Passes one iteration of a spin loop. */
     void spin() {
+        spin(CpuTime.CALL_NANOS);
+    }
+
+    private void spin(int nanos) {
         SimThread thread = threads.running();
         if (thread != null && !thread.dead) {
-            stepper.spin(thread);
+            stepper.spin(thread, nanos);
         } else {
             countDeadSpin(thread);
         }
@@ -57,16 +62,25 @@ final class SchedulingPoints {
     /** Passes a call that may poll for the work of other threads. Repeated calls count as a spin loop. */
     void mayWait() {
         SimThread thread = threads.running();
-        if (thread != null && stepper.turns.loops().isTurnByCall(thread.state)) {
-            spin();
+        if (thread != null && thread.state.repeatsVainCall()) {
+            spin(CpuTime.SWITCH_NANOS);
         }
     }
 
-    /** Passes a check of an open socket. It takes far more of these than of other calls to count as a spin loop. */
+    /** Passes a check of an open socket. Getters make it too, so repeated checks count as work and not as a spin loop. */
     void checkOpenSocket() {
         SimThread thread = threads.running();
-        if (thread != null && stepper.turns.loops().isTurnBySocketCheck(thread.state)) {
-            spin();
+        if (thread != null && thread.state.repeatsVainCall()) {
+            call(thread, CpuTime.ACCESS_NANOS);
+        }
+    }
+
+    /** Passes a short call that is no scheduling point unless the thread's time slice is over. */
+    void call(SimThread thread, int nanos) {
+        if (thread.dead) {
+            countDeadSpin(thread);
+        } else {
+            stepper.call(thread, nanos);
         }
     }
 

@@ -115,8 +115,8 @@ final class WorldHooks extends DetsimWorld implements HasInbox {
     }
 
     @Override
-    public void access(int site, boolean isSeen) {
-        stepper.accesses.shared(requireNonNull(threads.running()), site, isSeen);
+    public void access(boolean isSeen) {
+        stepper.accesses.shared(requireNonNull(threads.running()), isSeen);
     }
 
     @Override

@@ -146,7 +146,7 @@ final class Play {
             case LOCK -> locks(a);
             case UNLOCK -> unlocks(a);
             case WORK -> turns.completesAtOnce(a, act.amount * MICRO) || sleeps(a, act.amount);
-            case POLL -> !polls(act.amount * MANY) || yields(a);
+            case POLL -> !polls(a, act.amount * MANY) || yields(a);
             case PIN, UNPIN -> {
                 a.isPinned = act.verb == Verb.PIN;
                 yield true;
@@ -168,7 +168,7 @@ final class Play {
     }
 
     private boolean yields(Actor a) {
-        turns.loops().turn(a, false);
+        turns.cpu().waiting(a, CpuTime.SWITCH_NANOS);
         a.yields();
         a.yieldsCarrier();
         return makesRoom(a);
@@ -196,13 +196,9 @@ final class Play {
     }
 
     /** Whether so many reads of the clock show that the step is a loop. */
-    private boolean polls(int reads) {
-        boolean isTurn = false;
-        for (int i = 0; i < reads; i++) {
-            clock.read();
-            isTurn |= turns.loops().isTurnByRead();
-        }
-        return isTurn;
+    private boolean polls(Actor a, int reads) {
+        turns.cpu().work(a, (long) reads * CpuTime.CALL_NANOS);
+        return turns.isSliceOver(a);
     }
 
     private boolean locks(Actor a) {

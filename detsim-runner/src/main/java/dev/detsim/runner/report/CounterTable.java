@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The table of counters that {@code detsim.counters} prints after a sweep. */
+/** The tables of counters and search strategies that {@code detsim.counters} prints after a sweep. */
 final class CounterTable {
     private static final Map<String, String> LABELS = Map.of(CounterNames.PACKETS, "packets sent",
             CounterNames.CONNECTIONS, "connections opened", CounterNames.DISK_BYTES, "disk bytes written",
@@ -29,6 +29,16 @@ final class CounterTable {
         return rows.isEmpty() ? Stream.empty()
                 : Stream.concat(Stream.of(line("counter", "min per seed", "median", "max", "total")),
                         rows.stream().map(row -> row(row.getKey(), row.getValue())));
+    }
+
+    /** Returns the header and one row for each search strategy; nothing if no seed has a known strategy. */
+    static Stream<String> strategies(Tally tally) {
+        var rows = tally.strategies().entrySet().stream().filter(row -> !row.getKey().isEmpty())
+                .map(row -> line(row.getKey(), Figures.count(row.getValue().seeds()),
+                        Figures.count(row.getValue().failed()), "", "").stripTrailing())
+                .toList();
+        return rows.isEmpty() ? Stream.empty()
+                : Stream.concat(Stream.of(line("strategy", "seeds", "failed", "", "").stripTrailing()), rows.stream());
     }
 
     private static String label(String counter) {

@@ -29,6 +29,7 @@ public final class Summary {
         if (showsCounters) {
             result.cost().heap().map(Summary::heap).ifPresent(text::add);
             CounterTable.lines(result.tally()).forEach(text::add);
+            CounterTable.strategies(result.tally()).forEach(text::add);
         }
         SweepWarnings.lines(result.tally()).forEach(text::add);
         return text.toString();

@@ -19,17 +19,27 @@ public final class Tally {
     private final Map<String, Integer> failures = new HashMap<>();
     private final Set<Integer> reachedSites = new HashSet<>();
     private final Set<Integer> delayedSites = new HashSet<>();
+    private final SortedMap<String, Outcomes> strategies = new TreeMap<>();
     private long seeds;
     private long aborted;
     private Optional<Throwable> assumption = Optional.empty();
     private long steps;
     private long nanos;
 
+    /** A number of seeds, and how many of them failed. */
+    public record Outcomes(long seeds, long failed) {
+        private Outcomes plus(Outcomes other) {
+            return new Outcomes(seeds + other.seeds, failed + other.failed);
+        }
+    }
+
     void add(RunResult result) {
         result.counters().forEach(this::count);
         result.tests().keySet().forEach(test -> add(test, result.of(test)));
         reachedSites.addAll(result.recording().sites().reached());
         delayedSites.addAll(result.recording().sites().delayed());
+        strategies.merge(result.recording().sites().strategy(), new Outcomes(1, hasFailed(result) ? 1 : 0),
+                Outcomes::plus);
         seeds++;
         if (isAborted(result)) {
             aborted++;
@@ -107,6 +117,11 @@ public final class Tally {
     /** Returns the number of those at which a thread was ever delayed. */
     public int delayedSites() {
         return delayedSites.size();
+    }
+
+    /** Returns the outcomes of each search strategy, by its name. The empty name stands for seeds whose strategy is unknown. */
+    public SortedMap<String, Outcomes> strategies() {
+        return Collections.unmodifiableSortedMap(strategies);
     }
 
     /** The counters, by name. */

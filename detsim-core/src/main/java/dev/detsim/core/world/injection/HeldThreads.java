@@ -5,6 +5,7 @@ import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.Visit;
 import dev.detsim.core.process.SimProcess;
 import dev.detsim.core.schedule.HoldUpCounter;
+import dev.detsim.core.schedule.Jitter;
 import dev.detsim.core.schedule.SiteDelays;
 import dev.detsim.core.schedule.SiteVisits;
 import dev.detsim.core.time.Clock;
@@ -30,9 +31,8 @@ public final class HeldThreads {
     private final EventLog events;
     private final Choices choices;
     private final AimedHoldUps aimedHoldUps;
-    private final boolean isFormat1;
-    private final boolean isListed;
     private final HoldUpCounter holdUps;
+    private final Jitter jitter;
     private final SiteDelays sites;
     /** Whether visits are counted even without delays by site, to name the other delays in the plan of the run. */
     private final boolean namesDelays;
@@ -48,11 +48,10 @@ public final class HeldThreads {
         this.events = events;
         this.choices = choices;
         aimedHoldUps = effects.holdUps;
-        isFormat1 = options.plan().settings().isFormat1();
         holdUps = choices.schedule().holdUps();
+        jitter = choices.schedule().jitter();
         sites = choices.schedule().sites();
-        namesDelays = options.planFile().isPresent() && options.plan().settings().hasFormat3();
-        isListed = options.plan().threads().holdUps().isPresent();
+        namesDelays = options.planFile().isPresent();
         witness = new StackFinder(threads);
         placesFrom = options.recording().map(plan -> plan.watch().traced().isPresent() ? 0 : plan.placesFrom())
                 .orElse(Long.MAX_VALUE);
@@ -66,7 +65,7 @@ public final class HeldThreads {
 
     /** Restarts the choice of delays for a new episode, so that it does not depend on the earlier ones. */
     public void startEpisode(int episode) {
-        holdUps.restart(clock.now());
+        choices.schedule().restartDelays(clock.now());
         sites.startEpisode(episode);
         threads.forEach(this::created);
     }
@@ -80,8 +79,11 @@ public final class HeldThreads {
     public void pass(SimThread t, boolean isDelayDue) {
         List<HoldUp> aimed = aimedHoldUps.at(t);
         if (isDelayDue) {
-            HoldUp due = holdUps.take(clock.now());
-            hold(t, isListed ? due : byVisit(t, due));
+            hold(t, holdUps.take(clock.now()));
+        }
+        if (jitter.isDue(clock.now())) {
+            Jitter.Pause pause = jitter.take(clock.now());
+            hold(t, byVisit(t, new HoldUp(0, pause.nanos(), pause.withProcess())));
         }
         for (HoldUp holdUp : aimed) {
             hold(t, holdUp);
@@ -96,7 +98,7 @@ public final class HeldThreads {
             return;
         }
         Visit visit = visits.current(); // an episode that starts during a delay resets the counts
-        for (HoldUp listed : sites.listedAt(t.process.host().name(), visits)) {
+        for (HoldUp listed : sites.listed().at(t.process.host().name(), visits)) {
             holdIfAlive(t, listed, visits, visit);
         }
         long nanos = sites.chosen(visits, clock, stepper.turns::isAnyReady);
@@ -136,7 +138,7 @@ public final class HeldThreads {
             t.state.goesOn();
         } else {
             t.state.holdUp(holdUp.nanos());
-            t.state.onlyDelayed(!isFormat1);
+            t.state.onlyDelayed(true);
             stepper.leave(t);
             t.state.onlyDelayed(false);
             t.state.holdUp(0);

@@ -1,6 +1,5 @@
 package dev.detsim.core.world.lifecycle;
 
-import dev.detsim.core.schedule.BusyThreads;
 import dev.detsim.core.time.Clock;
 import dev.detsim.core.trace.Location;
 import dev.detsim.core.vm.SimThread;
@@ -41,7 +40,7 @@ public final class Livelock {
 
     /** Notes the line of a thread that is at a scheduling point, if that thread is busy and the time limit is near. */
     public void sample(SimThread thread) {
-        if (clock.now() > sampleFrom && samples < SAMPLES && BusyThreads.isBusy(thread.state)) {
+        if (clock.now() > sampleFrom && samples < SAMPLES && thread.state.isBusy()) {
             samples++;
             stacks.whereabouts(thread).location().frame()
                     .ifPresent(frame -> loops.computeIfAbsent(thread, _ -> new TreeSet<>()).add(Location.brief(frame)));
@@ -51,7 +50,7 @@ public final class Livelock {
     /** Returns a paragraph with the loop of each busy thread, or an empty text if there is none. */
     String describe() {
         var busy = loops.entrySet().stream()
-                .filter(loop -> loop.getKey().linked && BusyThreads.isBusy(loop.getKey().state))
+                .filter(loop -> loop.getKey().linked && loop.getKey().state.isBusy())
                 .limit(SHOWN_THREADS)
                 .map(loop -> "  " + ThreadReport.name(loop.getKey()) + " loops through " + loop.getValue().stream()
                         .limit(SHOWN_LINES).collect(Collectors.joining(", ")) + "\n")

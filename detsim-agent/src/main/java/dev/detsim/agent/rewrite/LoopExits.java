@@ -1,0 +1,154 @@
+package dev.detsim.agent.rewrite;
+
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.ToIntFunction;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.IincInsnNode;
+import org.objectweb.asm.tree.JumpInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.VarInsnNode;
+
+/**
+ * Decides from the exit conditions of a loop whether it polls: whether only another thread or the clock can end it. A loop does not poll if
+ * any exit depends on something that the loop changes, such as a counter or an iterator. The analysis sees one method only. If in doubt, it
+ * answers no, which costs CPU time but cannot make a timeout expire.
+ */
+final class LoopExits {
+    private final Loop loop;
+    private final ToIntFunction<FieldInsnNode> modifiers;
+    /** The variables whose values are being traced. To meet one again means that it depends on its own previous value. */
+    private final Set<Integer> traced = new HashSet<>();
+    private final Set<MethodInsnNode> queries = new HashSet<>();
+    private boolean observes;
+    private boolean endsItself;
+
+    private LoopExits(Loop loop, ToIntFunction<FieldInsnNode> modifiers) {
+        this.loop = loop;
+        this.modifiers = modifiers;
+    }
+
+    /** {@code modifiers} returns those of the field that an instruction accesses. */
+    static boolean polls(Loop loop, ToIntFunction<FieldInsnNode> modifiers) {
+        var exits = new LoopExits(loop, modifiers);
+        for (var jump : loop.jumps()) {
+            if (jump.getOpcode() != Opcodes.GOTO && !exits.endsItself) {
+                exits.examine(jump);
+            }
+        }
+        return !exits.endsItself && !exits.switches() && (exits.observes || exits.spins() || exits.hasNoExit())
+                && !exits.usesQueriedObject();
+    }
+
+    /** A switch can leave the loop too, and is typical of parsers and state machines. */
+    private boolean switches() {
+        return loop.body().stream().anyMatch(instruction -> instruction.getOpcode() == Opcodes.TABLESWITCH
+                || instruction.getOpcode() == Opcodes.LOOKUPSWITCH);
+    }
+
+    private boolean hasNoExit() {
+        return loop.end().getOpcode() == Opcodes.GOTO && loop.jumps().stream().noneMatch(loop::isLeftBy)
+                && loop.body().stream().noneMatch(LoopExits::isReturn);
+    }
+
+    private void examine(JumpInsnNode jump) {
+        boolean leavesIfTaken = loop.isLeftBy(jump);
+        if (leavesIfTaken || leavesIfNotTaken(jump)) {
+            int opcode = jump.getOpcode();
+            trace(jump, leavesIfTaken ? opcode == Opcodes.IFNE || opcode == Opcodes.IFNONNULL
+                    : opcode == Opcodes.IFEQ || opcode == Opcodes.IFNULL);
+        }
+    }
+
+    /** A {@code throw} is no exit here, because it is usually a failed assertion. */
+    private boolean leavesIfNotTaken(JumpInsnNode jump) {
+        var next = jump.getNext();
+        while (jump != loop.end() && !(next instanceof JumpInsnNode) && !isReturn(next)
+                && next.getOpcode() != Opcodes.ATHROW) {
+            next = next.getNext();
+        }
+        return jump == loop.end() || isReturn(next)
+                || next.getOpcode() == Opcodes.GOTO && loop.isLeftBy((JumpInsnNode) next);
+    }
+
+    static boolean isReturn(AbstractInsnNode instruction) {
+        return instruction.getOpcode() >= Opcodes.IRETURN && instruction.getOpcode() <= Opcodes.RETURN;
+    }
+
+    /** Examines the expression that an instruction consumes. {@code awaitsSuccess} tells that the loop ends when it is true or not null. */
+    private void trace(AbstractInsnNode consumer, boolean awaitsSuccess) {
+        for (var part = consumer.getPrevious(); part != loop.head() && !endsStatement(part); part = part.getPrevious()) {
+            switch (part) {
+                case IincInsnNode _ -> endsItself = true;
+                case VarInsnNode variable when !isStore(variable) -> traceVariable(variable.var, awaitsSuccess);
+                case FieldInsnNode field -> {
+                    endsItself |= isWritten(field);
+                    observes |= (modifiers.applyAsInt(field) & Opcodes.ACC_VOLATILE) != 0;
+                }
+                case MethodInsnNode call when !call.name.contains("$") -> {
+                    endsItself |= !awaitsSuccess && !isQuery(call);
+                    observes = true;
+                    queries.add(call);
+                }
+                default -> {
+                    // Constants and arithmetic do not matter.
+                }
+            }
+        }
+    }
+
+    private void traceVariable(int variable, boolean awaitsSuccess) {
+        endsItself |= !traced.add(variable);
+        for (var instruction : loop.body()) {
+            endsItself |= instruction instanceof IincInsnNode increment && increment.var == variable;
+            if (!endsItself && instruction instanceof VarInsnNode store && isStore(store) && store.var == variable) {
+                trace(store, awaitsSuccess);
+            }
+        }
+        traced.remove(variable);
+    }
+
+    /** An assignment whose value was duplicated is part of a larger expression. */
+    private static boolean endsStatement(AbstractInsnNode instruction) {
+        int opcode = instruction.getOpcode();
+        boolean assigns = isStore(instruction) || opcode == Opcodes.PUTFIELD || opcode == Opcodes.PUTSTATIC;
+        if (assigns) {
+            int previous = instruction.getPrevious().getOpcode();
+            return previous < Opcodes.DUP || previous > Opcodes.DUP2_X2;
+        }
+        return instruction instanceof JumpInsnNode || opcode == Opcodes.POP || opcode == Opcodes.POP2
+                || opcode == Opcodes.ATHROW || isReturn(instruction)
+                || instruction instanceof MethodInsnNode call && call.desc.endsWith(")V");
+    }
+
+    private static boolean isStore(AbstractInsnNode instruction) {
+        return instruction.getOpcode() >= Opcodes.ISTORE && instruction.getOpcode() <= Opcodes.SASTORE;
+    }
+
+    private boolean isWritten(FieldInsnNode field) {
+        return loop.body().stream().anyMatch(other -> other instanceof FieldInsnNode write
+                && (write.getOpcode() == Opcodes.PUTFIELD || write.getOpcode() == Opcodes.PUTSTATIC)
+                && write.name.equals(field.name));
+    }
+
+    /** Returns whether a call looks like a getter, a clock read, or a calculation with times. */
+    private static boolean isQuery(MethodInsnNode call) {
+        return call.owner.startsWith("java/time/") || call.owner.equals("java/util/concurrent/TimeUnit")
+                || call.desc.startsWith("()") && !Changes.isWrite(call.name) && (call.getOpcode() == Opcodes.INVOKESTATIC
+                        || call.name.startsWith("get") || call.name.startsWith("is") || call.name.equals("size"));
+    }
+
+    /** The loop {@code while (!queue.isEmpty()) queue.poll()} ends itself. Objects are told apart by their types. */
+    private boolean usesQueriedObject() {
+        return loop.body().stream().anyMatch(instruction -> instruction instanceof MethodInsnNode call
+                && call.getOpcode() != Opcodes.INVOKESTATIC && !queries.contains(call) && !isQuery(call)
+                && queries.stream().anyMatch(query -> query.owner.equals(call.owner)));
+    }
+
+    private boolean spins() {
+        return loop.body().stream().anyMatch(instruction -> instruction instanceof MethodInsnNode call
+                && call.owner.equals("java/lang/Thread") && (call.name.equals("yield") || call.name.equals("onSpinWait")));
+    }
+}

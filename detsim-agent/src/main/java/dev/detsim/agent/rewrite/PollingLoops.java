@@ -1,0 +1,99 @@
+package dev.detsim.agent.rewrite;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.function.ToIntFunction;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.FrameNode;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.JumpInsnNode;
+import org.objectweb.asm.tree.LabelNode;
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+
+/** Inserts the hooks that count the iterations of {@linkplain LoopExits polling loops}, so that virtual time can pass faster in them. */
+public final class PollingLoops {
+    private static final String HOOKS = "java/lang/DetsimLoopHooks";
+
+    private final InsnList code;
+
+    private PollingLoops(InsnList code) {
+        this.code = code;
+    }
+
+    /** Inserts the hooks into a method of the class {@code owner}, and returns whether there are any. */
+    public static boolean insert(String owner, MethodNode method, ToIntFunction<FieldInsnNode> modifiers) {
+        // A stack map frame can refer to a NEW by the label before it, so nothing may come between the two.
+        List<Loop> loops = Loop.allOf(method.instructions).stream()
+                .filter(loop -> firstInstruction(loop.head()).getOpcode() != Opcodes.NEW)
+                .filter(loop -> LoopExits.polls(loop, modifiers)).toList();
+        var inserter = new PollingLoops(method.instructions);
+        var exits = loops.stream().map(loop -> loop.jumps().stream().filter(loop::isLeftBy).toList()).toList();
+        for (int i = 0; i < loops.size(); i++) {
+            inserter.countIterations(loops.get(i), id(owner, method, i));
+        }
+        // An exit of one loop can be a jump back in another, which has a new target now.
+        for (int i = 0; i < loops.size(); i++) {
+            inserter.markExits(loops.get(i), exits.get(i), id(owner, method, i));
+        }
+        return !loops.isEmpty();
+    }
+
+    private static int id(String owner, MethodNode method, int index) {
+        return (owner + method.name + method.desc + index).hashCode() | 1;
+    }
+
+    /** Redirects the jumps back to a call of the hook, which the first entry skips. */
+    private void countIterations(Loop loop, int id) {
+        var first = firstInstruction(loop.head());
+        var repeat = new LabelNode();
+        var body = new LabelNode();
+        var added = new InsnList();
+        added.add(new JumpInsnNode(Opcodes.GOTO, body));
+        addLabel(added, repeat, first);
+        added.add(hook("repeats", id));
+        addLabel(added, body, first);
+        code.insertBefore(first, added);
+        loop.jumps().stream().filter(jump -> jump.label == loop.head()).forEach(jump -> jump.label = repeat);
+    }
+
+    /** Adds a label with the same frame as an instruction, if that has one. */
+    private static void addLabel(InsnList added, LabelNode label, AbstractInsnNode instruction) {
+        added.add(label);
+        for (var node = instruction.getPrevious(); node != null && node.getOpcode() < 0; node = node.getPrevious()) {
+            if (node instanceof FrameNode frame) {
+                added.add(new FrameNode(Opcodes.F_NEW, frame.local.size(), frame.local.toArray(), frame.stack.size(),
+                        frame.stack.toArray()));
+            }
+        }
+    }
+
+    private void markExits(Loop loop, List<JumpInsnNode> exits, int id) {
+        var places = new LinkedHashSet<AbstractInsnNode>();
+        exits.forEach(jump -> places.add(firstInstruction(jump.label)));
+        loop.body().stream().filter(LoopExits::isReturn).forEach(places::add);
+        if (loop.end().getOpcode() != Opcodes.GOTO) {
+            code.insert(loop.end(), hook("leaves", id));
+        }
+        places.forEach(place -> code.insertBefore(place.getOpcode() == Opcodes.NEW ? place.getNext() : place,
+                hook("leaves", id)));
+    }
+
+    private static AbstractInsnNode firstInstruction(AbstractInsnNode from) {
+        var node = from;
+        while (node.getOpcode() < 0) {
+            node = node.getNext();
+        }
+        return node;
+    }
+
+    private static InsnList hook(String name, int id) {
+        var call = new InsnList();
+        call.add(new LdcInsnNode(id));
+        call.add(new MethodInsnNode(Opcodes.INVOKESTATIC, HOOKS, name, "(I)V", false));
+        return call;
+    }
+}

@@ -1,0 +1,117 @@
+package dev.detsim.core.schedule;
+
+import dev.detsim.core.time.Clock;
+
+/**
+ * Charges virtual time for the work of threads. Prices are close to those of a real machine, and apply to counts that are the same in every
+ * JVM. They do not depend on the seed's preemptions, or on how other threads wait.
+ *
+ * <p>
+ * Time passes faster in two cases, which would otherwise cost as much real time as virtual time. Neither moves the clock past a timer.
+ * <ul>
+ * <li>All threads that run are in <em>polling loops</em>, which only another thread or the clock can end. The agent marks such loops.
+ * <li>The world has worked for very long without being idle. This catches the endless loops that the agent does not recognize.
+ * </ul>
+ */
+public final class CpuTime {
+    /** The price of an access to shared memory, in nanoseconds. An access to plain memory costs one, in the runs that count those. */
+    public static final int ACCESS_NANOS = 5;
+    /** The price of a clock read, or of {@code Thread.onSpinWait}. */
+    public static final int CALL_NANOS = 25;
+    /** The price of {@code Thread.yield}, and the lowest price of a wakeup. */
+    public static final int SWITCH_NANOS = 250;
+    /** This many wakeups after idle time have their node's latency. Later ones get cheaper, as the processors are awake by then. */
+    private static final int COLD_WAKEUPS = 256;
+    /** The price of a site that the test's thread reaches for the first time. It stands for loading and interpreting the code around it. */
+    private static final int NEW_SITE_NANOS = 100_000;
+    /** The number of such sites that are free, so that only the set-up of a framework takes time. */
+    private static final int FREE_SITES = 500;
+    /** After this many iterations of a polling loop, each one takes a nanosecond longer. A second then passes in a million iterations. */
+    private static final int POLLS_PER_NANO = 500;
+    /** After n times this much work without idle time, in nanoseconds, work takes 1 + n<sup>3</sup> times as long. */
+    private static final long BUSY_NANOS = 250_000_000;
+
+    private final Clock clock;
+    private final ReadySet ready;
+    private long busyNanos;
+    private long wakeups;
+    private int sites;
+    /** Changes at each sign of progress, which ends the streak of iterations of every polling thread. */
+    private long epoch;
+
+    CpuTime(Clock clock, ReadySet ready) {
+        this.clock = clock;
+        this.ready = ready;
+    }
+
+    /** Charges work of a running thread. */
+    public void work(ThreadState thread, long nanos) {
+        clock.pass(nanos);
+        thread.worked(nanos);
+        if (!thread.isPolling()) {
+            epoch++;
+        }
+        busyNanos += nanos;
+        if (busyNanos >= BUSY_NANOS) {
+            double periods = (double) busyNanos / BUSY_NANOS;
+            clock.passUpToTimer((long) (nanos * periods * periods * periods));
+        }
+    }
+
+    /** Charges a call or a wakeup by which a thread waits for others. In a polling loop, it counts as one or more iterations. */
+    public void waiting(ThreadState thread, long nanos) {
+        work(thread, nanos);
+        if (thread.isPolling()) {
+            speedUp(thread, nanos / CALL_NANOS);
+        }
+    }
+
+    /** Counts iterations of the polling loop that a running thread is in. */
+    public void polled(ThreadState thread, long iterations) {
+        thread.polled();
+        speedUp(thread, iterations);
+    }
+
+    /** Only the thread with the fewest iterations moves the clock, so that a fast loop does not slow down one that does real work. */
+    private void speedUp(ThreadState thread, long iterations) {
+        long from = streak(thread);
+        long to = from + iterations;
+        thread.polls = to;
+        thread.pollEpoch = epoch;
+        for (int i = 0; to > from && to > POLLS_PER_NANO && i < ready.size(); i++) {
+            to = Math.min(to, streak(ready.get(i)));
+        }
+        if (to > from && to > POLLS_PER_NANO) {
+            clock.passUpToTimer((to - from) * (from + to) / (2 * POLLS_PER_NANO));
+        }
+    }
+
+    private long streak(ThreadState thread) {
+        return thread.pollEpoch == epoch && thread.isPolling() ? thread.polls : 0;
+    }
+
+    /** Charges sites that the test's thread has reached for the first time. */
+    public void reachedNewSites(int count) {
+        sites += count;
+        clock.pass((long) Math.clamp(sites - FREE_SITES, 0, count) * NEW_SITE_NANOS);
+    }
+
+    /** Charges the wakeup of a thread whose node has this latency. */
+    void wakeUp(ThreadState thread, long latency) {
+        double warmth = Math.max(1, (double) ++wakeups / COLD_WAKEUPS);
+        clock.pass(Math.max(0, (long) (latency / (warmth * warmth)) - SWITCH_NANOS));
+        waiting(thread, Math.min(latency, SWITCH_NANOS));
+    }
+
+    /** Notes that no thread has work until the next timer. */
+    void idle() {
+        busyNanos = 0;
+        wakeups = 0;
+        epoch++;
+    }
+
+    /** Notes that a thread has ended, so that its work was not endless. */
+    void ended() {
+        busyNanos = 0;
+    }
+}

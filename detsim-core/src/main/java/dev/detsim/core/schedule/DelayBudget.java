@@ -1,0 +1,64 @@
+package dev.detsim.core.schedule;
+
+import dev.detsim.core.random.Draws;
+
+/**
+ * A token bucket for the time during which any thread of a world is delayed. Delays fill at most 390 ms of any 500 ms, and a fifth of any
+ * longer time, so they cannot make a generous timeout expire. The bucket is shared because a request can pass through all threads and nodes.
+ */
+public final class DelayBudget {
+    /** The shortest delay, in nanoseconds. */
+    static final long SHORTEST = 16_000;
+    /** The longest ordinary delay is {@link #SHORTEST} doubled this many times, 32 ms. */
+    private static final int DOUBLINGS = 11;
+    private static final long CAPACITY = 240_000_000;
+    /** The bucket gains one nanosecond in this many. */
+    private static final int REFILL_PERIOD = 5;
+
+    private long level = CAPACITY;
+    private long updatedAt;
+    /** The virtual time at which the last of the current delays ends. */
+    private long delayedUntil;
+
+    DelayBudget() {
+    }
+
+    /** Returns a duration in nanoseconds whose logarithm is evenly distributed. */
+    static long randomDuration(Draws draws) {
+        long least = SHORTEST << draws.below(DOUBLINGS);
+        return draws.between(least, 2 * least);
+    }
+
+    /** Returns the longest delay that can start now. A delay costs nothing while it overlaps with another. */
+    long available(long now) {
+        return levelAt(now) + Math.max(0, delayedUntil - now);
+    }
+
+    /** Returns whether any delay is in progress. */
+    boolean isDelaying(long now) {
+        return now < delayedUntil;
+    }
+
+    /** Pays for a delay that starts now, and returns its duration. It is shortened to a part of the budget, to leave some for later code. */
+    long spendPart(long now, long nanos) {
+        return spend(now, Math.min(nanos, Math.max(delayedUntil - now, levelAt(now) / REFILL_PERIOD)));
+    }
+
+    /** Pays for a delay that starts now and is at most {@link #available}, and returns its duration. */
+    long spend(long now, long nanos) {
+        long end = now + nanos;
+        level = levelAt(now) - Math.max(0, end - Math.max(now, delayedUntil));
+        updatedAt = now;
+        delayedUntil = Math.max(delayedUntil, end);
+        return nanos;
+    }
+
+    /** Fills the bucket for a new test or episode. */
+    void refill() {
+        level = CAPACITY;
+    }
+
+    private long levelAt(long now) {
+        return Math.min(CAPACITY, level + (now - updatedAt) / REFILL_PERIOD);
+    }
+}
