@@ -45,6 +45,7 @@
     <java17.phase>none</java17.phase>
     <lint.phase>initialize</lint.phase>
     <format.phase>validate</format.phase>
+    <quick.build>false</quick.build>
     <test.forks>1C</test.forks>
     <javac.archive>${maven.multiModuleProjectDirectory}/detsim-hooks/target/javac.jsa</javac.archive>
     <!-- Where LICENSE is. Modules in integrations/ are one level deeper. -->
@@ -277,7 +278,7 @@
                   if (file.isDirectory()) for (each : file.listFiles()) delete(each);
                   file.delete();
                 }
-                if ("${lint.phase}".equals("none")) {
+                if ("${quick.build}".equals("true")) {
                   target.mkdirs();
                   marker.createNewFile();
                 } else if (marker.exists()) {
@@ -375,6 +376,7 @@
         <module>verification/benchmarks</module>
       </modules>
       <properties>
+        <quick.build>true</quick.build>
         <lint>-XDlint=off</lint>
         <lint.phase>none</lint.phase>
         <format.phase>none</format.phase>

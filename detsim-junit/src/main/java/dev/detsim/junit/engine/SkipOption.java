@@ -2,6 +2,7 @@ package dev.detsim.junit.engine;
 
 import dev.detsim.junit.extension.Requirements;
 import dev.detsim.runner.launch.GradleWorker;
+import dev.detsim.runner.launch.OptionNames;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.platform.engine.ConfigurationParameters;
@@ -9,6 +10,7 @@ import org.junit.platform.engine.ConfigurationParameters;
 /** Reads {@code detsim.skip} by the rules for all options. Their parser cannot be used here, because it needs JDK 25. */
 public final class SkipOption {
     static final String REASON = "detsim.skip is set";
+    private static final String KEY = "detsim.skip";
 
     private SkipOption() {
     }
@@ -16,14 +18,14 @@ public final class SkipOption {
     /** Returns whether simulations are to be skipped. An invalid value skips nothing, and fails the simulations. */
     public static boolean isOn(ConfigurationParameters parameters) {
         var given = Requirements.missing().isEmpty() ? DetsimEngine.parameters(parameters) : Map.<String, String>of();
-        return parameters.get("detsim.skip").filter(value -> !value.isBlank()).or(() -> find(given))
+        return parameters.get(KEY).filter(value -> !value.isBlank()).or(() -> find(given))
                 .or(() -> find(System.getenv())).filter(value -> value.strip().matches("(?i)true|yes|on|1"))
                 .isPresent();
     }
 
     private static Optional<String> find(Map<String, String> values) {
         return values.entrySet().stream()
-                .filter(entry -> entry.getKey().replaceAll("[^A-Za-z0-9]", "").equalsIgnoreCase("detsimSkip"))
+                .filter(entry -> OptionNames.areSame(entry.getKey(), KEY))
                 .sorted(Map.Entry.comparingByKey()).map(entry -> entry.getValue().replace("\0", ""))
                 .filter(value -> !value.isBlank()).findFirst();
     }

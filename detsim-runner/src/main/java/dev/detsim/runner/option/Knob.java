@@ -1,5 +1,6 @@
 package dev.detsim.runner.option;
 
+import dev.detsim.runner.launch.OptionNames;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -179,7 +180,7 @@ public enum Knob {
     /** Whether a property or variable of this name sets a knob, in whatever spelling. */
     public static boolean isMeantBy(String name) {
         return Arrays.stream(values()).flatMap(knob -> knob.keys().stream())
-                .anyMatch(key -> Spelling.isMeant(name, key));
+                .anyMatch(key -> OptionNames.areSame(name, key));
     }
 
     /** What its value must look like. */

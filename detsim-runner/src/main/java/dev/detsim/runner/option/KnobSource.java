@@ -1,5 +1,6 @@
 package dev.detsim.runner.option;
 
+import dev.detsim.runner.launch.OptionNames;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -41,13 +42,13 @@ public record KnobSource(Function<String, Optional<String>> parameters, Set<Stri
     }
 
     private boolean isProperty(Setting setting) {
-        return properties.stream().anyMatch(name -> Spelling.isMeant(name, setting.name()));
+        return properties.stream().anyMatch(name -> OptionNames.areSame(name, setting.name()));
     }
 
     /** The right spelling comes first. */
     private static Optional<Setting> setting(Knob knob, String right, Set<String> names,
             Function<String, Optional<String>> values) {
-        var others = names.stream().filter(name -> !name.equals(right) && Spelling.isMeant(name, right)).sorted();
+        var others = names.stream().filter(name -> !name.equals(right) && OptionNames.areSame(name, right)).sorted();
         return Stream.concat(Stream.of(right), others).flatMap(
                 name -> values.apply(name).map(KnobSource::decoded).filter(text -> !text.isEmpty())
                         .map(text -> new Setting(knob, knob.form().meant(text), right)).stream())

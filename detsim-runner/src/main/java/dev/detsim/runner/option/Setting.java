@@ -1,6 +1,7 @@
 package dev.detsim.runner.option;
 
 import dev.detsim.core.plan.EditedText;
+import dev.detsim.runner.launch.OptionNames;
 
 /**
  * A knob that was set from outside.
@@ -21,7 +22,7 @@ public record Setting(Knob knob, String text, String name) {
 
     /** Returns the key under which the option was set, which may be its deprecated key. */
     public String givenKey() {
-        return knob.keys().stream().filter(key -> Spelling.isMeant(name, key)).findFirst().orElse(knob.key());
+        return knob.keys().stream().filter(key -> OptionNames.areSame(name, key)).findFirst().orElse(knob.key());
     }
 
     /** Returns the value in its current spelling. */

@@ -10,18 +10,6 @@ public final class Spelling {
     private Spelling() {
     }
 
-    /**
-     * Whether a name is meant to be another: case and separators do not count, nor does the byte-order mark that editors put before
-     * the first name of a file.
-     */
-    static boolean isMeant(String typed, String right) {
-        return letters(typed).equals(letters(right));
-    }
-
-    private static String letters(String name) {
-        return name.replaceAll("[^A-Za-z0-9]", "").toLowerCase(Locale.ROOT);
-    }
-
     /** What was meant, if it is a slip: at most one of three letters after {@code prefix} is wrong. */
     public static Optional<String> nearest(String typed, String prefix, Collection<String> known) {
         var most = typed.length() < 3 ? 0 : Math.max(1, (typed.length() - prefix.length()) / 3);

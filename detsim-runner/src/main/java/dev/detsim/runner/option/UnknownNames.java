@@ -1,6 +1,7 @@
 package dev.detsim.runner.option;
 
 import dev.detsim.core.plan.EditedText;
+import dev.detsim.runner.launch.OptionNames;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +55,7 @@ final class UnknownNames {
 
     /** The right spelling counts, or else the first by the alphabet. */
     private static Stream<String> twice(Set<String> names, String right, UnaryOperator<String> values) {
-        var given = names.stream().filter(name -> Spelling.isMeant(name, right) && !values.apply(name).isBlank())
+        var given = names.stream().filter(name -> OptionNames.areSame(name, right) && !values.apply(name).isBlank())
                 .sorted(Comparator.comparing((String name) -> !name.equals(right)).thenComparing(name -> name))
                 .toList();
         return given.stream().skip(1).filter(name -> !values.apply(name).equals(values.apply(given.getFirst())))
@@ -82,7 +83,7 @@ final class UnknownNames {
     }
 
     private static Optional<String> meant(Set<String> known, String name) {
-        return known.stream().filter(right -> Spelling.isMeant(name, right)).findFirst();
+        return known.stream().filter(right -> OptionNames.areSame(name, right)).findFirst();
     }
 
     private static Optional<String> unknown(String name, UnaryOperator<String> spelling) {

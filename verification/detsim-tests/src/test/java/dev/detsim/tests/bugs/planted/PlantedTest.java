@@ -36,29 +36,24 @@ class PlantedTest {
 
     /** Names of mistakes, and what their reports have to say. */
     static Stream<Arguments> all() {
-        return Stream.concat(some(), Stream.of(
+        return Stream.of(
+                Arguments.of("forgets", OF_A_MEMBER),
                 Arguments.of("answersFirst",
                         OF_A_MEMBER),
                 Arguments.of("ignoresLostMembers", OF_A_MEMBER),
                 Arguments.of("takesItAgain",
                         " test/main +times out waiting for bytes from n[123]:7000 "),
+                Arguments.of("deletesFirst", "unlink till\n(.*rename.*\n)?.* shop +(loses power|is killed)"),
                 Arguments.of("bytesNotForced",
                         "lost data in the power failure:\n.*till has old data or zeros in bytes .*the file was not fsynced"),
                 Arguments.of("nameNotForced",
                         "lost data in the power failure:\n.*till is the old file again: .*directory .* was not fsynced"),
                 Arguments.of("twoFiles", "rename sum.new -> sum\n(.*fsync.*\n)?.* shop +(loses power|is killed)"),
+                Arguments.of("locksBackwards", "Wait cycle: "),
                 Arguments.of("looksThenTakes",
                         "free.isEmpty\\(\\) returns false(.*\n)+.*free.remove\\(\\) returns (.*\n)+.*calls Desk#1.free.remove\\("),
                 Arguments.of("losesBrokenLines", "2 more wait since .* in Object.wait at \\S*Desk.awaitFree"),
-                Arguments.of("returnsBrokenLinesTwice", "(free.add\\(Desk.Line#\\d\\)).*\n.*\\1")));
-    }
-
-    /** One of each program. */
-    static Stream<Arguments> some() {
-        return Stream.of(
-                Arguments.of("forgets", OF_A_MEMBER),
-                Arguments.of("deletesFirst", "unlink till\n(.*rename.*\n)?.* shop +(loses power|is killed)"),
-                Arguments.of("locksBackwards", "Wait cycle: "));
+                Arguments.of("returnsBrokenLinesTwice", "(free.add\\(Desk.Line#\\d\\)).*\n.*\\1"));
     }
 
     /** The report; empty if it passes. */
