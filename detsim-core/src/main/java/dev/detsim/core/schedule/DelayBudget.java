@@ -23,9 +23,9 @@ public final class DelayBudget {
     DelayBudget() {
     }
 
-    /** Returns a duration in nanoseconds whose logarithm is evenly distributed. */
+    /** Returns a duration in nanoseconds. Every order of magnitude occurs, and the longer ones more often. */
     static long randomDuration(Draws draws) {
-        long least = SHORTEST << draws.below(DOUBLINGS);
+        long least = SHORTEST << Math.max(draws.below(DOUBLINGS), draws.below(DOUBLINGS));
         return draws.between(least, 2 * least);
     }
 
@@ -39,9 +39,13 @@ public final class DelayBudget {
         return now < delayedUntil;
     }
 
-    /** Pays for a delay that starts now, and returns its duration. It is shortened to a part of the budget, to leave some for later code. */
+    /**
+     * Pays for a delay that starts now, and returns its duration. It is shortened to a part of the budget, and that part shrinks with the
+     * budget. The thousandth delay of a run thus still lets other threads make hundreds of accesses.
+     */
     long spendPart(long now, long nanos) {
-        return spend(now, Math.min(nanos, Math.max(delayedUntil - now, levelAt(now) / REFILL_PERIOD)));
+        long left = levelAt(now);
+        return spend(now, Math.min(nanos, Math.max(delayedUntil - now, left * left / CAPACITY / REFILL_PERIOD)));
     }
 
     /** Pays for a delay that starts now and is at most {@link #available}, and returns its duration. */

@@ -11,13 +11,13 @@ import java.util.stream.Stream;
 /** A way to search for concurrency bugs. Each run uses one. All of them preempt threads at random, and most also inject delays. */
 public enum SearchStrategy {
     /** Only preempts. */
-    RANDOM(2),
+    RANDOM(1),
     /** Prefers the newest thread, so that one thread of many overtakes the others. */
     YOUNGEST_FIRST(4),
     /** Spreads delays over time; see {@link Jitter}. */
-    JITTER(5),
+    JITTER(7),
     /** Spreads delays over the code; see {@link SiteDelays}. */
-    SITE_DELAYS(4),
+    SITE_DELAYS(3),
     /** Delays threads until timers have fired, so that a thread that polls sees unfinished work. */
     LONG_DELAYS(2),
     /** Delays rarely executed code by one fixed time, so that two such pieces of code take turns. This finds races that need two delays. */

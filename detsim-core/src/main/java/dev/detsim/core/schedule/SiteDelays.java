@@ -18,6 +18,8 @@ public final class SiteDelays {
     private static final List<Integer> RARITIES = List.of(4, 16, 64);
     /** A long delay outlasts one timer, and each further one with this probability. */
     private static final double NEXT_TIMER = 0.5;
+    /** In lockstep, the number of points that a thread passes after a delay before it can be delayed again. */
+    static final int LOCKSTEP_TURN = 4;
 
     private final long runKey;
     private final SearchStrategy strategy;
@@ -84,18 +86,22 @@ public final class SiteDelays {
      */
     public long chosen(SiteVisits visits, Clock clock, BooleanSupplier isAnotherReady) {
         long now = clock.now();
-        if (!visits.isChosen() || isOneAtATime && budget.isDelaying(now)
-                || strategy == SearchStrategy.LOCKSTEP && visits.number() > 1) {
+        long nanos = visits.isChosen() && !(isOneAtATime && budget.isDelaying(now)) ? duration(visits) : 0;
+        if (nanos == 0 || !isAnotherReady.getAsBoolean()
+                && !clock.isTimerDueWithin(isLong(visits) ? budget.available(now) : nanos)) {
             return 0;
         }
-        long nanos = strategy == SearchStrategy.LOCKSTEP ? lockstepNanos
-                : DelayBudget.randomDuration(new Draws(visits.key() ^ key));
-        if (isLong(visits)) {
-            nanos = Math.min(nanos, 16 * DelayBudget.SHORTEST);
+        visits.thread.delayedAt = visits.thread.position();
+        return budget.spendPart(now, nanos);
+    }
+
+    private long duration(SiteVisits visits) {
+        if (strategy == SearchStrategy.LOCKSTEP) {
+            boolean hasItsTurn = visits.thread.position() - visits.thread.delayedAt <= LOCKSTEP_TURN;
+            return visits.number() > 1 || hasItsTurn ? 0 : lockstepNanos;
         }
-        boolean matters = isAnotherReady.getAsBoolean()
-                || clock.isTimerDueWithin(isLong(visits) ? budget.available(now) : nanos);
-        return matters ? budget.spendPart(now, nanos) : 0;
+        // The budget of a long delay is better spent on its extension.
+        return isLong(visits) ? DelayBudget.SHORTEST : DelayBudget.randomDuration(new Draws(visits.key() ^ key));
     }
 
     /** Returns the nanoseconds by which a chosen delay that has outlasted {@code timers} timers continues, to outlast the next one; or 0. */

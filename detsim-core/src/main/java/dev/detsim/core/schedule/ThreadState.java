@@ -48,6 +48,8 @@ public class ThreadState {
     /** Its streak of iterations of a polling loop, and the epoch of {@link CpuTime} in which that is valid. */
     long polls;
     long pollEpoch;
+    /** Its position at its latest delay by site. */
+    long delayedAt = -SiteDelays.LOCKSTEP_TURN - 1;
     /** Whether its current wait is an injected delay, after which a spin loop is still one. */
     private boolean isOnlyDelayed;
     private int points;
