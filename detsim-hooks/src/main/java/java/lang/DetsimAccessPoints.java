@@ -27,8 +27,8 @@ public final class DetsimAccessPoints {
     /** As many calls as it takes until they are compiled with counters. */
     private static final int WARM = 20_000;
 
-    /** The site of all points inside JDK methods. */
-    private static final int WITHIN_JDK = 2;
+    /** The site of all points inside JDK methods. Like each site, it is a hash of its name in plans. */
+    private static final int WITHIN_JDK = "collection".hashCode() << 1;
 
     private DetsimAccessPoints() {
     }
@@ -181,7 +181,7 @@ public final class DetsimAccessPoints {
     static void beforeInitializing(Class<?> type) {
         if (DetsimMode.active != 0 && Thread.currentCarrierThread() instanceof DetsimCarrier c && c.inside != null
                 && c.current != null && c.current.pins > 0) {
-            access(type.getName().hashCode());
+            access("initialize #1 in ".concat(type.getName()).concat(".<clinit>()").hashCode() << 1);
         }
     }
 

@@ -27,6 +27,8 @@ public final class DetsimClasses {
     public static final Map<String, StackTraceElement> assertions = new ConcurrentHashMap<>();
     /** Code that is simulated less closely than usual. Each note is a sentence with {@code %s}, a line break, and the class or method. */
     public static final Set<String> gaps = ConcurrentHashMap.newKeySet();
+    /** The names of the scheduling points, with one text for each class; see the agent's {@code ClassSites.table}. The agent adds to it. */
+    public static volatile Set<String> siteNames = Set.of();
     /** Whether a class, by its internal name, keeps its static state for the whole JVM; null before the agent says so. */
     public static volatile Predicate<String> kept;
     /** Keeps the rewritten classes for the next JVM, if any are new; set by the agent. */

@@ -83,7 +83,7 @@ public final class AccessPoints {
                 && call.getOpcode() == Opcodes.INVOKEVIRTUAL) {
             code.underArguments(call, false,
                     new MethodInsnNode(Opcodes.INVOKESTATIC, HOOKS, "receiver", "(Ljava/lang/Object;I)V", false),
-                    sites.next(call));
+                    sites.passedTo(call));
         }
     }
 

@@ -115,7 +115,7 @@ public final class CallPoints {
         Type[] parameters = Type.getArgumentTypes(call.desc);
         for (int i = 0; i < parameters.length; i++) {
             if (parameters[i].getSort() == Type.OBJECT && COLLECTIONS.contains(parameters[i].getInternalName())) {
-                code.withArgument(call, i, hook(scope.call, "(Ljava/lang/Object;I)V"), sites.next(call));
+                code.withArgument(call, i, hook(scope.call, "(Ljava/lang/Object;I)V"), sites.passedTo(call));
                 return;
             }
         }

@@ -2,34 +2,62 @@ package dev.detsim.agent.rewrite;
 
 import java.util.HashMap;
 import java.util.Map;
+import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.MethodNode;
 
 /**
- * Numbers the scheduling points of one method. A site's number depends only on the method, the accessed member and how many such accesses
+ * Numbers the scheduling points of one method. A site's id depends only on the method, the operation and how many such operations
  * precede it in that method. It is therefore the same in every JVM, and survives most changes to other code.
  */
 public final class SiteIds {
-    private final int method;
+    private final ClassSites sites;
+    private final String method;
+    private final int formerMethod;
     private final int origin;
     private final Map<String, Integer> earlier = new HashMap<>();
 
-    /** Creates the numbering for a method of the class {@code owner}. */
-    public SiteIds(String owner, MethodNode method, AccessLevel level) {
-        this.method = (owner + '.' + method.name + method.desc).hashCode();
+    SiteIds(ClassSites sites, String method, int formerMethod, AccessLevel level) {
+        this.sites = sites;
+        this.method = method;
+        this.formerMethod = formerMethod;
         origin = level == AccessLevel.LIBRARY ? DetsimAccessPoints.IN_LIBRARY : 0;
     }
 
-    /** Returns the number of a new site before the instruction {@code access}. */
+    /** Returns the id of a new site before the instruction {@code access}. */
     public int next(AbstractInsnNode access) {
+        return sites.add(method, operation(access), formerId(access)) | origin;
+    }
+
+    /** Returns the id of a new site for an object that a call hands to JDK code. The call may have a site of its own, too. */
+    int passedTo(MethodInsnNode call) {
+        return sites.add(method, "pass " + callee(call), formerId(call)) | origin;
+    }
+
+    private static String operation(AbstractInsnNode access) {
+        int opcode = access.getOpcode();
+        return switch (access) {
+            case FieldInsnNode field -> (opcode == Opcodes.GETFIELD || opcode == Opcodes.GETSTATIC ? "read " : "write ")
+                    + ClassSites.word(field.name);
+            case MethodInsnNode call -> "call " + callee(call);
+            default ->
+                opcode == Opcodes.MONITORENTER ? "synchronize" : opcode <= Opcodes.SALOAD ? "read []" : "write []";
+        };
+    }
+
+    private static String callee(MethodInsnNode call) {
+        return ClassSites.word(ClassSites.simpleName(call.owner) + '.' + call.name);
+    }
+
+    /** Returns the number that the site had before sites had names. Saved plans still refer to it, so the formula must not change. */
+    private int formerId(AbstractInsnNode access) {
         String member = switch (access) {
             case FieldInsnNode field -> field.getOpcode() + field.name;
             case MethodInsnNode call -> call.name;
             default -> Integer.toString(access.getOpcode());
         };
-        int id = mix(mix(mix(method) + member.hashCode()) + earlier.merge(member, 1, Integer::sum));
+        int id = mix(mix(mix(formerMethod) + member.hashCode()) + earlier.merge(member, 1, Integer::sum));
         return id & ~DetsimAccessPoints.IN_LIBRARY | origin;
     }
 

@@ -1,8 +1,10 @@
 package dev.detsim.agent.statics;
 
 import dev.detsim.agent.rewrite.AccessLevel;
+import dev.detsim.agent.rewrite.ClassSites;
 import dev.detsim.agent.rewrite.Fallbacks;
 import dev.detsim.agent.rewrite.Gap;
+import dev.detsim.agent.rewrite.MethodReferences;
 import dev.detsim.agent.rewrite.RaceHooks;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +20,7 @@ final class ClassPoints {
     private final Request request;
     private final List<MethodNode> withPoints = new ArrayList<>();
     private final Set<String> gaps = new TreeSet<>();
+    private String siteNames = "";
 
     /**
      * How a class is to be rewritten.
@@ -90,15 +93,29 @@ final class ClassPoints {
         return gaps;
     }
 
+    /** Returns the {@linkplain ClassSites#table names} of the inserted points. */
+    String siteNames() {
+        return siteNames;
+    }
+
     private boolean insertAll() {
+        if (!request.fallbacks().allowPoints()) {
+            return false;
+        }
         LibraryMethods library = new LibraryMethods(site.node());
-        boolean changed =
-                request.fallbacks().allowPoints() && PointInserter.insert(site, method -> assignLevel(method, library));
+        boolean changed = new MethodReferences(site.node()).rewrite();
+        ClassSites names = new ClassSites(site.node());
+        changed |= PointInserter.insert(site, names, method -> assignLevel(method, library));
         if (!request.earlyMonitors().isEmpty()) {
             for (MethodNode method : withPoints) {
-                changed |= EarlyCode.insertPointsBeforeCalls(site.node().name, method, request.earlyMonitors());
+                changed |= EarlyCode.insertPointsBeforeCalls(names.of(method, AccessLevel.SHARED), method,
+                        request.earlyMonitors());
             }
         }
+        if (site.node().methods.stream().anyMatch(method -> method.name.equals(Names.GET))) {
+            names.addInitialization();
+        }
+        siteNames = names.table();
         return changed;
     }
 

@@ -1,6 +1,5 @@
 package dev.detsim.agent.statics;
 
-import dev.detsim.agent.rewrite.AccessLevel;
 import dev.detsim.agent.rewrite.SiteIds;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,8 +53,7 @@ final class EarlyCode {
      * Inserts a point before each call of a method with one of these names. A synchronized method of an early class enters its monitor
      * before its first instruction, so the point has to be in the caller. Returns whether there are such calls.
      */
-    static boolean insertPointsBeforeCalls(String owner, MethodNode method, Set<String> names) {
-        SiteIds sites = new SiteIds(owner, method, AccessLevel.SHARED);
+    static boolean insertPointsBeforeCalls(SiteIds sites, MethodNode method, Set<String> names) {
         boolean changed = false;
         for (AbstractInsnNode i : method.instructions.toArray()) {
             if (i instanceof MethodInsnNode call && names.contains(call.name) && !PureMembers.isJdk(call.owner)) {

@@ -3,7 +3,7 @@ package dev.detsim.agent.statics;
 import dev.detsim.agent.rewrite.AccessLevel;
 import dev.detsim.agent.rewrite.AccessPoints;
 import dev.detsim.agent.rewrite.CallPoints;
-import dev.detsim.agent.rewrite.MethodReferences;
+import dev.detsim.agent.rewrite.ClassSites;
 import dev.detsim.agent.rewrite.PollingLoops;
 import dev.detsim.agent.rewrite.RaceHooks;
 import dev.detsim.agent.rewrite.SiteIds;
@@ -26,8 +26,8 @@ final class PointInserter {
      *
      * @param levels returns the level of a method. It is called once for each method that can have points, before they are inserted
      */
-    static boolean insert(Site site, Function<MethodNode, AccessLevel> levels) {
-        boolean changed = new MethodReferences(site.node()).rewrite();
+    static boolean insert(Site site, ClassSites names, Function<MethodNode, AccessLevel> levels) {
+        boolean changed = false;
         Callees callees = new Callees(site::classOf);
         if (callees.implementsByInheritance(site.model()) && !site.node().interfaces.contains(MARKER)) {
             site.node().interfaces.add(MARKER);
@@ -37,7 +37,7 @@ final class PointInserter {
             AccessLevel level = hasPoints(method) ? levels.apply(method) : AccessLevel.NONE;
             if (level != AccessLevel.NONE) {
                 Predicate<AbstractInsnNode> isProbe = Probes.of(method)::have;
-                SiteIds sites = new SiteIds(site.node().name, method, level);
+                SiteIds sites = names.of(method, level);
                 changed |= PollingLoops.insert(site.node().name, method, site::modifiers);
                 changed |= new AccessPoints(method, level, sites, site::modifiers, isProbe).insert();
                 changed |=

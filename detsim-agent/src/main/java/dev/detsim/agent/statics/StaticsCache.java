@@ -49,9 +49,10 @@ public final class StaticsCache {
      * @param classFile the rewritten class, or null if nothing changes
      * @param holder    the class of its holders, or null if it has none
      * @param gaps      notes on what the rewriting left out
+     * @param siteNames the names of its scheduling points
      */
     record Entry(long original, Map<String, Long> depends, byte @Nullable [] classFile, byte @Nullable [] holder,
-            List<String> gaps) {
+            List<String> gaps, String siteNames) {
         boolean isOf(byte[] original) {
             return this.original == Fingerprints.of(original);
         }
@@ -110,7 +111,8 @@ public final class StaticsCache {
             StaticsRewriter.Rewritten made) {
         Map<String, Long> depends = new TreeMap<>();
         asked.forEach(other -> depends.put(other, fingerprints.applyAsLong(other)));
-        Entry entry = new Entry(Fingerprints.of(classFile), depends, made.classFile(), made.holder(), made.gaps());
+        Entry entry = new Entry(Fingerprints.of(classFile), depends, made.classFile(), made.holder(), made.gaps(),
+                made.siteNames());
         entries.put(name, entry);
         changed = true;
         return entry;

@@ -80,6 +80,7 @@ final class StaticsFormat {
         for (String gap : entry.gaps()) {
             out.writeUTF(gap);
         }
+        write(out, entry.siteNames().getBytes(StandardCharsets.UTF_8));
     }
 
     private static void write(DataOutputStream out, byte @Nullable [] classFile) throws IOException {
@@ -108,7 +109,7 @@ final class StaticsFormat {
     }
 
     private static ClassPathFiles.Memory memory(DataInputStream in, List<String> names) throws IOException {
-        String classPath = new String(Objects.requireNonNull(bytes(in)), StandardCharsets.UTF_8);
+        String classPath = text(in);
         List<ClassPathFiles.Place> places = new ArrayList<>();
         for (int n = in.readInt(); n > 0; n--) {
             places.add(new ClassPathFiles.Place(in.readUTF(), in.readLong(), in.readLong()));
@@ -135,7 +136,7 @@ final class StaticsFormat {
         for (int n = in.readInt(); n > 0; n--) {
             depends.put(names.get(in.readInt()), in.readLong());
         }
-        return new StaticsCache.Entry(original, depends, bytes(in), bytes(in), gaps(in));
+        return new StaticsCache.Entry(original, depends, bytes(in), bytes(in), gaps(in), text(in));
     }
 
     private static List<String> gaps(DataInputStream in) throws IOException {
@@ -144,6 +145,10 @@ final class StaticsFormat {
             gaps.add(in.readUTF());
         }
         return List.copyOf(gaps);
+    }
+
+    private static String text(DataInputStream in) throws IOException {
+        return new String(Objects.requireNonNull(bytes(in)), StandardCharsets.UTF_8);
     }
 
     private static byte @Nullable [] bytes(DataInputStream in) throws IOException {

@@ -26,11 +26,12 @@ import org.jspecify.annotations.Nullable;
 public final class StaticsTransformer {
     private static final String KEPT = "/";
     private static final ToLongFunction<String> NO_OTHERS = name -> 0;
-    private static final Rewritten UNCHANGED = new Rewritten(null, null, List.of());
+    private static final Rewritten UNCHANGED = new Rewritten(null, null, List.of(), "");
     private final Predicate<String> ignored;
     private final Set<String> loadedBefore;
     private final Set<String> earlyMonitors;
     private final Consumer<String> gaps;
+    private final Set<String> siteNames = ConcurrentHashMap.newKeySet();
     private final Predicate<String> shared;
     private final Levels levels;
     private final StaticsCache cache;
@@ -126,6 +127,7 @@ public final class StaticsTransformer {
             define(loader, Names.holder(name), entry.holder());
         }
         entry.gaps().forEach(gaps);
+        siteNames.add(entry.siteNames());
         return entry.classFile();
     }
 
@@ -151,6 +153,7 @@ public final class StaticsTransformer {
 
     private byte @Nullable [] reported(Rewritten made) {
         made.gaps().forEach(gaps);
+        siteNames.add(made.siteNames());
         return made.classFile();
     }
 
@@ -198,7 +201,8 @@ public final class StaticsTransformer {
             byte[] more = next.rewrite(name, own.classFile() == null ? classFile : own.classFile(), fallbacks);
             List<String> notes = new ArrayList<>(own.gaps());
             notes.addAll(fallbacks.gaps());
-            return new Rewritten(more == null ? own.classFile() : more, own.holder(), List.copyOf(notes));
+            return new Rewritten(more == null ? own.classFile() : more, own.holder(), List.copyOf(notes),
+                    own.siteNames());
         });
     }
 
@@ -214,7 +218,12 @@ public final class StaticsTransformer {
         ClassLoader loader = Objects.requireNonNullElse(from.loader(), ClassLoader.getPlatformClassLoader());
         AccessLevel level = ignored.test(host) ? AccessLevel.NONE : levels.of(host, from.isOwn());
         return level == AccessLevel.NONE || isTooEarly(from, of(loader), level, host) ? null
-                : LambdaPoints.insert(classFile, level, of(loader).facts().classes());
+                : LambdaPoints.insert(classFile, level, of(loader).facts().classes(), siteNames::add);
+    }
+
+    /** Returns a live view of the names of the scheduling points, with one {@code ClassSites.table} for each loaded class. */
+    public Set<String> siteNames() {
+        return siteNames;
     }
 
     /**

@@ -74,7 +74,7 @@ class AccessPointsTest {
             throw new IllegalStateException(e);
         }
         MethodNode method = type.methods.stream().filter(m -> m.name.equals(name)).findFirst().orElseThrow();
-        new AccessPoints(method, level, new SiteIds(type.name, method, level),
+        new AccessPoints(method, level, new ClassSites(type).of(method, level),
                 access -> type.fields.stream().filter(f -> f.name.equals(access.name))
                         .findFirst().orElseThrow().access,
                 _ -> false).insert();

@@ -22,18 +22,22 @@ public final class PlanFit {
                 given.threads().speeds().stream().filter(speed -> !nodes.contains(speed.node())).map(PlanText::line),
                 missing(given.operations(), ran.operations()).map(PlanText.OPERATION::concat),
                 missing(given.faults(), ran.faults()).map(PlanText::line),
-                missing(given.threads().holdUps(), ran.threads().holdUps().map(PlanFit::withEveryVisit))
-                        .map(PlanText::line),
+                missingDelays(given.threads().holdUps().orElse(List.of()), ran.threads().holdUps().orElse(List.of()))
+                        .map(Delay::line),
                 otherwise(given.threads().turns().orElse(List.of()), turns).map(PlanText::line))
                 .flatMap(lines -> lines).findFirst();
     }
 
-    /** A delay for every visit to a site has come true if one visit was delayed. */
-    private static List<HoldUp> withEveryVisit(List<HoldUp> done) {
-        return Stream.concat(done.stream(),
-                done.stream()
-                        .flatMap(delay -> delay.visit().map(visit -> delay.at(delay.who(), visit.every())).stream()))
-                .toList();
+    /** A delay for every visit has happened if one visit was delayed. The run names the position of a hint, so only its effect is compared. */
+    private static Stream<Delay> missingDelays(List<Delay> listed, List<Delay> done) {
+        Hint anywhere = new Hint.RunPoint(0);
+        Set<Delay> all = new HashSet<>(done);
+        for (Delay delay : done) {
+            all.add(delay.movedTo(anywhere));
+            delay.position().ifPresent(at -> all.add(delay.movedTo(at.atVisit(Position.EVERY))));
+        }
+        return listed.stream()
+                .filter(delay -> !all.contains(delay.at() instanceof Hint ? delay.movedTo(anywhere) : delay));
     }
 
     private static <T> Stream<T> missing(Optional<List<T>> listed, Optional<List<T>> done) {

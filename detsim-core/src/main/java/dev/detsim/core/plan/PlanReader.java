@@ -7,7 +7,6 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -48,7 +47,7 @@ final class PlanReader {
     private final Map<String, Integer> said = new TreeMap<>();
     private final Listing<String> operations = new Listing<>("operations", "operations listed");
     private final Listing<FaultEvent> faults = new Listing<>("faults", "random or listed");
-    private final Listing<HoldUp> holdUps = new Listing<>("delays", "random or listed");
+    private final Listing<Delay> holdUps = new Listing<>("delays", "random or listed");
     private final Listing<Turn> turns = new Listing<>("schedule", "random, listed or calm");
     private final List<NodeSpeed> speeds = new ArrayList<>();
     /** One copy of each name, which all turns of a thread share. */
@@ -138,7 +137,6 @@ final class PlanReader {
         if (isEmpty) {
             throw new IllegalArgumentException("the plan is empty: expected at least one line, such as seed 0");
         }
-        holdUps.items.sort(Comparator.comparingLong(HoldUp::point));
         RunPlan read =
                 plan.scheduled(new ThreadPlan(switches, List.copyOf(speeds), often.orElse(Delays.RANDOM), holdUps.get(),
                         turns.get(), isCalm, variant));
@@ -198,7 +196,7 @@ final class PlanReader {
                     : Optional.of(rates(match(line, SWITCHES, SWITCHES_FORM)));
             case "speed" -> speeds.add(speed(match(line, SPEED, "speed NODE 4000ns")));
             case "delays" -> often(line);
-            case "delay" -> holdUps.add(HoldUpReader.read(line));
+            case "delay" -> holdUps.add(DelayReader.read(line));
             case "schedule" -> schedule(line);
             case "turn" -> turns.add(turn(match(line, TURN, "turn NODE.RUN/THREAD 65ns POINTS")));
             default -> throw new IllegalArgumentException(

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 public record PlanSettings(int format, Map<Option, String> options) {
     /** The format that this release writes. */
-    public static final int FORMAT = 5;
+    public static final int FORMAT = 6;
     /** The current format with default options. */
     public static final PlanSettings DEFAULT = new PlanSettings(FORMAT, Map.of());
 
@@ -128,8 +128,8 @@ public record PlanSettings(int format, Map<Option, String> options) {
     /** Returns a copy that has also read a line that begins with {@code format} or {@code option}. */
     PlanSettings read(String line) {
         if (line.startsWith("format")) {
-            return new PlanSettings(Integer.parseInt(PlanReader.match(line, Pattern.compile("format ([1-5])"),
-                    "format 1, 2, 3, 4 or 5; a plan of a later format needs a later release of detsim").group(1)),
+            return new PlanSettings(Integer.parseInt(PlanReader.match(line, Pattern.compile("format ([1-6])"),
+                    "a format from 1 to 6; a plan of a later format needs a later release of detsim").group(1)),
                     options);
         }
         String[] words = line.split(" ", 3);

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * A plan as text that people read and edit, one thing a line:
  *
  * <pre>
- * format 5
+ * format 6
  * option races stale
  * seed 42
  * test com.example.CacheTest.evicts
@@ -38,10 +38,8 @@ import java.util.stream.Collectors;
  * switches accesses 8 starts 4 others 16
  * speed n1 4000ns
  * delays listed
- * delay at 1207 for 25000ns
- * delay n1 before access 2 in com.example.Desk.take for 25000ns
- * delay test.1/2 at 12 for test.1/3
- * delay n1 at site 3fa2c1d0 visit 2 for 25000ns
+ * delay n1 at read seats #1 in com.example.Desk.take(int) visit 2 for 25000ns
+ * delay test at unlock after call Lock.unlock #1 in com.example.Desk.give() visit 3 for test.1/3
  * schedule listed
  * turn test.1/0 65ns 4
  * </pre>
@@ -52,15 +50,15 @@ import java.util.stream.Collectors;
  * The turn is that of thread 0 in the first run of the node {@code test}: it takes 65 ns and goes on at four scheduling points.
  * The pause waits for the third effect of n2 on network or disk after 1.5 s, and strikes just before it; see {@link FaultEvent}.
  * The second kill strikes when n2 is about to do that for the third time; see {@link Place}.
- * A thread of n1 takes 4 to 8 µs to go on after it has waited. The first delay applies to the thread that reaches scheduling point 1207, counted
- * from 0 over all threads. The second applies to the second such access on n1. The third preempts thread 2 at its 12th point and runs thread 3.
- * The fourth applies to a {@link Visit}. With {@code schedule calm}, threads run until they block, unless they are delayed.
+ * A thread of n1 takes 4 to 8 µs to go on after it has waited. Each delay names a {@link Position}. The second one preempts its thread
+ * and runs thread 3. With {@code schedule calm}, threads run until they block, unless they are delayed.
  * {@code schedule random variant 2} has the same workload and faults, but other thread choices and timer jitter.
  * {@code random} in place of {@code listed} leaves the faults, the delays or the schedule to the seed; delays may also be
  * {@code none} or {@code always} there. {@code switches accesses 8 starts 4 others 16 with plain memory} has points before accesses to
  * plain memory, too. {@code disks random}, {@code processors random} and {@code switches random} also leave the choice to the seed; see
  * {@link DiskSpeed} and {@link SwitchRates} for the numbers. Empty lines, and those that begin with {@code #}, are left out.
  * Older plans have {@code hold-up}, {@code hold-ups} and {@code drawn} for {@code delay}, {@code delays} and {@code random}.
+ * Their delays have a {@link Hint} in place of a position.
  */
 public final class PlanText {
     static final String RANDOM = "random";
@@ -120,7 +118,7 @@ public final class PlanText {
         text.append("switches ").append(threads.switches().map(PlanText::words).orElse(RANDOM)).append('\n');
         threads.speeds().forEach(s -> text.append(line(s)).append('\n'));
         text.append("delays ").append(delays(threads)).append('\n');
-        threads.holdUps().ifPresent(all -> all.forEach(h -> text.append(line(h)).append('\n')));
+        threads.holdUps().ifPresent(all -> all.forEach(h -> text.append(h.line()).append('\n')));
         text.append(threads.isCalm() ? CALM : "schedule " + source(threads.turns()))
                 .append(threads.variant() == 0 ? "" : " variant " + threads.variant()).append('\n');
         threads.turns().ifPresent(all -> all.forEach(t -> text.append(line(t)).append('\n')));
@@ -168,15 +166,6 @@ public final class PlanText {
 
     static String line(NodeSpeed s) {
         return "speed " + s.node() + ' ' + s.nanos() + "ns";
-    }
-
-    /** The line of a delay. */
-    public static String line(HoldUp h) {
-        return "delay " + (h.isOfAnybody() ? "" : h.who() + " ")
-                + h.place().map(Place::toString).or(() -> h.visit().map(Visit::toString))
-                        .orElseGet(() -> "at " + h.point())
-                + " for "
-                + h.next().orElseGet(() -> h.nanos() + "ns" + (h.withProcess() ? " with its process" : ""));
     }
 
     static String line(Turn t) {

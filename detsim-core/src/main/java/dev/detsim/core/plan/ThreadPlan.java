@@ -16,20 +16,20 @@ import java.util.Optional;
  * @param variant  selects one of the seed's schedules; 0 for that of a sweep. Shrinking tries others
  */
 public record ThreadPlan(Optional<SwitchRates> switches, List<NodeSpeed> speeds, Delays often,
-        Optional<List<HoldUp>> holdUps, Optional<List<Turn>> turns, boolean isCalm, int variant) {
+        Optional<List<Delay>> holdUps, Optional<List<Turn>> turns, boolean isCalm, int variant) {
     /** All is drawn. */
     public static final ThreadPlan DRAWN =
             new ThreadPlan(Optional.empty(), List.of(), Delays.RANDOM, Optional.empty(), Optional.empty());
 
     /** One whose turns are listed, or drawn. */
     public ThreadPlan(Optional<SwitchRates> switches, List<NodeSpeed> speeds, Delays often,
-            Optional<List<HoldUp>> holdUps, Optional<List<Turn>> turns) {
+            Optional<List<Delay>> holdUps, Optional<List<Turn>> turns) {
         this(switches, speeds, often, holdUps, turns, false);
     }
 
     /** One with the seed's first schedule. */
     public ThreadPlan(Optional<SwitchRates> switches, List<NodeSpeed> speeds, Delays often,
-            Optional<List<HoldUp>> holdUps, Optional<List<Turn>> turns, boolean isCalm) {
+            Optional<List<Delay>> holdUps, Optional<List<Turn>> turns, boolean isCalm) {
         this(switches, speeds, often, holdUps, turns, isCalm, 0);
     }
 
@@ -39,7 +39,7 @@ public record ThreadPlan(Optional<SwitchRates> switches, List<NodeSpeed> speeds,
     }
 
     /** Returns a copy with these delays; with none listed, the seed chooses them. */
-    public ThreadPlan delayed(Optional<List<HoldUp>> delays) {
+    public ThreadPlan delayed(Optional<List<Delay>> delays) {
         return new ThreadPlan(switches, speeds, often, delays, turns, isCalm, variant);
     }
 

@@ -5,7 +5,6 @@ import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.plan.SwitchRates;
 import dev.detsim.core.plan.ThreadPlan;
 import dev.detsim.core.random.Draws;
-import java.util.List;
 
 /**
  * The choices that decide when the threads of a run execute.
@@ -15,13 +14,12 @@ import java.util.List;
  * @param switches how often threads are preempted
  * @param speeds   the wakeup latency of each node
  * @param accesses chooses the accesses that are scheduling points
- * @param holdUps  the delays that a plan lists by the number of their scheduling point
  * @param jitter   chooses delays by time
  * @param sites    chooses delays by code site
  * @param budget   limits the chosen delays
  */
 public record Schedule(Strategy strategy, Pace pace, SwitchRates switches, NodeSpeeds speeds, AccessRate accesses,
-        HoldUpCounter holdUps, Jitter jitter, SiteDelays sites, DelayBudget budget) {
+        Jitter jitter, SiteDelays sites, DelayBudget budget) {
     /** Returns the schedule of a plan. The seed chooses whatever the plan does not list. */
     public static Schedule of(RunPlan plan) {
         ThreadPlan threads = plan.threads();
@@ -34,12 +32,10 @@ public record Schedule(Strategy strategy, Pace pace, SwitchRates switches, NodeS
         var draws = new Draws(key, "schedule");
         var speeds = new NodeSpeeds(threads.speeds(), key);
         var budget = new DelayBudget();
-        var listed = threads.holdUps().orElse(List.of());
         var random = new Schedule(new RandomStrategy(switches, draws, new Draws(key, "carriers"), prefersYoung),
                 new DrawnPace(draws, speeds), switches, speeds, new AccessRate(switches, !prefersYoung),
-                new HoldUpCounter(ComingHoldUp.listed(listed)),
                 new Jitter(key, budget, choosesDelays && (isAlways || search == SearchStrategy.JITTER), isAlways),
-                new SiteDelays(key, search, choosesDelays, budget, new ListedDelays(listed)), budget);
+                new SiteDelays(key, search, choosesDelays, budget), budget);
         if (threads.isCalm()) {
             var calm = new CalmStrategy(speeds);
             return random.by(calm, calm);
@@ -50,7 +46,7 @@ public record Schedule(Strategy strategy, Pace pace, SwitchRates switches, NodeS
 
     /** Returns a copy with another strategy and pace. */
     public Schedule by(Strategy other, Pace otherPace) {
-        return new Schedule(other, otherPace, switches, speeds, accesses, holdUps, jitter, sites, budget);
+        return new Schedule(other, otherPace, switches, speeds, accesses, jitter, sites, budget);
     }
 
     /** Makes delays as frequent and as long as at the start of a run. */

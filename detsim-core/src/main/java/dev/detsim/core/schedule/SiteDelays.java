@@ -25,7 +25,6 @@ public final class SiteDelays {
     private final SearchStrategy strategy;
     private final boolean chooses;
     private final DelayBudget budget;
-    private final ListedDelays listed;
     private final Map<String, SiteTable> tables = new TreeMap<>();
     /** The key of the current episode's choices. */
     private long key;
@@ -36,11 +35,10 @@ public final class SiteDelays {
     private long lockstepNanos;
 
     /** Creates the delays of a run. {@code mayChoose} tells whether its plan leaves them to the seed. */
-    SiteDelays(long key, SearchStrategy strategy, boolean mayChoose, DelayBudget budget, ListedDelays listed) {
+    SiteDelays(long key, SearchStrategy strategy, boolean mayChoose, DelayBudget budget) {
         runKey = key;
         this.strategy = strategy;
         this.budget = budget;
-        this.listed = listed;
         chooses = mayChoose && switch (strategy) {
             case SITE_DELAYS, LONG_DELAYS, LOCKSTEP -> true;
             case RANDOM, YOUNGEST_FIRST, JITTER -> false;
@@ -63,20 +61,15 @@ public final class SiteDelays {
         tables.forEach((node, table) -> table.startEpisode(Draws.key(key, node)));
     }
 
-    /** Returns whether the plan lists or the seed chooses any delays by site. Otherwise, visits need not be counted. */
+    /** Returns whether the seed chooses any delays by site. Otherwise, visits need not be counted. */
     public boolean areAny() {
-        return chooses || !listed.isEmpty();
-    }
-
-    /** Returns the delays that the plan lists. */
-    public ListedDelays listed() {
-        return listed;
+        return chooses;
     }
 
     /** Returns the tracker for a new thread. */
     public SiteVisits visitsOf(ThreadState thread) {
         SiteTable table = tables.computeIfAbsent(thread.process.host,
-                node -> listed.mark(node, new SiteTable(Draws.key(key, node))));
+                node -> new SiteTable(Draws.key(key, node)));
         return new SiteVisits(table, threshold, thread);
     }
 
@@ -86,7 +79,7 @@ public final class SiteDelays {
      */
     public long chosen(SiteVisits visits, Clock clock, BooleanSupplier isAnotherReady) {
         long now = clock.now();
-        long nanos = visits.isChosen() && !(isOneAtATime && budget.isDelaying(now)) ? duration(visits) : 0;
+        long nanos = visits.isDue() && !(isOneAtATime && budget.isDelaying(now)) ? duration(visits) : 0;
         if (nanos == 0 || !isAnotherReady.getAsBoolean()
                 && !clock.isTimerDueWithin(isLong(visits) ? budget.available(now) : nanos)) {
             return 0;
@@ -118,7 +111,7 @@ public final class SiteDelays {
 
     /** Returns the run's strategy, and the instructions that it has reached and delayed if that strategy searches by site. */
     public SiteCoverage coverage() {
-        return new SiteCoverage(strategy.displayName(), points(false), points(true));
+        return new SiteCoverage(points(false), points(true), strategy.displayName());
     }
 
     private List<Integer> points(boolean onlyDelayed) {

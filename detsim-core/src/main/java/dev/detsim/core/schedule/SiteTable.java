@@ -7,13 +7,10 @@ import java.util.stream.IntStream;
  * every access, and most of its cost is the cache miss.
  */
 final class SiteTable {
-    // An entry, from its low bits up: 32 bits of the site, two flags, and 30 bits of the visits in this episode.
+    // An entry, from its low bits up: 32 bits of the site, one flag, and 31 bits of the visits in this episode.
     private static final long USED = 1L << 32;
-    private static final long LISTED = 1L << 33;
-    private static final int VISITS = 34;
+    private static final int VISITS = 33;
     private static final long ONE_VISIT = 1L << VISITS;
-    /** The largest number that a plan can name. */
-    private static final int MOST_VISITS = 999_999_999;
 
     /** The key of the node's random choices in this episode. */
     long key;
@@ -21,7 +18,6 @@ final class SiteTable {
     private long[] entries = new long[64];
     /** The instruction that each site belongs to, or 0. */
     private int[] points = new int[entries.length];
-    private int[] earlierVisits = new int[entries.length];
     private boolean[] wasDelayed = new boolean[entries.length];
     private int size;
 
@@ -57,18 +53,15 @@ final class SiteTable {
     private void grow() {
         long[] oldEntries = entries;
         int[] oldPoints = points;
-        int[] oldVisits = earlierVisits;
         boolean[] oldDelayed = wasDelayed;
         entries = new long[2 * oldEntries.length];
         points = new int[entries.length];
-        earlierVisits = new int[entries.length];
         wasDelayed = new boolean[entries.length];
         for (int from = 0; from < oldEntries.length; from++) {
             if (oldEntries[from] != 0) {
                 int to = find(entries, (int) oldEntries[from]);
                 entries[to] = oldEntries[from];
                 points[to] = oldPoints[from];
-                earlierVisits[to] = oldVisits[from];
                 wasDelayed[to] = oldDelayed[from];
             }
         }
@@ -77,34 +70,19 @@ final class SiteTable {
     /** Counts a visit, and returns its number within the episode, from 1. */
     int visit(int slot) {
         long entry = entries[slot];
-        if (entry >>> VISITS < MOST_VISITS) {
+        if (entry >>> VISITS < Integer.MAX_VALUE) {
             entry += ONE_VISIT;
             entries[slot] = entry;
         }
         return (int) (entry >>> VISITS);
     }
 
-    /** Turns the number of a visit within the episode into its number within the run. */
-    int inRun(int slot, int visit) {
-        return Math.min(earlierVisits[slot] + visit, MOST_VISITS);
-    }
-
     /** Counts from 1 again, and makes the choices by another key. */
     void startEpisode(long newKey) {
         key = newKey;
         for (int slot = 0; slot < entries.length; slot++) {
-            earlierVisits[slot] = inRun(slot, (int) (entries[slot] >>> VISITS));
             entries[slot] &= ONE_VISIT - 1;
         }
-    }
-
-    /** Returns whether the plan lists a delay at a site. */
-    boolean isListed(int slot) {
-        return (entries[slot] & LISTED) != 0;
-    }
-
-    void setListed(int slot) {
-        entries[slot] |= LISTED;
     }
 
     void setDelayed(int slot) {

@@ -1,10 +1,9 @@
 package dev.detsim.core.schedule;
 
-import dev.detsim.core.plan.Visit;
 import dev.detsim.core.random.Draws;
 import dev.detsim.core.trace.Point;
 
-/** Follows one thread from site to site, and tells whether the plan or the seed has a delay for its current visit. */
+/** Follows one thread from site to site, and tells whether the seed has a delay for its current visit. */
 public final class SiteVisits {
     final ThreadState thread;
     private final SiteTable table;
@@ -14,9 +13,7 @@ public final class SiteVisits {
     private int point;
     private int site;
     private int number;
-    private boolean isListed;
     private boolean isChosen;
-
 
     SiteVisits(SiteTable table, long threshold, ThreadState thread) {
         this.thread = thread;
@@ -43,19 +40,13 @@ public final class SiteVisits {
         point = instruction;
         int slot = table.slot(site, point);
         number = table.visit(slot);
-        isListed = table.isListed(slot);
         isChosen = (Draws.mix(key()) >>> 32) * number < threshold;
         return isDue();
     }
 
-    /** Returns whether the plan or the seed has a delay for the current visit. */
+    /** Returns whether the seed has a delay for the current visit. */
     public boolean isDue() {
-        return isListed || isChosen;
-    }
-
-    /** Returns the current visit. */
-    public Visit current() {
-        return new Visit(site, table.inRun(table.slot(site, point), number));
+        return isChosen;
     }
 
     /** Notes that the thread is delayed at its current visit. */
@@ -71,13 +62,5 @@ public final class SiteVisits {
     /** Returns the number of the current visit within the episode, from 1. */
     int number() {
         return number;
-    }
-
-    boolean isListed() {
-        return isListed;
-    }
-
-    boolean isChosen() {
-        return isChosen;
     }
 }

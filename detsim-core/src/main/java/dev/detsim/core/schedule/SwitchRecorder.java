@@ -1,17 +1,19 @@
 package dev.detsim.core.schedule;
 
-import dev.detsim.core.plan.HoldUp;
+import dev.detsim.core.plan.Delay;
+import dev.detsim.core.plan.Hint;
 import dev.detsim.core.trace.Point;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A schedule that keeps how another one differs from a calm one, as hold-ups: a calm schedule with these takes the same turns. */
+/** Records how a schedule differs from a calm one. A calm schedule with the recorded delays and preemptions takes the same turns. */
 public final class SwitchRecorder extends WatchedSchedule {
     /** A run with more is not made smaller in time. */
     private static final int MOST = 20_000;
     private final CalmStrategy calm;
-    private final List<HoldUp> holdUps = new ArrayList<>();
+    private final List<Supplier<Delay>> delays = new ArrayList<>();
     private @Nullable ThreadState last;
 
     /** Nothing was decided yet. */
@@ -20,19 +22,15 @@ public final class SwitchRecorder extends WatchedSchedule {
         calm = new CalmStrategy(decides.speeds());
     }
 
-    /** All so far. */
-    public List<HoldUp> holdUps() {
-        return List.copyOf(holdUps);
+    /** Returns the delays and preemptions, after the run has ended. */
+    public List<Delay> delays() {
+        return delays.stream().map(Supplier::get).toList();
     }
 
-    /** The thread is held up at its last point. */
-    public void heldUp(ThreadState thread, HoldUp holdUp) {
-        add(holdUp.visit().isPresent() ? holdUp : holdUp.at(thread.id(), thread.position()));
-    }
-
-    private void add(HoldUp holdUp) {
-        if (holdUps.size() < MOST) {
-            holdUps.add(holdUp);
+    /** Records a delay, whose position is named after the run. */
+    public void add(Supplier<Delay> delay) {
+        if (delays.size() < MOST) {
+            delays.add(delay);
         }
     }
 
@@ -50,7 +48,9 @@ public final class SwitchRecorder extends WatchedSchedule {
         ThreadState calmNext =
                 before != null && ready.contains(before) && isAtPoint(before) ? before : calm.first(ready);
         if (next != calmNext) {
-            add(HoldUp.of(calmNext.id(), calmNext.position() + (isAtPoint(calmNext) ? 0 : 1), next.id()));
+            // The calm run reaches this point earlier than this run does, so its visit number is not known here.
+            var at = new Hint.ThreadPoint(calmNext.id(), calmNext.position() + (isAtPoint(calmNext) ? 0 : 1));
+            add(() -> Delay.preemption(at, next.id()));
             calm.takes(calmNext);
         }
         calm.takes(next);

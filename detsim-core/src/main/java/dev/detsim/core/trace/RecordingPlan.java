@@ -9,8 +9,9 @@ import java.util.Optional;
  * @param file       gets all events; made anew, in a directory that exists
  * @param watch      fields whose writes are recorded
  * @param switches   whether it is kept how its schedule differs from a calm one
+ * @param positions whether the visits to all sites are counted, for {@link SiteCoverage#visits}
  */
-public record RecordingPlan(long placesFrom, Optional<String> file, Watch watch, boolean switches) {
+public record RecordingPlan(long placesFrom, Optional<String> file, Watch watch, boolean switches, boolean positions) {
     /** The record that a report needs, with the places of all switches. */
     public static final RecordingPlan WHOLE = new RecordingPlan(0, Optional.empty());
 
@@ -21,16 +22,21 @@ public record RecordingPlan(long placesFrom, Optional<String> file, Watch watch,
 
     /** One that keeps no switches. */
     public RecordingPlan(long placesFrom, Optional<String> file, Watch watch) {
-        this(placesFrom, file, watch, false);
+        this(placesFrom, file, watch, false, false);
     }
 
     /** The same, which watches these fields. */
     public RecordingPlan watching(Watch fields) {
-        return new RecordingPlan(placesFrom, file, fields, switches);
+        return new RecordingPlan(placesFrom, file, fields, switches, positions);
     }
 
     /** The same with the switches of threads. */
     public RecordingPlan withSwitches() {
-        return new RecordingPlan(placesFrom, file, watch, true);
+        return new RecordingPlan(placesFrom, file, watch, true, positions);
+    }
+
+    /** Returns a copy that also reports each site that the run has reached. */
+    public RecordingPlan withPositions() {
+        return new RecordingPlan(placesFrom, file, watch, switches, true);
     }
 }

@@ -23,8 +23,8 @@ public interface Course {
     /** Returns the virtual time from which {@link #passes} must be called at every scheduling point, and not only where a delay is due. */
     long watchesPointsFrom();
 
-    /** A running thread is at a scheduling point. {@code isDelayDue} tells whether a delay by the number of points is due. */
-    void passes(SimThread t, boolean isDelayDue);
+    /** A running thread is at a scheduling point. */
+    void passes(SimThread t);
 
     /** A thread from outside of the world has let one of its threads go on. */
     void wokenFromOutside();

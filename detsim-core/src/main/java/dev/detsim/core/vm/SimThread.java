@@ -4,9 +4,11 @@ import dev.detsim.core.process.Initializer;
 import dev.detsim.core.process.SimProcess;
 import dev.detsim.core.random.Draws;
 import dev.detsim.core.schedule.CpuTime;
+import dev.detsim.core.schedule.PositionTracker;
 import dev.detsim.core.schedule.SiteVisits;
 import dev.detsim.core.schedule.ThreadState;
 import dev.detsim.core.time.TimerEntry;
+import dev.detsim.core.trace.Point;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -42,8 +44,10 @@ public final class SimThread extends DetsimContinuation {
     long earlierGrants;
     /** Whether its last grant of accesses was a {@linkplain dev.detsim.core.schedule.AccessRate#isSparse sparse} one. */
     boolean hasSparsePoints;
-    /** Its visits to sites; null if the run does not count them. */
+    /** Its visits to sites; null if the seed chooses no delays by site. */
     public @Nullable SiteVisits visits;
+    /** Its position; null if the run neither reads nor writes delays. */
+    public @Nullable PositionTracker positions;
     /** Neighbours in the world's list of live threads. */
     public @Nullable SimThread previous;
     public @Nullable SimThread next;
@@ -83,7 +87,26 @@ public final class SimThread extends DetsimContinuation {
     /** Only the first world of a JVM runs an initialiser that all processes share, so visits in there must not count. */
     @Override
     protected boolean visit(int site) {
-        return initializer == null && !dead && visits.atAccess(site);
+        if (initializer != null || dead) {
+            return false;
+        }
+        boolean isListed = positions != null && positions.atAccess(site);
+        return visits != null && visits.atAccess(site) || isListed;
+    }
+
+    /** Counts a visit to a scheduling point inside the JDK. */
+    void visit(Point kind) {
+        if (initializer == null && visits != null) {
+            visits.at(kind);
+        }
+        if (initializer == null && positions != null) {
+            positions.at(kind);
+        }
+    }
+
+    /** Returns whether the plan or the seed has a delay for its current visit. */
+    boolean isDelayDue() {
+        return visits != null && visits.isDue() || positions != null && positions.isDue();
     }
 
     /** The thread that a schedule has chosen. */

@@ -1,7 +1,6 @@
 package dev.detsim.core.vm;
 
 import dev.detsim.core.schedule.CpuTime;
-import dev.detsim.core.schedule.HoldUpCounter;
 import dev.detsim.core.schedule.Jitter;
 import dev.detsim.core.schedule.Schedule;
 import dev.detsim.core.schedule.Turns;
@@ -35,7 +34,6 @@ public final class Stepper {
     private final Threads threads;
     private Course course;
     private final Inbox inbox = new Inbox();
-    private final HoldUpCounter delays;
     private final Jitter jitter;
     /** The virtual time from which the course wants to hear of every scheduling point. */
     private long watchedFrom;
@@ -57,7 +55,6 @@ public final class Stepper {
         this.plain = plain;
         turns = new Turns(schedule, clock, trace, inbox::hasArrived);
         accesses = new Accesses(this, schedule);
-        delays = schedule.holdUps();
         jitter = schedule.jitter();
         baton = new Baton(this, threads);
         deep = new DeepCarriers(baton, this);
@@ -250,18 +247,14 @@ public final class Stepper {
         }
         if (at != Point.ACCESS) {
             t.state.comesToPoint();
-            if (t.visits != null && t.initializer() == null) {
-                t.visits.at(at);
-            }
+            t.visit(at);
         }
         if (!t.makesRoom() || t.dead) {
             return;
         }
         jitter.countPoint();
-        boolean isDelayDue = delays.isDue(clock.now());
-        if (isDelayDue || jitter.isDue(clock.now()) || clock.now() >= watchedFrom
-                || t.visits != null && t.visits.isDue()) {
-            course.passes(t, isDelayDue);
+        if (jitter.isDue(clock.now()) || clock.now() >= watchedFrom || t.isDelayDue()) {
+            course.passes(t);
         }
         if (!t.dead && turns.makesRoom(t.state, at)) {
             makeRoom(t);

@@ -58,9 +58,9 @@ final class WorldCourse implements Course {
     }
 
     @Override
-    public void passes(SimThread t, boolean isDelayDue) {
+    public void passes(SimThread t) {
         livelock.sample(t);
-        heldThreads.pass(t, isDelayDue);
+        heldThreads.pass(t);
     }
 
     @Override

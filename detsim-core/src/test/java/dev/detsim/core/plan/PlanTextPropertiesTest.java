@@ -8,6 +8,8 @@ import dev.detsim.DiskSpeed;
 import dev.detsim.Faults;
 import dev.detsim.core.fault.DrawnFaults;
 import dev.detsim.core.random.Draws;
+import dev.detsim.core.trace.Point;
+import dev.detsim.core.trace.Site;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -26,10 +28,27 @@ import net.jqwik.api.constraints.IntRange;
 /** What holds for all plans, and for what is left of them when a hand slips or a disk is full. */
 class PlanTextPropertiesTest {
     private static final List<String> NODES = List.of("at", "for", "n1", "N1", "10.0.0.7", "a-b.c");
+    private static final List<String> WORDS =
+            List.of("after", "for", "in", "visit", "site", "#1", "[]", "<init>", "größe");
 
     @Property(tries = 100, seed = "1")
     void whatIsWrittenIsReadBack(@ForAll("plans") RunPlan plan) {
         assertThat(PlanText.parse(PlanText.of(plan))).isEqualTo(plan);
+    }
+
+    /** Older releases wrote no {@code format} line, or a lower number, and other keywords. */
+    @Property(tries = 100, seed = "4")
+    void olderFormatsLoseNoLine(@ForAll("plans") RunPlan plan, @ForAll @IntRange(min = 1, max = 5) int format) {
+        String text = PlanText.of(plan);
+        String body = text.substring(text.indexOf('\n') + 1);
+        String old = format == 1 ? body.replace("\ndelay", "\nhold-up") : "format " + format + "\n" + body;
+        assertThat(PlanText.of(PlanText.parse(old))).endsWith(body);
+    }
+
+    @Property(tries = 500, seed = "5")
+    void everyDelayIsReadBack(@ForAll long seed) {
+        Delay delay = delay(1, new Random(seed));
+        assertThat(DelayReader.read(delay.line())).isEqualTo(delay);
     }
 
     /** Another plan may come of it, but what each line says is in it. */
@@ -98,22 +117,48 @@ class PlanTextPropertiesTest {
                 : fault.before(new Place("Socket.connect", "com.example.Store.save", fault.effect()), fault.duration());
     }
 
-    /** Places first, as they have no number by which plans order them. */
-    private static HoldUp holdUp(int i, Random random) {
-        HoldUp drawn = new HoldUp(i * 7L, random.nextLong(1L << 50), random.nextBoolean());
-        String thread = NODES.get(random.nextInt(6)) + ".1/" + i;
-        return switch (i == 0 ? 0 : random.nextInt(1, 4)) {
-            case 0 -> random.nextBoolean() ? drawn.at("n1", new Visit(random.nextInt(), random.nextInt(3)))
-                    : drawn.before("n1", new Place("Socket.connect", "com.example.Store.save", 1 + random.nextInt(9)));
-            case 1 -> drawn.at(thread, drawn.point());
-            case 2 -> HoldUp.of(thread, drawn.point(), thread);
-            default -> drawn;
+    private static Delay delay(int i, Random random) {
+        String node = oneOf(NODES, random);
+        String thread = node + ".1/" + i;
+        Anchor at = switch (random.nextInt(8)) {
+            case 0 -> new Hint.SiteNumber(node, random.nextInt(), random.nextInt(3));
+            case 1 ->
+                new Hint.AtPlace(node, new Place("Socket.connect", "com.example.Store.save", 1 + random.nextInt(9)));
+            case 2 -> new Hint.ThreadPoint(thread, i * 7L);
+            case 3 -> new Hint.RunPoint(i * 7L);
+            default -> position(node, random);
         };
+        return random.nextBoolean() ? Delay.preemption(at, thread)
+                : new Delay(at, random.nextLong(1L << 50), random.nextBoolean(), Optional.empty());
+    }
+
+    private static Position position(String node, Random random) {
+        Site kind = Site.of(oneOf(
+                List.of(Point.START, Point.YIELD, Point.UNPARK, Point.NOTIFY, Point.UNLOCK, Point.NETWORK, Point.DISK),
+                random));
+        Site previous = oneOf(List.of(Site.NOTHING, instruction(random), instruction(random)), random);
+        return new Position(node, random.nextBoolean() ? kind : instruction(random),
+                Optional.of(previous).filter(_ -> random.nextBoolean()),
+                oneOf(List.of(Position.EVERY, 1, 999_999_999), random));
+    }
+
+    /** Fields and methods may have the names of keywords. */
+    private static Site instruction(Random random) {
+        String word = oneOf(WORDS, random);
+        String operation = oneOf(List.of("read " + word, "write " + word, "call A." + word, "pass A." + word,
+                "synchronize", "initialize"), random);
+        var named = new Site(operation, 1 + random.nextInt(99),
+                "a.B$1." + oneOf(WORDS, random) + oneOf(List.of("()", "(int,C$D[])"), random));
+        return oneOf(List.of(named, named, Site.COLLECTION, Site.unnamed(random.nextInt())), random);
+    }
+
+    private static <T> T oneOf(List<T> values, Random random) {
+        return values.get(random.nextInt(values.size()));
     }
 
     private static ThreadPlan threads(Random random) {
-        Optional<List<HoldUp>> holdUps = Optional.of(IntStream.range(0, random.nextInt(5))
-                .mapToObj(i -> holdUp(i, random)).toList());
+        Optional<List<Delay>> holdUps = Optional.of(IntStream.range(0, random.nextInt(5))
+                .mapToObj(i -> delay(i, random)).toList());
         Optional<List<Turn>> turns = Optional.of(IntStream.range(0, random.nextInt(9))
                 .mapToObj(i -> new Turn(NODES.get(i % 6) + ".1/" + i, random.nextInt(1_000_000), i)).toList());
         Delays often = Delays.values()[random.nextInt(Delays.values().length)];

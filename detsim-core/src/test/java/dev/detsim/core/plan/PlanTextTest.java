@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.detsim.Delays;
 import dev.detsim.DiskSpeed;
 import dev.detsim.FaultKind;
+import dev.detsim.core.trace.Point;
+import dev.detsim.core.trace.Site;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -17,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class PlanTextTest {
     private static final PlanSettings FORMAT_1 = PlanText.parse("format 1").settings();
+    private static final Site TAKE = new Site("read seats", 1, "com.example.Desk.take(int,String[])");
     private static final RunPlan PLAN = RunPlan.of(-7).named("a test").limited(Duration.ofMillis(1_500)).struck(
             List.of(new FaultEvent(FaultKind.KILL, 1_250_000_000, 600_000_000, List.of("n1", "n3"), 0).before(3),
                     new FaultEvent(FaultKind.KILL, 0, 1, List.of("n2"), 0)
@@ -30,16 +33,24 @@ class PlanTextTest {
             .scheduled(new ThreadPlan(Optional.of(new SwitchRates(8, 4, 16)), List.of(new NodeSpeed("n1", 4_000)),
                     Delays.RANDOM,
                     Optional.of(List.of(
-                            new HoldUp(0, 25_000, true).before("n1", new Place("access", "com.example.Desk.take", 2)),
-                            HoldUp.of("n1.2/7", 12, "n1.2/8"), new HoldUp(0, 5).at("at.1/2", 13),
-                            new HoldUp(1207, 25_000), new HoldUp(1300, 2_000_000_000, true))),
+                            new Delay(new Position("n1", TAKE, Optional.empty(), 2), 25_000),
+                            Delay.preemption(
+                                    new Position("n1", Site.of(Point.UNLOCK), Optional.of(TAKE), Position.EVERY),
+                                    "n1.2/8"),
+                            new Delay(new Hint.AtPlace("n1", new Place("access", "com.example.Desk.take", 2)), 25_000,
+                                    true, Optional.empty()),
+                            Delay.preemption(new Hint.ThreadPoint("n1.2/7", 12), "n1.2/8"),
+                            new Delay(new Hint.ThreadPoint("at.1/2", 13), 5),
+                            new Delay(new Hint.RunPoint(1207), 25_000),
+                            new Delay(new Hint.RunPoint(1300), 2_000_000_000, true, Optional.empty()),
+                            new Delay(new Hint.SiteNumber("n1", 0x3fa2c1d0, 2), 7))),
                     Optional.of(List.of(new Turn("test.1/0", 65, 4), new Turn("a-b.c.12/130", 80, 0)))))
             .dated(Instant.parse("2028-02-29T23:59:50.25Z")).onProcessors(2);
 
     @Test
     void isWhatAPersonCanEdit() {
         assertThat(PlanText.of(PLAN)).isEqualTo("""
-                format 5
+                format 6
                 seed -7
                 test a test
                 date 2028-02-29T23:59:50.250Z
@@ -58,11 +69,14 @@ class PlanTextTest {
                 switches accesses 8 starts 4 others 16
                 speed n1 4000ns
                 delays listed
+                delay n1 at read seats #1 in com.example.Desk.take(int,String[]) visit 2 for 25000ns
+                delay n1 at unlock after read seats #1 in com.example.Desk.take(int,String[]) every visit for n1.2/8
                 delay n1 before access 2 in com.example.Desk.take for 25000ns with its process
                 delay n1.2/7 at 12 for n1.2/8
                 delay at.1/2 at 13 for 5ns
                 delay at 1207 for 25000ns
                 delay at 1300 for 2000000000ns with its process
+                delay n1 at site 3fa2c1d0 visit 2 for 7ns
                 schedule listed
                 turn test.1/0 65ns 4
                 turn a-b.c.12/130 80ns 0
@@ -179,10 +193,15 @@ class PlanTextTest {
             switches often                        | expected switches random, or switches accesses 8 starts 4 others 16
             switches accesses 8 starts 80 others 1 | the switch rates are [8, 80, 1]: expected 0 or more for accesses
             speed n1 fast                         | expected speed NODE 4000ns
-            delays listed;delay at 1s for 1ns | expected delay at POINT for 25000ns, delay NODE at site
-            delays listed;delay n1 at 7 for 1ns | expected delay at POINT
-            delays listed;delay n1 before access 0 in C.d for 1ns | expected delay at POINT
-            delays listed;delay at 7 for n1   | expected delay at POINT
+            delays listed;delay at 1s for 1ns | expected delay NODE at OPERATION #1 in CLASS.METHOD(TYPES) visit 2 for 25000ns
+            delays listed;delay n1 at 7 for 1ns | expected delay NODE at OPERATION
+            delays listed;delay n1 before access 0 in C.d for 1ns | expected delay NODE at OPERATION
+            delays listed;delay at 7 for n1   | expected delay NODE at OPERATION
+            delays listed;delay n1 at read x #0 in C.d() visit 1 for 1ns | expected delay NODE at OPERATION
+            delays listed;delay n1 at read x #1 in C.d visit 1 for 1ns | expected delay NODE at OPERATION
+            delays listed;delay n1 at reed x #1 in C.d() visit 1 for 1ns | expected delay NODE at OPERATION
+            delays listed;delay n1 at read x #1 in C.d() for 1ns | expected delay NODE at OPERATION
+            delays listed;delay n1 at read x #1 in C.d() after unlock visit 1 for 1ns | expected delay NODE at OPERATION
             schedule quiet                        | expected random, listed or calm
             turn test 65ns 4                      | expected turn NODE.RUN/THREAD 65ns POINTS
             """)

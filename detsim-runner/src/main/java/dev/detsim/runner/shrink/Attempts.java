@@ -1,7 +1,7 @@
 package dev.detsim.runner.shrink;
 
 import dev.detsim.RunResult;
-import dev.detsim.core.plan.HoldUp;
+import dev.detsim.core.plan.Delay;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.trace.Recording;
 import dev.detsim.core.trace.RecordingPlan;
@@ -69,9 +69,9 @@ record Attempts(Reducer.Runner runner, Predicate<RunResult> isAlike, Duration fa
     }
 
     /** Returns the delays of a plan's run, each named by one visit. The list is empty if the run does not fail. */
-    List<HoldUp> delaysOf(RunPlan plan) {
+    List<Delay> delaysOf(RunPlan plan) {
         return recording(plan).stream().flatMap(recording -> recording.switches().stream())
-                .flatMap(each -> each instanceof HoldUp delay && delay.visit().isPresent() ? Stream.of(delay)
+                .flatMap(each -> each instanceof Delay delay && delay.position().isPresent() ? Stream.of(delay)
                         : Stream.empty())
                 .toList();
     }

@@ -1,6 +1,7 @@
 package dev.detsim.runner.shrink;
 
-import dev.detsim.core.plan.HoldUp;
+import dev.detsim.core.plan.Delay;
+import dev.detsim.core.plan.Position;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -26,9 +27,9 @@ record DelayIsolator(Attempts attempts) {
 
     /** Returns a failing trigger with a single delay, trying the sites of the last delays first. */
     Optional<Trigger> isolate(Trigger failing, int mostSites) {
-        var suspects = new LinkedHashMap<HoldUp, HoldUp>();
+        var suspects = new LinkedHashMap<Delay, Delay>();
         for (var delay : failing.delays().reversed()) {
-            delay.visit().ifPresent(visit -> suspects.putIfAbsent(atEveryVisit(delay, 0), delay));
+            delay.position().ifPresent(_ -> suspects.putIfAbsent(atEveryVisit(delay, 0), delay));
         }
         for (var suspect : suspects.values().stream().limit(mostSites).toList()) {
             var found = amplified(failing.calm(), suspect);
@@ -39,14 +40,15 @@ record DelayIsolator(Attempts attempts) {
         return Optional.empty();
     }
 
-    private Optional<Trigger> amplified(Trigger calm, HoldUp suspect) {
+    private Optional<Trigger> amplified(Trigger calm, Delay suspect) {
         long other = suspect.nanos() < Math.sqrt(SHORT * LONG) ? LONG : SHORT;
         return Stream.of(suspect.nanos(), other).map(nanos -> calm.delayedBy(List.of(atEveryVisit(suspect, nanos))))
                 .filter(attempts::fails).findFirst();
     }
 
-    static HoldUp atEveryVisit(HoldUp delay, long nanos) {
-        return new HoldUp(0, nanos, delay.withProcess()).at(delay.who(), delay.visit().orElseThrow().every());
+    static Delay atEveryVisit(Delay delay, long nanos) {
+        return new Delay(delay.position().orElseThrow().atVisit(Position.EVERY), nanos, delay.withProcess(),
+                Optional.empty());
     }
 
     /** One visit makes a shorter timeline than all of them. */

@@ -1,6 +1,6 @@
 package dev.detsim.runner.shrink;
 
-import dev.detsim.core.plan.HoldUp;
+import dev.detsim.core.plan.Delay;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 record DelayMerger(Attempts attempts) {
     /** Returns a failing trigger in which as many sites as possible have one delay. */
     Trigger merge(Trigger failing) {
-        var bySite = new LinkedHashMap<HoldUp, List<HoldUp>>();
+        var bySite = new LinkedHashMap<Delay, List<Delay>>();
         for (var delay : failing.delays()) {
-            if (delay.visit().isPresent()) {
+            if (delay.position().isPresent() && delay.next().isEmpty()) {
                 bySite.computeIfAbsent(DelayIsolator.atEveryVisit(delay, 0), _ -> new ArrayList<>()).add(delay);
             }
         }
@@ -27,7 +27,7 @@ record DelayMerger(Attempts attempts) {
     }
 
     /** If the whole group cannot be merged, its halves are tried. */
-    private Trigger merge(Trigger failing, List<HoldUp> group) {
+    private Trigger merge(Trigger failing, List<Delay> group) {
         if (group.size() < 2) {
             return failing;
         }
@@ -37,9 +37,8 @@ record DelayMerger(Attempts attempts) {
                 .orElseGet(() -> merge(merge(failing, group.subList(half, group.size())), group.subList(0, half)));
     }
 
-    private static Trigger mergedInto(HoldUp kept, List<HoldUp> group, Trigger failing) {
-        var total = new HoldUp(0, group.stream().mapToLong(HoldUp::nanos).sum(), kept.withProcess()).at(kept.who(),
-                kept.visit().orElseThrow());
+    private static Trigger mergedInto(Delay kept, List<Delay> group, Trigger failing) {
+        var total = new Delay(kept.at(), group.stream().mapToLong(Delay::nanos).sum(), kept.withProcess(), kept.next());
         return failing.delayedBy(failing.delays().stream().filter(delay -> delay.equals(kept) || !group.contains(delay))
                 .map(delay -> delay.equals(kept) ? total : delay).toList());
     }

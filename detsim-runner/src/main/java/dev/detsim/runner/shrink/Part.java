@@ -1,10 +1,9 @@
 package dev.detsim.runner.shrink;
 
+import dev.detsim.core.plan.Delay;
 import dev.detsim.core.plan.FaultEvent;
-import dev.detsim.core.plan.HoldUp;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.trace.Disturbance;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -21,7 +20,7 @@ sealed interface Part {
 
     /** Returns whether this is a delay that only lets another thread run first. */
     default boolean isPreemption() {
-        return this instanceof Injected(HoldUp delay) && delay.next().isPresent();
+        return this instanceof Injected(Delay delay) && delay.next().isPresent();
     }
 
     /** Returns the operations, faults and delays that a plan lists, in that order. */
@@ -38,8 +37,7 @@ sealed interface Part {
     /** Returns a copy of a plan that lists these parts instead of its own. Anything that the plan leaves to the seed stays so. */
     static RunPlan planWith(RunPlan plan, List<Part> parts) {
         var threads = plan.threads();
-        // The scheduler expects delays in the order of their scheduling points, which is also how a plan file is read.
-        var delays = injected(parts, HoldUp.class).sorted(Comparator.comparingLong(HoldUp::point)).toList();
+        var delays = injected(parts, Delay.class).toList();
         var delayed = plan.scheduled(threads.delayed(threads.holdUps().map(_ -> delays)));
         var faulty = plan.faults().isEmpty() ? delayed : delayed.struck(injected(parts, FaultEvent.class).toList());
         return plan.operations().isEmpty() ? faulty : faulty.doing(operations(parts));

@@ -1,8 +1,8 @@
 package dev.detsim.runner.shrink;
 
 import dev.detsim.RunResult;
+import dev.detsim.core.plan.Delay;
 import dev.detsim.core.plan.FaultEvent;
-import dev.detsim.core.plan.HoldUp;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.trace.Disturbance;
@@ -11,11 +11,9 @@ import dev.detsim.core.trace.RecordingPlan;
 import dev.detsim.core.trace.Strike;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * Takes operations, faults, hold-ups and switches of threads out of the plan of a failing run, and looks whether it still fails alike, as a person would do
@@ -86,10 +84,10 @@ public final class Reducer {
         }
         var attempts = new Attempts(runner, run -> isAlike(failed, run), Duration.ofNanos(failed.nanos()), isOver);
         var search = new TriggerSearch(attempts);
-        boolean isCheap = failed.steps() < CHEAP_STEPS && plan.settings().hasFormat3();
+        boolean isCheap = failed.steps() < CHEAP_STEPS;
         return recorded(failed, isCheap ? search.minimizeCheap(original) : search.minimize(original))
                 .map(drawn -> calm(failed, drawn, attempts).orElse(drawn))
-                .map(found -> found.explainsInterleaving() || !plan.settings().hasFormat3() ? found
+                .map(found -> found.explainsInterleaving() ? found
                         : search.explain(original, found.trigger()).flatMap(better -> recorded(failed, better))
                                 .filter(better -> better.explainsInterleaving()
                                         || better.needed().size() < found.needed().size())
@@ -111,7 +109,7 @@ public final class Reducer {
     private Optional<Smaller> calm(RunResult failed, Smaller drawn, Attempts attempts) {
         var isDisturbed = drawn.needed().stream().anyMatch(Part.Injected.class::isInstance);
         var delays = Part.injected(drawn.run().recording().switches().stream().<Part>map(Part.Injected::new)
-                .filter(delay -> !isDisturbed || !delay.isPreemption()).toList(), HoldUp.class).toList();
+                .filter(delay -> !isDisturbed || !delay.isPreemption()).toList(), Delay.class).toList();
         return Optional.of(drawn.trigger().delayedBy(delays).calm())
                 .filter(calm -> !drawn.trigger().plan().threads().isCalm() && attempts.fails(calm))
                 .flatMap(calm -> recorded(failed, new TriggerSearch(attempts).fewest(calm, 1))).filter(Smaller::isDone);
@@ -135,21 +133,29 @@ public final class Reducer {
                 .findFirst().map(Strike::words));
     }
 
-    /** The plan of the last run. Its parts are named by places of the program where it fails alike with those: times change with each commit. */
+    /**
+     * Returns the plan of the last run, in the form that is most likely to survive an edit. The new positions of its delays select the same
+     * visits. A fault that is named by its place may last for a slightly different time, so that plan has to fail again.
+     */
     private String lasting(RunResult failed, Smaller found) {
-        Map<Part, Part> places = found.run().recording().strikes().stream()
-                .collect(Collectors.toMap(strike -> new Part.Injected(strike.listed()),
-                        strike -> new Part.Injected(strike.byPlace()), (one, _) -> one));
-        if (!places.isEmpty() && !isOver.getAsBoolean()) {
-            var placed = found.trigger()
-                    .with(found.trigger().parts().stream().map(part -> places.getOrDefault(part, part)).toList())
-                    .toPlan();
+        var strikes = found.run().recording().strikes();
+        var delays =
+                strikes.stream().map(Strike::byPlace).filter(Delay.class::isInstance).map(Delay.class::cast).toList();
+        var named = delays.isEmpty() ? found.trigger() : found.trigger().delayedBy(delays);
+        var faults = named.faults().stream().map(fault -> byPlace(fault, strikes)).toList();
+        if (!faults.equals(named.faults()) && !isOver.getAsBoolean()) {
+            var placed = named.struckBy(faults).toPlan();
             var run = runner.run(placed, Optional.empty());
             if (isAlike(failed, run)) {
                 return PlanText.of(placed, run);
             }
         }
-        return PlanText.of(found.trigger().toPlan(), found.run());
+        return PlanText.of(named.toPlan(), found.run());
+    }
+
+    private static FaultEvent byPlace(FaultEvent fault, List<Strike> strikes) {
+        return strikes.stream().filter(strike -> strike.listed().equals(fault)).findFirst()
+                .map(strike -> (FaultEvent) strike.byPlace()).orElse(fault);
     }
 
     private boolean isAlike(RunResult failed, RunResult other) {

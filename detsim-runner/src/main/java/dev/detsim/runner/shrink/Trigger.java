@@ -1,7 +1,7 @@
 package dev.detsim.runner.shrink;
 
+import dev.detsim.core.plan.Delay;
 import dev.detsim.core.plan.FaultEvent;
-import dev.detsim.core.plan.HoldUp;
 import dev.detsim.core.plan.RunPlan;
 import java.util.List;
 import java.util.stream.Stream;
@@ -22,8 +22,8 @@ record Trigger(RunPlan plan, List<Part> parts) {
         return new Trigger(plan, others);
     }
 
-    List<HoldUp> delays() {
-        return Part.injected(parts, HoldUp.class).toList();
+    List<Delay> delays() {
+        return Part.injected(parts, Delay.class).toList();
     }
 
     List<FaultEvent> faults() {
@@ -41,8 +41,8 @@ record Trigger(RunPlan plan, List<Part> parts) {
     }
 
     /** Returns a copy with the same operations and faults, and these delays. */
-    Trigger delayedBy(List<HoldUp> delays) {
-        return with(Stream.concat(parts.stream().filter(part -> !(part instanceof Part.Injected(HoldUp _))),
+    Trigger delayedBy(List<Delay> delays) {
+        return with(Stream.concat(parts.stream().filter(part -> !(part instanceof Part.Injected(Delay _))),
                 delays.stream().map(Part.Injected::new)).toList());
     }
 

@@ -38,8 +38,7 @@ final class TriggerSearch {
     private Trigger shrink(Trigger failing) {
         var smallest = fewest(failing, 1);
         for (int schedules : RETRIES) {
-            if (Part.injected(smallest.parts(), Disturbance.class).count() > SMALL
-                    && failing.plan().settings().hasFormat3()) {
+            if (Part.injected(smallest.parts(), Disturbance.class).count() > SMALL) {
                 smallest = fewest(new DelayMerger(attempts).merge(smallest), schedules);
             }
         }

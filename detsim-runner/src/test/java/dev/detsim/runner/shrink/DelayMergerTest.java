@@ -3,7 +3,7 @@ package dev.detsim.runner.shrink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.RunResult;
-import dev.detsim.core.plan.HoldUp;
+import dev.detsim.core.plan.Delay;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.trace.Recording;
 import java.time.Duration;
@@ -16,37 +16,39 @@ import org.junit.jupiter.api.Test;
 
 class DelayMergerTest {
     private static final String PLAN = """
-            format 3
+            format 6
             delays listed
-            delay test at site 0000000a visit 1 for 100ns
-            delay test at site 0000000a visit 2 for 200ns
-            delay test at site 0000000a visit 3 for 300ns
-            delay test at site 0000000a visit 4 for 400ns
-            delay test at site 0000000b visit 1 for 5000ns
+            delay test at read a #1 in C.d() visit 1 for 100ns
+            delay test at read a #1 in C.d() visit 2 for 200ns
+            delay test at read a #1 in C.d() visit 3 for 300ns
+            delay test at read a #1 in C.d() visit 4 for 400ns
+            delay test at read b #1 in C.d() visit 1 for 5000ns
             """;
 
     /** Returns the delays that are left if only the runs whose delays match the condition fail. */
-    private static List<String> merged(Predicate<List<HoldUp>> fails) {
+    private static List<String> merged(Predicate<List<Delay>> fails) {
         Reducer.Runner runner = (plan, _) -> new RunResult(0,
                 fails.test(plan.threads().holdUps().orElseThrow()) ? Optional.of(new AssertionError())
                         : Optional.empty(),
                 1, 1, 1, Recording.NONE, new TreeMap<>(), List.of(), Map.of());
         var plan = PlanText.parse(PLAN);
         return new DelayMerger(new Attempts(runner, run -> !run.passed(), Duration.ZERO, () -> false))
-                .merge(new Trigger(plan, Part.allOf(plan))).delays().stream().map(HoldUp::line).toList();
+                .merge(new Trigger(plan, Part.allOf(plan))).delays().stream().map(Delay::line).toList();
     }
 
     @Test
     void theDelaysOfOneSiteBecomeOneOfTheSameTotal() {
-        assertThat(merged(delays -> delays.stream().mapToLong(HoldUp::nanos).sum() == 6000)).containsExactly(
-                "delay test at site 0000000a visit 1 for 1000ns", "delay test at site 0000000b visit 1 for 5000ns");
+        assertThat(merged(delays -> delays.stream().mapToLong(Delay::nanos).sum() == 6000)).containsExactly(
+                "delay test at read a #1 in C.d() visit 1 for 1000ns",
+                "delay test at read b #1 in C.d() visit 1 for 5000ns");
     }
 
     @Test
     void halvesAreMergedIfTheWholeNoLongerFails() {
         assertThat(merged(delays -> delays.size() >= 3)).containsExactly(
-                "delay test at site 0000000a visit 1 for 300ns", "delay test at site 0000000a visit 3 for 700ns",
-                "delay test at site 0000000b visit 1 for 5000ns");
+                "delay test at read a #1 in C.d() visit 1 for 300ns",
+                "delay test at read a #1 in C.d() visit 3 for 700ns",
+                "delay test at read b #1 in C.d() visit 1 for 5000ns");
     }
 
     @Test

@@ -3,8 +3,9 @@ package dev.detsim.runner.shrink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.RunResult;
+import dev.detsim.core.plan.Delay;
 import dev.detsim.core.plan.FaultEvent;
-import dev.detsim.core.plan.HoldUp;
+import dev.detsim.core.plan.Hint;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.trace.Disturbance;
@@ -102,8 +103,9 @@ class ReducerTest {
     @Test
     void saysWhichSwitchesAreNeeded() {
         var needed = "delay test.1/1 at 7 for test.1/2";
-        List<Disturbance> switches = List.of(HoldUp.of("test.1/0", 3, "test.1/1"), HoldUp.of("test.1/1", 7, "test.1/2"),
-                HoldUp.of("test.1/2", 4, "test.1/1"));
+        List<Disturbance> switches = List.of(Delay.preemption(new Hint.ThreadPoint("test.1/0", 3), "test.1/1"),
+                Delay.preemption(new Hint.ThreadPoint("test.1/1", 7), "test.1/2"),
+                Delay.preemption(new Hint.ThreadPoint("test.1/2", 4), "test.1/1"));
         Reducer.Runner runner = (plan, recording) -> new RunResult(8,
                 !plan.threads().isCalm() || PlanText.of(plan).contains(needed) ? FAILED.failure() : Optional.empty(),
                 1, 1, 1, recording.isEmpty() ? Recording.NONE : Recording.NONE.switched(switches), new TreeMap<>(),

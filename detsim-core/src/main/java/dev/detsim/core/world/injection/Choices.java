@@ -1,7 +1,8 @@
 package dev.detsim.core.world.injection;
 
+import dev.detsim.core.plan.Delay;
 import dev.detsim.core.plan.FaultEvent;
-import dev.detsim.core.plan.HoldUp;
+import dev.detsim.core.plan.Hint;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.plan.ThreadPlan;
@@ -10,11 +11,10 @@ import dev.detsim.core.schedule.BuggifySites;
 import dev.detsim.core.schedule.Processors;
 import dev.detsim.core.schedule.Schedule;
 import dev.detsim.core.schedule.SwitchRecorder;
-import dev.detsim.core.schedule.ThreadState;
 import dev.detsim.core.schedule.TurnRecorder;
 import dev.detsim.core.trace.CounterNames;
-import dev.detsim.core.trace.Disturbance;
 import dev.detsim.core.trace.Kind;
+import dev.detsim.core.trace.Recording;
 import dev.detsim.core.trace.RecordingPlan;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.world.diagnostics.RunLog;
@@ -23,6 +23,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The schedule of a run, and a record of all choices if its options ask for the plan; else nothing is kept. */
@@ -36,15 +38,16 @@ public final class Choices {
     private final @Nullable TurnRecorder turns;
     private final @Nullable SwitchRecorder switches;
     private final List<FaultEvent> faults = new ArrayList<>();
-    private final List<HoldUp> holdUps = new ArrayList<>();
     private final Set<String> operations = new LinkedHashSet<>();
     private final BuggifySites buggifySites;
+    final Positions positions;
     /** How many processors each machine has. */
     public final int processors;
 
     public Choices(RunOptions options, RunLog log) {
         this.log = log;
         plan = options.plan();
+        positions = new Positions(options);
         processors = Processors.of(plan);
         buggifySites = new BuggifySites(plan.key());
         Schedule first = Schedule.of(plan);
@@ -94,18 +97,22 @@ public final class Choices {
         }
     }
 
-    /** How the schedule has differed from a calm one, if the options ask for that. */
-    public List<Disturbance> switches() {
-        return switches == null ? List.of() : List.copyOf(switches.holdUps());
+    /** Returns a copy of a recording with what the options ask to know about delays and positions. */
+    public Recording addTo(Recording recording) {
+        return recording.switched(switches == null ? List.of() : List.copyOf(switches.delays()))
+                .struck(Stream.concat(recording.strikes().stream(), positions.strikes()).toList())
+                .covering(recording.sites().with(positions.visits()));
     }
 
-    /** A thread is held up. */
-    void heldUp(ThreadState thread, HoldUp holdUp) {
-        if (switches != null) {
-            switches.heldUp(thread, holdUp);
-        }
-        if (turns != null) {
-            holdUps.add(holdUp);
+    /** Records that a thread is delayed at its current position, if the options ask for that. */
+    void delayed(SimThread t, Delay delay) {
+        if (positions.namesDelays() && t.positions != null) {
+            Supplier<Delay> named = positions.add(delay, t.positions.current());
+            if (switches != null) {
+                // A calm run may reach the same points in another order, which changes their visit numbers.
+                boolean isReordered = delay.at() instanceof Hint.ThreadPoint && !plan.threads().isCalm();
+                switches.add(isReordered ? () -> delay : named);
+            }
         }
     }
 
@@ -117,7 +124,7 @@ public final class Choices {
         Optional<List<Turn>> listed = turns.turns();
         RunPlan asRun = plan.onProcessors(processors).struck(List.copyOf(faults)).scheduled(new ThreadPlan(
                 Optional.of(schedule.switches()), schedule.speeds().all(), plan.threads().often(),
-                Optional.of(List.copyOf(holdUps)),
+                Optional.of(positions.delays()),
                 listed,
                 listed.isEmpty() && plan.threads().isCalm(), plan.threads().variant()));
         return operations.isEmpty() && plan.operations().isEmpty() ? asRun : asRun.doing(List.copyOf(operations));

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Counts the effects of nodes on network and disks for faults that are to strike just before one of them. */
@@ -25,14 +24,13 @@ public final class Effects {
     private final Moments moments;
     private final List<Aim> aims = new ArrayList<>();
     private final List<Strike> strikes = new ArrayList<>();
-    /** Those that a plan binds to threads or places. */
-    final AimedHoldUps holdUps;
+    final HintedDelays hinted;
 
     public Effects(RunOptions options, Clock clock, Threads threads, Stepper stepper) {
         this.clock = clock;
         this.threads = threads;
         this.stepper = stepper;
-        holdUps = new AimedHoldUps(options, new StackFinder(threads));
+        hinted = new HintedDelays(options.plan().threads().holdUps().orElse(List.of()), new StackFinder(threads));
         List<FaultEvent> listed = options.plan().faults().orElse(List.of());
         moments = new Moments(new StackFinder(threads),
                 listed.stream().filter(fault -> fault.place().isPresent()).map(Moments.Aim::of),
@@ -77,9 +75,9 @@ public final class Effects {
         aims.clear();
     }
 
-    /** The faults that have struck before an effect, and the listed hold-ups, if the run is recorded. */
+    /** The faults that have struck before an effect, if the run is recorded. */
     public List<Strike> strikes() {
-        return Stream.concat(strikes.stream(), holdUps.strikes().stream()).toList();
+        return List.copyOf(strikes);
     }
 
     /** Whether a fault that is bound to a place is still to strike. */
@@ -89,7 +87,7 @@ public final class Effects {
 
     /** If the plan has a fault or a hold-up at a place to which the run has not come: which one. */
     public Optional<String> missed() {
-        return moments.missed().or(holdUps::missed);
+        return moments.missed().or(hinted::missed);
     }
 
     /** The running thread is about to have an effect, on what {@code what} says: it waits while the loop does what is aimed at that. */

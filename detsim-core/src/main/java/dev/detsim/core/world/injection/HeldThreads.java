@@ -1,10 +1,9 @@
 package dev.detsim.core.world.injection;
 
-import dev.detsim.core.plan.HoldUp;
+import dev.detsim.core.plan.Delay;
+import dev.detsim.core.plan.Hint;
 import dev.detsim.core.plan.RunOptions;
-import dev.detsim.core.plan.Visit;
 import dev.detsim.core.process.SimProcess;
-import dev.detsim.core.schedule.HoldUpCounter;
 import dev.detsim.core.schedule.Jitter;
 import dev.detsim.core.schedule.SiteDelays;
 import dev.detsim.core.schedule.SiteVisits;
@@ -20,7 +19,7 @@ import dev.detsim.core.vm.ThreadReport;
 import dev.detsim.core.vm.Threads;
 import dev.detsim.core.world.diagnostics.EventLog;
 import dev.detsim.core.world.lifecycle.Processes;
-import java.util.List;
+import java.util.Optional;
 
 /** Holds threads up at scheduling points, while the others go on. */
 public final class HeldThreads {
@@ -30,12 +29,9 @@ public final class HeldThreads {
     private final Processes processes;
     private final EventLog events;
     private final Choices choices;
-    private final AimedHoldUps aimedHoldUps;
-    private final HoldUpCounter holdUps;
+    private final HintedDelays hinted;
     private final Jitter jitter;
     private final SiteDelays sites;
-    /** Whether visits are counted even without delays by site, to name the other delays in the plan of the run. */
-    private final boolean namesDelays;
     private final StackFinder witness;
     private final long placesFrom;
 
@@ -47,11 +43,9 @@ public final class HeldThreads {
         this.processes = processes;
         this.events = events;
         this.choices = choices;
-        aimedHoldUps = effects.holdUps;
-        holdUps = choices.schedule().holdUps();
+        hinted = effects.hinted;
         jitter = choices.schedule().jitter();
         sites = choices.schedule().sites();
-        namesDelays = options.planFile().isPresent();
         witness = new StackFinder(threads);
         placesFrom = options.recording().map(plan -> plan.watch().traced().isPresent() ? 0 : plan.placesFrom())
                 .orElse(Long.MAX_VALUE);
@@ -59,85 +53,80 @@ public final class HeldThreads {
 
     /** Prepares a new thread. */
     public void created(SimThread t) {
-        t.countsVisits = namesDelays || sites.areAny();
-        t.visits = t.countsVisits ? sites.visitsOf(t.state) : null;
+        t.positions = choices.positions.tracker(t.process.host().name());
+        t.visits = sites.areAny() ? sites.visitsOf(t.state) : null;
+        t.countsVisits = t.positions != null || t.visits != null;
     }
 
     /** Restarts the choice of delays for a new episode, so that it does not depend on the earlier ones. */
     public void startEpisode(int episode) {
         choices.schedule().restartDelays(clock.now());
         sites.startEpisode(episode);
-        threads.forEach(this::created);
+        threads.forEach(t -> {
+            t.visits = sites.areAny() ? sites.visitsOf(t.state) : null;
+            if (t.positions != null) {
+                t.positions.startEpisode();
+            }
+        });
     }
 
     /** Returns whether {@link #pass} must be called even at points where no delay is due. */
     public boolean watchesAllPoints() {
-        return !aimedHoldUps.isOver();
+        return !hinted.isOver();
     }
 
     /** Injects the delays of the scheduling point at which a thread is. */
-    public void pass(SimThread t, boolean isDelayDue) {
-        List<HoldUp> aimed = aimedHoldUps.at(t);
-        if (isDelayDue) {
-            hold(t, holdUps.take(clock.now()));
+    public void pass(SimThread t) {
+        for (Delay delay : hinted.at(t)) {
+            hold(t, delay);
         }
         if (jitter.isDue(clock.now())) {
             Jitter.Pause pause = jitter.take(clock.now());
-            hold(t, byVisit(t, new HoldUp(0, pause.nanos(), pause.withProcess())));
-        }
-        for (HoldUp holdUp : aimed) {
-            hold(t, holdUp);
+            hold(t, chosen(t, pause.nanos(), pause.withProcess()));
         }
         visit(t);
     }
 
     /** Injects the delays that the plan lists or the seed chooses for the current visit of a thread. */
     public void visit(SimThread t) {
-        SiteVisits visits = t.visits;
+        if (t.positions != null && t.positions.isDue()) {
+            for (Delay delay : t.positions.due()) {
+                hold(t, delay);
+            }
+        }
+        SiteVisits visits = t.visits; // an episode that starts during a delay replaces it
         if (visits == null || !visits.isDue()) {
             return;
         }
-        Visit visit = visits.current(); // an episode that starts during a delay resets the counts
-        for (HoldUp listed : sites.listed().at(t.process.host().name(), visits)) {
-            holdIfAlive(t, listed, visits, visit);
-        }
         long nanos = sites.chosen(visits, clock, stepper.turns::isAnyReady);
         long next = nanos;
-        for (int timers = 0; next > 0; timers++) {
-            holdIfAlive(t, new HoldUp(0, next), visits, visit);
+        for (int timers = 0; next > 0 && !t.dead; timers++) {
+            visits.delayed();
+            hold(t, chosen(t, next, false));
             next = sites.extension(visits, clock, nanos, timers);
         }
     }
 
-    private void holdIfAlive(SimThread t, HoldUp holdUp, SiteVisits visits, Visit visit) {
-        if (!t.dead) {
-            visits.delayed();
-            hold(t, holdUp.at(t.process.host().name(), visit));
-        }
+    /** Returns a delay that the seed has chosen. It gets its position only if the run is asked for its delays. */
+    private static Delay chosen(SimThread t, long nanos, boolean withProcess) {
+        return new Delay(new Hint.ThreadPoint(t.state.id(), t.state.position()), nanos, withProcess, Optional.empty());
     }
 
-    /** Names a delay by the thread's current visit, if visits are counted. */
-    private static HoldUp byVisit(SimThread t, HoldUp holdUp) {
-        if (t.visits == null) {
-            return holdUp;
+    private void hold(SimThread t, Delay delay) {
+        if (t.dead) {
+            return;
         }
-        t.visits.delayed();
-        return holdUp.at(t.process.host().name(), t.visits.current());
-    }
-
-    private void hold(SimThread t, HoldUp holdUp) {
-        choices.heldUp(t.state, holdUp);
-        aimedHoldUps.struck(t, holdUp);
-        events.add(Kind.HOLD_UP, t.process.host().name(), t, () -> payload(t, holdUp),
-                new Reach("", clock.now() + holdUp.nanos()));
-        if (holdUp.withProcess()) {
-            hold(t.process, holdUp.nanos());
-        } else if (holdUp.next().isPresent()) {
-            t.state.makesRoomFor(holdUp.next().get());
+        choices.delayed(t, delay);
+        events.add(Kind.HOLD_UP, t.process.host().name(), t, () -> payload(t, delay),
+                new Reach("", clock.now() + delay.nanos()));
+        if (delay.withProcess()) {
+            hold(t.process, delay.nanos());
+        } else if (delay.next().isPresent()) {
+            t.state.makesRoomFor(delay.next().get());
             stepper.leave(t);
             t.state.goesOn();
         } else {
-            t.state.holdUp(holdUp.nanos());
+            t.state.holdUp(delay.nanos());
             t.state.onlyDelayed(true);
             stepper.leave(t);
             t.state.onlyDelayed(false);
@@ -145,10 +134,10 @@ public final class HeldThreads {
         }
     }
 
-    private Payload payload(SimThread t, HoldUp holdUp) {
+    private Payload payload(SimThread t, Delay delay) {
         Location location = clock.steps() < placesFrom ? Location.UNKNOWN : witness.whereabouts(t).location();
-        return holdUp.next().<Payload>map(next -> new Payload.Preemption(name(next), location))
-                .orElseGet(() -> new Payload.Delay(holdUp.nanos(), holdUp.withProcess(), location));
+        return delay.next().<Payload>map(next -> new Payload.Preemption(name(next), location))
+                .orElseGet(() -> new Payload.Delay(delay.nanos(), delay.withProcess(), location));
     }
 
     private String name(String id) {

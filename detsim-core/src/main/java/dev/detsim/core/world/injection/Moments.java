@@ -1,7 +1,6 @@
 package dev.detsim.core.world.injection;
 
 import dev.detsim.core.plan.FaultEvent;
-import dev.detsim.core.plan.HoldUp;
 import dev.detsim.core.plan.Place;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.vm.SimThread;
@@ -44,11 +43,6 @@ final class Moments {
         /** A fault at a place. */
         static Aim of(FaultEvent fault) {
             return new Aim(PlanText.line(fault), fault.place().orElseThrow(), fault.targets());
-        }
-
-        /** A hold-up at a place. */
-        static Aim of(HoldUp holdUp) {
-            return new Aim(PlanText.line(holdUp), holdUp.place().orElseThrow(), List.of(holdUp.who()));
         }
     }
 

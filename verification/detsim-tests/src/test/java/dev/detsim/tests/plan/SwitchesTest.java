@@ -25,6 +25,8 @@ class SwitchesTest {
     private static final int SEEDS = 40;
     private static final String SELL = SwitchesTest.class.getName() + ".sell";
     private static final String BY_PLACE = "delay test before access 2 in " + SELL + " for test.1/2";
+    private static final String BY_POSITION =
+            "delay test at call AtomicInteger.decrementAndGet #1 in " + SELL + "(AtomicInteger) visit 1 for test.1/2";
     /** The same moment, as long as the thread does nothing else before. */
     private static final String BY_NUMBER = "delay test.1/1 at 2 for test.1/2";
 
@@ -99,10 +101,10 @@ class SwitchesTest {
     }
 
     @Test
-    void theRecordNamesThePlaceOfANumber() {
+    void theRecordNamesThePositionOfANumber() {
         assertThat(calm(0, List.of(BY_NUMBER), SwitchesTest::shop).recording().strikes())
                 .extracting(strike -> strike.listed().line(), strike -> strike.byPlace().line()).containsExactly(
-                        tuple(BY_NUMBER, BY_PLACE));
+                        tuple(BY_NUMBER, BY_POSITION));
     }
 
     /** A test that passes since its threads are no longer switched there would look mended. */
@@ -122,7 +124,7 @@ class SwitchesTest {
         var calm = PlanText.parse(text(0, List.of(BY_PLACE)));
         var run = Worlds.run(RunOptions.of(calm).planWrittenTo(whole.toString()), SwitchesTest::shop);
         var plan = Files.readString(whole);
-        assertThat(plan).contains("\n" + BY_PLACE + "\n", "\nschedule listed\nturn ");
+        assertThat(plan).contains("\n" + BY_POSITION + "\n", "\nschedule listed\nturn ");
         assertThat(Worlds.run(RunOptions.of(PlanText.parse(plan)), SwitchesTest::shop).hash()).isEqualTo(run.hash());
     }
 }

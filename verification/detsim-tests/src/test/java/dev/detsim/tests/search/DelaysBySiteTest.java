@@ -49,7 +49,7 @@ class DelaysBySiteTest {
         var written = Worlds.run(RunOptions.of(failed.seed()).planWrittenTo(file.toString()), body);
         var plan = Files.readString(file);
 
-        assertThat(plan).containsPattern("\\ndelay test at site [0-9a-f]{8} visit 1 for \\d+ns\\n");
+        assertThat(plan).containsPattern("\\ndelay test at .+ #\\d+ in \\S+LongRun\\S+ visit 1 for \\d+ns\\n");
         assertThat(List.of(written, Worlds.run(RunOptions.of(PlanText.parse(plan)), body))).allMatch(failed::isSameAs);
     }
 

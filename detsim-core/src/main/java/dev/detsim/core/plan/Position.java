@@ -1,0 +1,30 @@
+package dev.detsim.core.plan;
+
+import dev.detsim.core.trace.Site;
+import java.util.Optional;
+
+/**
+ * A moment in a run, named by the code that a node executes. Removing one injected delay usually leaves the positions of the others intact.
+ *
+ * @param after if present, a visit counts only if this was the thread's previous instruction with a scheduling point. A rare caller of a
+ *              busy method thus has visit numbers of its own
+ * @param visit which of the node's visits it is, from 1; or {@link #EVERY}
+ */
+public record Position(String node, Site site, Optional<Site> after, int visit) implements Anchor {
+    /** The number that stands for all visits. */
+    public static final int EVERY = 0;
+
+    /** Returns another visit to the same site. */
+    public Position atVisit(int number) {
+        return new Position(node, site, after, number);
+    }
+
+    static String words(int visit) {
+        return visit == EVERY ? "every visit" : "visit " + visit;
+    }
+
+    @Override
+    public String toString() {
+        return node + " at " + site + after.map(previous -> " after " + previous).orElse("") + " " + words(visit);
+    }
+}
