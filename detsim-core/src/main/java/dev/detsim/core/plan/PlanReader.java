@@ -17,8 +17,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads the text of a plan, line by line; see {@link PlanText}. */
+/**
+ * Reads the text of a plan, line by line; see {@link PlanText}. It converts all older formats to the current model and keeps every line, so no
+ * other class depends on the format of a plan.
+ */
 final class PlanReader {
+    /** The format that this release writes. */
+    static final int FORMAT = 6;
     /** Of seconds. */
     static final String NUMBER = "(\\d{1,20}(?:\\.\\d{1,20})?)";
     private static final Pattern TIME_LIMIT = Pattern.compile("time-limit " + NUMBER + "s");
@@ -56,7 +61,9 @@ final class PlanReader {
     private int variant;
     private Optional<Delays> often = Optional.empty();
     private Optional<SwitchRates> switches = Optional.empty();
-    private RunPlan plan = RunPlan.of(0).onProcessors(RunPlan.USUAL_PROCESSORS).with(new PlanSettings(1, Map.of()));
+    private RunPlan plan = RunPlan.of(0).onProcessors(RunPlan.USUAL_PROCESSORS);
+    /** Plans of the first format have no line that says so. */
+    private int format = 1;
 
     /** What is left to the seed, or given line by line. */
     private static final class Listing<T> {
@@ -103,8 +110,8 @@ final class PlanReader {
     }
 
     /** Format 1 does not record options. */
-    private static RunPlan withOptions(RunPlan read) {
-        return read.settings().isFormat1() ? read.with(read.settings().with(PlanSettings.Option.OTHERS, "inherited"))
+    private RunPlan withOptions(RunPlan read) {
+        return format == 1 ? read.with(read.settings().with(PlanSettings.Option.OTHERS, "inherited"))
                 : read;
     }
 
@@ -173,7 +180,8 @@ final class PlanReader {
             case "" -> {
                 // for people only
             }
-            case "format", "option" -> plan = plan.with(plan.settings().read(line));
+            case "format" -> format = format(line);
+            case "option" -> plan = plan.with(plan.settings().read(line));
             case "failure" -> plan = plan.stating(Optional.of(StatedFailure.parse(line)));
             case "seed" -> plan = plan.seeded(seed(line));
             case "test" -> plan = plan.named(match(line, Pattern.compile("test (.+)"), "test NAME").group(1));
@@ -251,6 +259,12 @@ final class PlanReader {
     private static DiskSpeed disks(Matcher m) {
         return new DiskSpeed(Duration.ofNanos(Long.parseLong(m.group(1))), Duration.ofNanos(Long.parseLong(m.group(2))),
                 Integer.parseInt(m.group(3)));
+    }
+
+    private static int format(String line) {
+        return Integer.parseInt(match(line, Pattern.compile("format ([1-" + FORMAT + "])"),
+                "a format from 1 to " + FORMAT + "; a plan of a later format needs a later release of detsim")
+                .group(1));
     }
 
     private static long seed(String line) {

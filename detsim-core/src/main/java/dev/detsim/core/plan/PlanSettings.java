@@ -6,7 +6,6 @@ import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -14,14 +13,11 @@ import java.util.stream.Stream;
  * The settings that shape a run and are not chosen from its seed. An option that is not listed has its default value, unless the
  * plan {@linkplain #inheritsOptions inherits its options}.
  *
- * @param format  the format of the plan, which also selects the set of scheduling points that the plan counts
  * @param options the options that differ from their defaults
  */
-public record PlanSettings(int format, Map<Option, String> options) {
-    /** The format that this release writes. */
-    public static final int FORMAT = 6;
-    /** The current format with default options. */
-    public static final PlanSettings DEFAULT = new PlanSettings(FORMAT, Map.of());
+public record PlanSettings(Map<Option, String> options) {
+    /** The default options. */
+    public static final PlanSettings DEFAULT = new PlanSettings(Map.of());
 
     /** An option that changes the course or the verdict of a run. */
     public enum Option {
@@ -77,26 +73,6 @@ public record PlanSettings(int format, Map<Option, String> options) {
         options = options.isEmpty() ? Map.of() : Collections.unmodifiableMap(new EnumMap<>(options));
     }
 
-    /** Returns whether the plan counts only the scheduling points of format 1. */
-    public boolean isFormat1() {
-        return format == 1;
-    }
-
-    /** Returns whether the plan has the points, faults and timing that format 3 has added. An older plan runs as it was written. */
-    public boolean hasFormat3() {
-        return format >= 3;
-    }
-
-    /** Returns whether the plan has what format 4 has added: sparse points on busy nodes, fragments of datagrams, and their order on loopback. */
-    public boolean hasFormat4() {
-        return format >= 4;
-    }
-
-    /** Returns whether the plan has what format 5 has added: faster time in timed loops, and more of the JDK's behavior for each process. */
-    public boolean hasFormat5() {
-        return format >= 5;
-    }
-
     /** Returns whether the options that are not listed come from the JVM that runs the plan. */
     public boolean inheritsOptions() {
         return options.containsKey(Option.OTHERS);
@@ -122,16 +98,11 @@ public record PlanSettings(int format, Map<Option, String> options) {
         Map<Option, String> more = new EnumMap<>(Option.class);
         more.putAll(options);
         more.put(option, value);
-        return value.isEmpty() ? this : new PlanSettings(format, more);
+        return value.isEmpty() ? this : new PlanSettings(more);
     }
 
-    /** Returns a copy that has also read a line that begins with {@code format} or {@code option}. */
+    /** Returns a copy that has also read a line that begins with {@code option}. */
     PlanSettings read(String line) {
-        if (line.startsWith("format")) {
-            return new PlanSettings(Integer.parseInt(PlanReader.match(line, Pattern.compile("format ([1-6])"),
-                    "a format from 1 to 6; a plan of a later format needs a later release of detsim").group(1)),
-                    options);
-        }
         String[] words = line.split(" ", 3);
         Option option = Stream.of(Option.values()).filter(known -> words.length > 1 && known.word().equals(words[1]))
                 .findFirst().orElseThrow(() -> new IllegalArgumentException("expected option NAME VALUE, where NAME is "
@@ -143,10 +114,10 @@ public record PlanSettings(int format, Map<Option, String> options) {
         return with(option, words[2]);
     }
 
-    /** Returns its lines in a plan. Format 1 has no line for the format. */
+    /** Returns its lines in a plan. */
     String text() {
         return options.entrySet().stream()
                 .map(option -> "option " + option.getKey().word() + " " + option.getValue() + "\n")
-                .collect(Collectors.joining("", isFormat1() ? "" : "format " + format + "\n", ""));
+                .collect(Collectors.joining());
     }
 }

@@ -44,7 +44,7 @@ import java.util.stream.Collectors;
  * turn test.1/0 65ns 4
  * </pre>
  *
- * {@link PlanSettings} explains the format and the options; a plan without the first line has format 1.
+ * {@link PlanSettings} explains the options.
  * The world begins at the date; without that line, on 1 January 2025. Each machine has two processors; without that line, four.
  * Of the operations of the workload, only that with the name {@code order 7} runs; without a list, all do.
  * The turn is that of thread 0 in the first run of the node {@code test}: it takes 65 ns and goes on at four scheduling points.
@@ -95,7 +95,7 @@ public final class PlanText {
 
     /** The text of a plan. */
     public static String of(RunPlan plan) {
-        StringBuilder text = new StringBuilder(plan.settings().text());
+        StringBuilder text = new StringBuilder("format " + PlanReader.FORMAT + "\n" + plan.settings().text());
         text.append("seed ").append(plan.seed()).append(plan.test().isEmpty() ? "" : "\ntest " + plan.test())
                 .append(plan.failure().map(shown -> "\nfailure " + shown).orElse(""))
                 .append("\ndate ").append(plan.date()).append("\nprocessors ")

@@ -24,7 +24,7 @@ class PlanSettingsTest {
         assertThat(old.settings().inheritsOptions()).isTrue();
         assertThat(PlanText.parse(PlanText.of(old))).isEqualTo(old);
         assertThat(PlanText.parse("format 2\nseed 3").settings().inheritsOptions()).isFalse();
-        assertThat(PlanText.of(RunPlan.of(3))).startsWith("format 5\nseed 3\n");
+        assertThat(PlanText.of(RunPlan.of(3))).startsWith("format 6\nseed 3\n");
     }
 
     @Test
@@ -39,7 +39,7 @@ class PlanSettingsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            format 6                          | a plan of a later format needs a later release of detsim
+            format 7                          | a plan of a later format needs a later release of detsim
             format 1;format 2                 | line 1 already sets [format]
             option                            | expected option NAME VALUE, where NAME is races, memory, share,
             option seeds 3                    | expected option NAME VALUE

@@ -71,7 +71,7 @@ class ReducerTest {
                         FAILED, "",
                         true));
         assertThat(reduction.plan()).startsWith("# trace hash 0000000000000001, written by detsim ")
-                .endsWith("\n" + LESS);
+                .contains("\nseed 8\nfailure java.lang.AssertionError ").endsWith(LESS.substring("seed 8".length()));
     }
 
     /** The plan that is kept names the place where a fault has struck, if it fails alike there. */

@@ -143,7 +143,7 @@ final class Positions {
         return all.stream().map(visit -> position(visit, names.get(visit.site()).method().isEmpty())).distinct()
                 .map(last -> new Visits(last.node(), last.site(), last.after(), last.visit()))
                 .sorted(Comparator.comparing(Visits::node).thenComparing(visits -> visits.after().orElse(visits.site()),
-                        Comparator.comparing(Site::method).thenComparing(Site::operation).thenComparing(Site::index))
+                        Comparator.comparing(Site::method).thenComparing(Site::operation).thenComparingInt(Site::index))
                         .thenComparing(visits -> visits.site().operation()))
                 .toList();
     }
