@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class StaticsCacheTest {
+    private static final String SITES = "a.Child\nrun()\tread größe #1\t7";
     private static final byte[] ORIGINAL = {1, 2, 3};
     private final Map<String, Long> fingerprints = new HashMap<>(Map.of("a/Parent", 7L));
     private final List<String> log = new ArrayList<>();
@@ -25,9 +26,9 @@ class StaticsCacheTest {
     void fill() {
         StaticsCache cache = open("build");
         cache.put("a/Child", ORIGINAL, Set.of("a/Parent"), fingerprints::get,
-                new StaticsRewriter.Rewritten(new byte[] {4}, new byte[] {5, 6}, List.of()));
+                new StaticsRewriter.Rewritten(new byte[] {4}, new byte[] {5, 6}, List.of(), SITES));
         cache.put("a/Plain", ORIGINAL, Set.of(), fingerprints::get,
-                new StaticsRewriter.Rewritten(null, null, List.of()));
+                new StaticsRewriter.Rewritten(null, null, List.of(), ""));
         cache.store();
     }
 
@@ -44,6 +45,7 @@ class StaticsCacheTest {
         StaticsCache.Entry found = find(ORIGINAL);
         assertThat(found.classFile()).containsExactly(4);
         assertThat(found.holder()).containsExactly(5, 6);
+        assertThat(found.siteNames()).isEqualTo(SITES);
         StaticsCache.Entry plain = open("build").find("a/Plain", ORIGINAL, fingerprints::get);
         assertThat(plain.classFile()).isNull();
         assertThat(log).isEmpty();
@@ -98,7 +100,8 @@ class StaticsCacheTest {
     @Test
     void whatCannotBeStoredIsSaid() throws IOException {
         StaticsCache cache = open("build");
-        cache.put("a/New", ORIGINAL, Set.of(), fingerprints::get, new StaticsRewriter.Rewritten(null, null, List.of()));
+        cache.put("a/New", ORIGINAL, Set.of(), fingerprints::get,
+                new StaticsRewriter.Rewritten(null, null, List.of(), ""));
         Files.delete(file());
         Files.delete(directory);
         cache.store();
