@@ -23,7 +23,7 @@ public final class CpuTime {
     /** This many wakeups after idle time have their node's latency. Later ones get cheaper, as the processors are awake by then. */
     private static final int COLD_WAKEUPS = 256;
     /** The price of a site that the test's thread reaches for the first time. It stands for loading and interpreting the code around it. */
-    private static final int NEW_SITE_NANOS = 100_000;
+    private static final int NEW_SITE_NANOS = 500_000;
     /** The number of such sites that are free, so that only the set-up of a framework takes time. */
     private static final int FREE_SITES = 500;
     /** After this many iterations of a polling loop, each one takes a nanosecond longer. A second then passes in a million iterations. */
