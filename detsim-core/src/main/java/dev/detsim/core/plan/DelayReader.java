@@ -14,11 +14,12 @@ final class DelayReader {
     private static final String VISIT = " (?:every visit|visit (?<visit>" + COUNT + "))";
     private static final String INSTRUCTION =
             "(?:(?:read|write|call|pass) \\S+|synchronize|initialize) #" + COUNT + " in \\S+\\(\\S*\\)"
-                    + "|collection|unnamed [0-9a-f]{8}";
+                    + "|unnamed [0-9a-f]{8}";
     private static final Pattern LINE = Pattern.compile("delay (?<anchor>.+) for (?:(?<nanos>\\d{1,18})ns"
             + "(?<all> with its process)?|(?<next>" + THREAD + "))");
     private static final Pattern POSITION = Pattern.compile("(?<node>\\S+) at (?<site>" + INSTRUCTION
-            + "|start|yield|unpark|notify|unlock|network|disk)(?: after (?<after>" + INSTRUCTION + "|nothing))?"
+            + "|start|yield|unpark|notify|unlock|network|disk|collection)(?: after (?<after>" + INSTRUCTION
+            + "|nothing))?"
             + VISIT);
     private static final Pattern HINT = Pattern.compile("(?:(?<thread>" + THREAD + ") )?at (?<point>\\d{1,18})"
             + "|(?<node>\\S+) (?:before (?<what>\\S+) (?<number>" + COUNT + ") in (?<method>\\S+)"

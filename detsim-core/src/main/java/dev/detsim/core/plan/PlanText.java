@@ -39,7 +39,7 @@ import java.util.stream.Collectors;
  * speed n1 4000ns
  * delays listed
  * delay n1 at read seats #1 in com.example.Desk.take(int) visit 2 for 25000ns
- * delay test at unlock after call Lock.unlock #1 in com.example.Desk.give() visit 3 for test.1/3
+ * delay test at unlock after write seats #1 in com.example.Desk.give() visit 3 for test.1/3
  * schedule listed
  * turn test.1/0 65ns 4
  * </pre>

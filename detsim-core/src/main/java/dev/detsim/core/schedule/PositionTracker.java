@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 public final class PositionTracker {
     private static final int[] KINDS = Stream.of(Point.values()).map(Site::of).mapToInt(Site::id).toArray();
     private static final int NOTHING = Site.NOTHING.id();
+    private static final int COLLECTION = Site.COLLECTION.id();
 
     private final NodeVisits node;
     private final IntUnaryOperator formerIds;
@@ -34,7 +35,7 @@ public final class PositionTracker {
     /** Counts a visit to the point before an instruction, and returns whether the plan lists a delay for it. */
     public boolean atAccess(int id) {
         visit(id & ~1);
-        instruction = site;
+        instruction = site == COLLECTION ? previous : site; // that point is inside the JDK, so it is no instruction
         if (node.hasSiteNumbers()) {
             int former = formerIds.applyAsInt(site);
             visitNumbered(former);

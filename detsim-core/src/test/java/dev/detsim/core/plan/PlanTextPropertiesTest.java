@@ -137,7 +137,8 @@ class PlanTextPropertiesTest {
                 List.of(Point.START, Point.YIELD, Point.UNPARK, Point.NOTIFY, Point.UNLOCK, Point.NETWORK, Point.DISK),
                 random));
         Site previous = oneOf(List.of(Site.NOTHING, instruction(random), instruction(random)), random);
-        return new Position(node, random.nextBoolean() ? kind : instruction(random),
+        return new Position(node,
+                oneOf(List.of(kind, Site.COLLECTION, instruction(random), instruction(random)), random),
                 Optional.of(previous).filter(_ -> random.nextBoolean()),
                 oneOf(List.of(Position.EVERY, 1, 999_999_999), random));
     }
@@ -149,7 +150,7 @@ class PlanTextPropertiesTest {
                 "synchronize", "initialize"), random);
         var named = new Site(operation, 1 + random.nextInt(99),
                 "a.B$1." + oneOf(WORDS, random) + oneOf(List.of("()", "(int,C$D[])"), random));
-        return oneOf(List.of(named, named, Site.COLLECTION, Site.unnamed(random.nextInt())), random);
+        return oneOf(List.of(named, named, Site.unnamed(random.nextInt())), random);
     }
 
     private static <T> T oneOf(List<T> values, Random random) {

@@ -3,6 +3,7 @@ package dev.detsim.tests.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.detsim.Delays;
 import dev.detsim.RunResult;
 import dev.detsim.Sim;
 import dev.detsim.SimBody;
@@ -69,13 +70,16 @@ class SwitchesTest {
                 + String.join("\n", holdUps) + "\nschedule calm\n";
     }
 
-    /** And the switches of a run that fails make a calm one fail, too. */
+    /**
+     * The preemptions of a failing run also make a calm run fail. Delays are off, because steps take another time in a calm run, so that a short
+     * delay can end in another step.
+     */
     @Test
     void onlySwitchesThatAreListedMatter() {
         var failing = 0;
         for (long seed = 0; seed < SEEDS; seed++) {
             assertThat(calm(seed, List.of(), SwitchesTest::shop).failure()).isEmpty();
-            var drawn = Worlds.run(RunOptions.of(seed).recorded(RecordingPlan.WHOLE.withSwitches()),
+            var drawn = Worlds.run(RunOptions.of(seed).heldUp(Delays.NONE).recorded(RecordingPlan.WHOLE.withSwitches()),
                     SwitchesTest::shop);
             if (!drawn.passed()) {
                 failing++;
