@@ -65,11 +65,13 @@ final class LoopExits {
     /** A {@code throw} is no exit here, because it is usually a failed assertion. */
     private boolean leavesIfNotTaken(JumpInsnNode jump) {
         var next = jump.getNext();
-        while (jump != loop.end() && !(next instanceof JumpInsnNode) && !isReturn(next)
-                && next.getOpcode() != Opcodes.ATHROW) {
+        while (next != null && !(next instanceof JumpInsnNode) && !isReturn(next)) {
+            if (next.getOpcode() == Opcodes.ATHROW) {
+                return false;
+            }
             next = next.getNext();
         }
-        return jump == loop.end() || isReturn(next)
+        return next == null || jump == loop.end() || isReturn(next)
                 || next.getOpcode() == Opcodes.GOTO && loop.isLeftBy((JumpInsnNode) next);
     }
 

@@ -8,12 +8,11 @@ import dev.detsim.core.plan.SwitchRates;
  * points cost far more than accesses.
  */
 public final class AccessRate {
-    /** With points in plain memory, the mean distance after n points is n<sup>2</sup> divided by this. */
-    private static final int PLAIN_START = 16;
-    /** The mean distance grows by one for each this many nanoseconds of uninterrupted work. */
-    private static final int THINNING = 16_384 * CpuTime.ACCESS_NANOS;
-    /** The same for a node's thread that is alone in its process. Other processes cannot see its memory. */
-    private static final int THINNING_ALONE = 16 * CpuTime.ACCESS_NANOS;
+    /**
+     * For a node's thread that is alone in its process, the mean distance grows by one for each this many nanoseconds of uninterrupted work.
+     * Other processes cannot see its memory. For other threads, it grows {@link #LONGEST_DISTANCE} times as slowly.
+     */
+    private static final int THINNING = 16 * CpuTime.ACCESS_NANOS;
     private static final int LONGEST_DISTANCE = 1_024;
 
     private final SwitchRates rates;
@@ -40,9 +39,9 @@ public final class AccessRate {
         if (rates.accesses() == 0) {
             return 0;
         }
-        long young = rates.plain() ? points * points / PLAIN_START : points;
+        long young = rates.plain() ? points * points / SearchStrategy.PLAIN_FACTOR : points;
         long usual = startsDense ? Math.min(rates.accesses(), young) : rates.accesses();
-        long thinned = Math.min(LONGEST_DISTANCE, thread.workSinceProgress / (isSparse ? THINNING_ALONE : THINNING));
+        long thinned = Math.min(LONGEST_DISTANCE, thread.workSinceProgress / THINNING / (isSparse ? 1 : LONGEST_DISTANCE));
         return (int) (-Math.log(1 - (random >>> 11) * 0x1.0p-53) * Math.max(usual, thinned));
     }
 }

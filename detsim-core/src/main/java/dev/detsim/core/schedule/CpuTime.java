@@ -90,10 +90,20 @@ public final class CpuTime {
         return thread.pollEpoch == epoch && thread.isPolling() ? thread.polls : 0;
     }
 
-    /** Charges sites that the test's thread has reached for the first time. */
-    public void reachedNewSites(int count) {
+    /** Counts sites that the test's thread has reached for the first time. It pays for them later; see {@link #takeSetUpTime}. */
+    public void reachedNewSites(ThreadState thread, int count) {
         sites += count;
-        clock.pass((long) Math.clamp(sites - FREE_SITES, 0, count) * NEW_SITE_NANOS);
+        thread.setUpNanos += (long) Math.clamp(sites - FREE_SITES, 0, count) * NEW_SITE_NANOS;
+    }
+
+    /**
+     * Returns the nanoseconds for which a running thread must now wait to pay for new code, or 0. It waits, because other threads have their
+     * own processors. It does so only while none of them is ready, because their new code is free, and they would win every race.
+     */
+    public long takeSetUpTime(ThreadState thread) {
+        long nanos = ready.size() == 0 ? thread.setUpNanos : 0;
+        thread.setUpNanos -= nanos;
+        return nanos;
     }
 
     /** Charges the wakeup of a thread whose node has this latency. */

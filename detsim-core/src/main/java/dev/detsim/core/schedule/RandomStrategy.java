@@ -6,7 +6,7 @@ import dev.detsim.core.trace.Point;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every ready thread is equally likely; but under a quarter of the seeds, the youngest goes first half of the time, so that one
+ * Every ready thread is equally likely; but with {@link SearchStrategy#YOUNGEST_FIRST}, the youngest goes first half of the time, so that one
  * comes in while many older ones are in the middle of something. At a scheduling point others run with a probability that depends
  * on its kind. Which accesses are points at all, {@link AccessRate} has drawn: there others run always.
  */

@@ -30,7 +30,7 @@ public enum SearchStrategy {
     /** The share of the runs with points in plain memory. Half of them have such points in libraries too. */
     private static final double PLAIN_SHARE = 0.25;
     /** Plain accesses are about this many times as frequent as shared ones. */
-    private static final int PLAIN_FACTOR = 16;
+    static final int PLAIN_FACTOR = 16;
 
     /** The number of seeds, out of the sum for all strategies, that use this one. */
     private final int share;

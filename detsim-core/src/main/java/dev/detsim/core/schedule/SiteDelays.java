@@ -16,8 +16,6 @@ import java.util.function.BooleanSupplier;
 public final class SiteDelays {
     /** A run's p is one over one of these. */
     private static final List<Integer> RARITIES = List.of(4, 16, 64);
-    /** A long delay outlasts one timer, and each further one with this probability. */
-    private static final double NEXT_TIMER = 0.5;
     /** In lockstep, the number of points that a thread passes after a delay before it can be delayed again. */
     static final int LOCKSTEP_TURN = 4;
 
@@ -99,7 +97,8 @@ public final class SiteDelays {
 
     /** Returns the nanoseconds by which a chosen delay that has outlasted {@code timers} timers continues, to outlast the next one; or 0. */
     public long extension(SiteVisits visits, Clock clock, long nanos, int timers) {
-        boolean continues = isLong(visits) && (timers == 0 || new Draws(visits.key() + timers).chance(NEXT_TIMER));
+        // A long delay outlasts one timer, and each further one half of the time.
+        boolean continues = isLong(visits) && (timers == 0 || new Draws(visits.key() + timers).below(2) == 0);
         return continues && clock.isTimerDueWithin(budget.available(clock.now()) - nanos)
                 ? budget.spend(clock.now(), clock.untilTimer() + nanos) : 0;
     }

@@ -5,7 +5,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A thread as a schedule sees it: who it is, and whether it can run. What it runs is the business of a subclass. */
 public class ThreadState {
-    private static final int BUSY_SLICES = 20;
     /** Fewer calls take no time, because the JDK makes some only once in a JVM. */
     private static final int MANY_CALLS = 10_000;
 
@@ -48,6 +47,8 @@ public class ThreadState {
     /** Its streak of iterations of a polling loop, and the epoch of {@link CpuTime} in which that is valid. */
     long polls;
     long pollEpoch;
+    /** The nanoseconds that it still has to pay for new code. */
+    long setUpNanos;
     /** Its position at its latest delay by site. */
     long delayedAt = -SiteDelays.LOCKSTEP_TURN - 1;
     /** Whether its current wait is an injected delay, after which a spin loop is still one. */
@@ -158,9 +159,9 @@ public class ThreadState {
         workSinceProgress = 0;
     }
 
-    /** Returns whether it has run for many time slices without waiting or waking another thread. */
+    /** Returns whether it has run for more than a time slice without waiting or waking another thread. */
     public final boolean isBusy() {
-        return workSinceProgress > BUSY_SLICES * Turns.TIME_SLICE;
+        return workSinceProgress > Turns.TIME_SLICE;
     }
 
     final void worked(long nanos) {

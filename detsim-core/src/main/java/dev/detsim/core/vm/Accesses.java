@@ -59,7 +59,7 @@ public final class Accesses {
             t.loop = 0; // An exception may have ended it.
         }
         if (t.newSites > 0) {
-            cpu.reachedNewSites(t.newSites);
+            cpu.reachedNewSites(t.state, t.newSites);
             t.newSites = 0;
         }
     }

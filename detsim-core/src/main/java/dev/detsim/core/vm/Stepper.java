@@ -83,6 +83,7 @@ public final class Stepper {
         if (t.initializer() == null) {
             accesses.charge(t);
             turns.cpu().work(t.state, nanos);
+            payForSetUp(t);
             if (turns.isSliceOver(t.state)) {
                 endSlice(t);
             }
@@ -249,6 +250,7 @@ public final class Stepper {
             t.state.comesToPoint();
             t.visit(at);
         }
+        payForSetUp(t);
         if (!t.makesRoom() || t.dead) {
             return;
         }
@@ -262,6 +264,22 @@ public final class Stepper {
             mayStop(t);
         }
         accesses.review(t);
+    }
+
+    private void payForSetUp(SimThread t) {
+        long nanos = t.makesRoom() && !t.dead ? turns.cpu().takeSetUpTime(t.state) : 0;
+        if (nanos > 0 && !completesAtOnce(t, nanos)) {
+            putOff(t, nanos);
+        }
+    }
+
+    /** Stops the running thread for a time during which it still has work. */
+    public void putOff(SimThread t, long nanos) {
+        t.state.holdUp(nanos);
+        t.state.onlyDelayed(true);
+        leave(t);
+        t.state.onlyDelayed(false);
+        t.state.holdUp(0);
     }
 
     /** Delays the thread if its current visit to a site has a delay. */

@@ -51,7 +51,7 @@ class TurnsPropertiesTest {
     /** The one difference: past the loop the step goes on, and with it the count of its reads of the clock. */
     @Example
     void aThreadThatPollsIsFoundOutSoonerPastTheLoop() {
-        List<List<Act>> polls = List.of(List.of(new Act(Verb.POLL, 11), new Act(Verb.POLL, 1)));
+        List<List<Act>> polls = List.of(List.of(new Act(Verb.POLL, 21), new Act(Verb.POLL, 1)));
         assertThat(play(1, polls, Way.SHORT_CUT).steps()).isEqualTo(play(1, polls, Way.LOOP).steps() + 1);
     }
 

@@ -21,8 +21,8 @@ class TurnsTest {
     }
 
     /**
-     * Any ready thread is as likely; but under a quarter of the seeds the youngest goes first half of the time. So the youngest of three is
-     * first under 3/4 * 1/3 + 1/4 * 2/3 of 6,000, which is 2,500, and each other under 1,750. Three sigma are 115.
+     * Any ready thread is as likely; but under a fifth of the seeds the youngest goes first half of the time. So the youngest of three is
+     * first under 4/5 * 1/3 + 1/5 * 2/3 of 6,000, which is 2,400, and each other under 1,800. Three sigma are 115.
      */
     @Test
     void anyThreadMayBeFirst() {
@@ -30,9 +30,9 @@ class TurnsTest {
         for (long seed = 0; seed < SEEDS; seed++) {
             firsts[threeThatYield(seed).done.getFirst().thread()]++;
         }
-        assertThat(firsts[0]).isBetween(1_635, 1_865);
-        assertThat(firsts[1]).isBetween(1_635, 1_865);
-        assertThat(firsts[2]).isBetween(2_385, 2_615);
+        assertThat(firsts[0]).isBetween(1_685, 1_915);
+        assertThat(firsts[1]).isBetween(1_685, 1_915);
+        assertThat(firsts[2]).isBetween(2_285, 2_515);
     }
 
     @Test

@@ -126,11 +126,7 @@ public final class HeldThreads {
             stepper.leave(t);
             t.state.goesOn();
         } else {
-            t.state.holdUp(delay.nanos());
-            t.state.onlyDelayed(true);
-            stepper.leave(t);
-            t.state.onlyDelayed(false);
-            t.state.holdUp(0);
+            stepper.putOff(t, delay.nanos());
         }
     }
 

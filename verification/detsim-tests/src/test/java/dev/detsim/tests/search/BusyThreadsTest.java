@@ -16,7 +16,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Threads that never wait cost little CPU time, and a livelock is reported with its loop. */
+/** Threads that never wait cost little CPU time, a million iterations for a second, and a livelock is reported with its loop. */
 class BusyThreadsTest {
     @Test
     void aThreadThatSpinsWhileTheTestSleepsMakesFewIterations() {
@@ -33,7 +33,7 @@ class BusyThreadsTest {
                 isDone.set(true);
                 spinner.join();
 
-                assertThat(iterations).hasValueLessThan(150_000);
+                assertThat(iterations).hasValueLessThan(1_100_000);
             });
         }
     }
@@ -51,7 +51,7 @@ class BusyThreadsTest {
                 iterations++;
             }
             assertThat(System.nanoTime() - begin).isGreaterThan(1_000_000_000);
-            assertThat(iterations).isLessThan(150_000);
+            assertThat(iterations).isLessThan(1_100_000);
         });
         assertThat(run.failure()).isEmpty();
     }
@@ -102,6 +102,20 @@ class BusyThreadsTest {
         });
         assertThat(run.failure()).isEmpty();
         assertThat(run.steps()).isLessThan(4_000_000);
+    }
+
+    /** The counter makes the loop look finite, so only the rule for very long work speeds it up. */
+    @Tag("slow")
+    @Test
+    void anEndlessLoopThatLooksFiniteReachesTheTimeLimit() {
+        var run = Simulator.seed(0).timeLimit(Duration.ofSeconds(5)).result(_ -> {
+            var isDone = new AtomicBoolean();
+            for (long i = 0; i < Long.MAX_VALUE && !isDone.get(); i++) {
+                Thread.onSpinWait();
+            }
+        });
+
+        assertThat(run.failure().orElseThrow()).isInstanceOf(TimeLimitError.class).hasMessageContaining("livelock");
     }
 
     @Test

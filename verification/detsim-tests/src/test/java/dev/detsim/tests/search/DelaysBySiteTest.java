@@ -40,6 +40,12 @@ class DelaysBySiteTest {
         assertThat(failures(program, true, 60)).isEmpty();
     }
 
+    @Tag("slow")
+    @Test
+    void oneSeedInAHundredFindsARaceThatNeedsTwoDelays() {
+        assertThat(failures(LongRun.FAILOVER, false, 1_000).count()).isGreaterThanOrEqualTo(10);
+    }
+
     @Test
     void thePlanOfAFailingRunListsItsDelaysAndRepeatsIt(@TempDir Path directory) throws IOException {
         var failed = failures(LongRun.SHUTDOWN, false, SEEDS).findFirst().orElseThrow();

@@ -51,6 +51,28 @@ enum LongRun {
             });
             assertThat(cache).containsKey(0);
         }
+    },
+
+    /** A probe sees half of a change. It must be delayed until the change begins, and the change must be delayed between its writes. */
+    FAILOVER {
+        @Override
+        void run(boolean isFixed) throws InterruptedException {
+            var host = new AtomicInteger();
+            var port = new AtomicInteger();
+            var isMixed = new AtomicBoolean();
+            Object shared = new Object();
+            serve(request -> {
+                synchronized (isFixed ? shared : new Object()) {
+                    if (request == 400) {
+                        isMixed.set(port.get() == 0 && host.get() == 1 && port.get() == 0);
+                    } else if (request == 409) {
+                        host.set(1);
+                        port.set(1);
+                    }
+                }
+            });
+            assertThat(isMixed).as("whether the probe saw the new host with the old port").isFalse();
+        }
     };
 
     /** Runs the program, and throws if the race has happened. */

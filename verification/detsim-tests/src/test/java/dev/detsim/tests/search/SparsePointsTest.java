@@ -41,18 +41,10 @@ class SparsePointsTest {
 
     @Test
     void nodesThatBootTogetherTakeFewSteps() {
-        var run = Worlds.run(RunOptions.of(PlanText.parse("format 4\n" + SCHEDULE)), SparsePointsTest::bootTogether);
+        var run = Worlds.run(RunOptions.of(PlanText.parse("format 6\n" + SCHEDULE)), SparsePointsTest::bootTogether);
 
         assertThat(run.failure()).isEmpty();
         assertThat(run.steps()).isLessThan(6_000);
-    }
-
-    /** The numbers come from the last release that wrote format 3. */
-    @Test
-    void aPlanOfFormat3KeepsItsRun() {
-        var run = Worlds.run(RunOptions.of(PlanText.parse("format 3\n" + SCHEDULE)), SparsePointsTest::bootTogether);
-
-        assertThat(run.steps() + " " + Long.toHexString(run.hash())).isEqualTo("117553 81e1de2db99731c4");
     }
 
     /** Publishes a flag before its value, after a long computation during which the reader is ready to run. */

@@ -41,7 +41,7 @@ class SweepSummaryTest {
         System.setErr(new PrintStream(text, true, StandardCharsets.UTF_8));
         try {
             EngineTestKit.engine("detsim").selectors(DiscoverySelectors.selectMethod(Sweeps.class, test, Sim.class))
-                    .configurationParameters(Map.of("detsim.failures", "all", "detsim.explain", "0")).execute()
+                    .configurationParameters(Map.of("detsim.failures", "all", "detsim.explain", "0", "detsim.counters", "true")).execute()
                     .testEvents()
                     .failed().stream()
                     .flatMap(event -> event.getRequiredPayload(TestExecutionResult.class).getThrowable().stream())
@@ -60,6 +60,16 @@ class SweepSummaryTest {
 
         assertThat(summary.find()).isTrue();
         assertThat(Integer.parseInt(summary.group(2))).isBetween(3, Integer.parseInt(summary.group(1)));
+    }
+
+    @Test
+    void theFailuresOfAllStrategiesAddUp() {
+        var rows = Pattern.compile("(?m)^  (random|youngest-first|jitter|site-delays|long-delays|lockstep) +(\\d+) +(\\d+)$")
+                .matcher(output("failsInTwoWays")).results().toList();
+
+        assertThat(rows).hasSize(6);
+        assertThat(rows.stream().mapToInt(row -> Integer.parseInt(row.group(2))).sum()).isEqualTo(300);
+        assertThat(rows.stream().mapToInt(row -> Integer.parseInt(row.group(3))).sum()).isEqualTo(152);
     }
 
     @Test

@@ -1,0 +1,202 @@
+package dev.detsim.agent.rewrite;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Instant;
+import java.util.Iterator;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+
+/** Which loops get the hooks of a polling loop. The methods below are only read, and never run. */
+class PollingLoopsTest {
+    @SuppressWarnings("unused")
+    private static final class Polling {
+        private volatile boolean running;
+        private boolean plain;
+
+        void volatileFlag(AtomicLong count) {
+            while (running) {
+                count.incrementAndGet();
+            }
+        }
+
+        void accessorWithBreak(Future<?> future, AtomicLong count) {
+            while (true) {
+                count.incrementAndGet();
+                if (future.isDone()) {
+                    break;
+                }
+            }
+        }
+
+        void deadlineInAVariable(long end) {
+            long now;
+            do {
+                now = System.nanoTime();
+            } while (now - end < 0);
+        }
+
+        void instant(Instant end, AtomicLong count) {
+            while (Instant.now().isBefore(end)) {
+                for (int i = 0; i < 100; i++) {
+                    count.incrementAndGet();
+                }
+            }
+        }
+
+        int latchWithCounter(CountDownLatch latch) {
+            int spins = 0;
+            while (latch.getCount() > 0) {
+                spins++;
+            }
+            return spins;
+        }
+
+        void spinLock(AtomicBoolean lock) {
+            while (!lock.compareAndSet(false, true)) {
+                Thread.onSpinWait();
+            }
+        }
+
+        String untilAnItemComes(Queue<String> queue) {
+            while (true) {
+                String item = queue.poll();
+                if (item != null) {
+                    return item;
+                }
+            }
+        }
+
+        void plainFlagWithSpin() {
+            while (!plain) {
+                Thread.onSpinWait();
+            }
+        }
+
+        void untilInterruptedWithAnAssertion(AtomicLong count) {
+            while (!Thread.currentThread().isInterrupted()) {
+                if (count.incrementAndGet() < 0) {
+                    throw new AssertionError();
+                }
+            }
+        }
+    }
+
+    @SuppressWarnings("unused")
+    private static final class Finite {
+        private volatile boolean running;
+        private volatile int position;
+
+        void countedAndCancelable(AtomicLong count) {
+            for (int i = 0; i < 1_000 && running; i++) {
+                count.incrementAndGet();
+            }
+        }
+
+        void longCounter(AtomicLong count) {
+            for (long i = 0; i < count.get(); i += 2) {
+                Thread.onSpinWait();
+            }
+        }
+
+        void iterator(Iterator<String> items) {
+            while (items.hasNext() && running) {
+                items.next();
+            }
+        }
+
+        void drainsWhileNotEmpty(Queue<String> queue) {
+            while (!queue.isEmpty()) {
+                queue.remove();
+            }
+        }
+
+        void drainsUntilNull(Queue<String> queue, AtomicLong count) {
+            while (queue.poll() != null) {
+                count.incrementAndGet();
+            }
+        }
+
+        void incrementsInTheCondition(AtomicLong count) {
+            while (count.incrementAndGet() < 1_000) {
+                Thread.onSpinWait();
+            }
+        }
+
+        void writesItsOwnField() {
+            while (position < 1_000) {
+                position = 2 * position + 1;
+            }
+        }
+
+        void readsAStream(InputStream in, AtomicLong count) throws IOException {
+            while (in.read() != -1) {
+                count.incrementAndGet();
+            }
+        }
+
+        void stateMachine(InputStream in) throws IOException {
+            while (running) {
+                switch (in.read()) {
+                    case -1, 0 -> {
+                        return;
+                    }
+                    default -> position = 0;
+                }
+            }
+        }
+    }
+
+    static Stream<Named<MethodNode>> polling() throws IOException {
+        return methods(Polling.class);
+    }
+
+    static Stream<Named<MethodNode>> finite() throws IOException {
+        return methods(Finite.class);
+    }
+
+    private static Stream<Named<MethodNode>> methods(Class<?> type) throws IOException {
+        var node = new ClassNode();
+        try (var in = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
+            new ClassReader(Objects.requireNonNull(in)).accept(node, ClassReader.EXPAND_FRAMES);
+        }
+        return node.methods.stream().filter(method -> !method.name.equals("<init>"))
+                .map(method -> Named.of(method.name, method));
+    }
+
+    private static int modifiers(FieldInsnNode field) {
+        return field.name.equals("plain") ? 0 : Opcodes.ACC_VOLATILE;
+    }
+
+    @ParameterizedTest
+    @MethodSource("polling")
+    void aLoopThatOnlyOthersCanEndGetsHooks(MethodNode method) {
+        assertThat(PollingLoops.insert("Polling", method, PollingLoopsTest::modifiers)).isTrue();
+
+        var calls = Stream.of(method.instructions.toArray()).filter(MethodInsnNode.class::isInstance)
+                .map(call -> ((MethodInsnNode) call).name);
+        assertThat(calls).containsOnlyOnce("repeats").contains("leaves");
+    }
+
+    @ParameterizedTest
+    @MethodSource("finite")
+    void aLoopThatEndsItselfGetsNone(MethodNode method) {
+        assertThat(PollingLoops.insert("Finite", method, PollingLoopsTest::modifiers)).isFalse();
+    }
+}
