@@ -5,14 +5,17 @@ import static java.util.Objects.requireNonNull;
 import dev.detsim.agent.JdkVersion;
 import dev.detsim.core.plan.EditedText;
 import dev.detsim.core.plan.EveryLoss;
-import dev.detsim.core.plan.PlanText;
+import dev.detsim.core.plan.PlanResult;
+import dev.detsim.core.plan.PlanSearch;
 import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.plan.SavedPlan;
+import dev.detsim.core.run.CapturedState;
 import dev.detsim.core.run.JvmOptions;
 import dev.detsim.core.run.Worlds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.OptionalLong;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,20 +34,23 @@ import org.jspecify.annotations.Nullable;
  * Unlike {@code @Simulation}, this class needs the calling JVM itself to be JDK 25 or later.
  */
 public final class Simulator {
-    private final RunOptions options;
-    /** The hash of the run that its plan was written of. */
-    private final OptionalLong written;
-    /** Whether the plan was read from a file, and so has its own options instead of this JVM's. */
-    private final boolean isFromFile;
+    private static final String SIDE_EFFECTS = ": it does not fail as written, and its variants were not run, because"
+            + " the body changes objects that it captures. To search for the failure, create them inside the body";
 
-    private Simulator(RunOptions options, OptionalLong written, boolean isFromFile) {
-        this.isFromFile = isFromFile;
+    private final RunOptions options;
+    /** The file of its plan, and what that contains; null for a seed, which has this JVM's options. */
+    private final @Nullable Source source;
+
+    private record Source(Path file, SavedPlan saved) {
+    }
+
+    private Simulator(RunOptions options, @Nullable Source source) {
         this.options = options;
-        this.written = written;
+        this.source = source;
     }
 
     private Simulator with(RunOptions other) {
-        return new Simulator(other, written, isFromFile);
+        return new Simulator(other, source);
     }
 
     /** This class is compiled for Java 17, so that an older JVM gets this message instead of a linkage error. */
@@ -60,20 +66,24 @@ public final class Simulator {
     /** A run of this seed, with a virtual time limit of ten minutes. */
     public static Simulator seed(long seed) {
         requireJdk();
-        return new Simulator(RunOptions.of(seed), OptionalLong.empty(), false);
+        return new Simulator(RunOptions.of(seed), null);
     }
 
     /**
-     * The run of a plan that {@link #planTo} has written, and that may have been edited since: take a fault out, and see
-     * whether the run still fails. The first line of the file has the hash of the run that it was written of; another
-     * {@link RunResult#hash} is another run.
+     * Returns the run of a plan that {@link #planTo} has written. You can edit the plan first: remove a fault, and see whether the run
+     * still fails.
+     *
+     * <p>
+     * If the plan of a failing run passes, detsim runs the body up to 400 more times, with variants of the plan's delays and schedule. The
+     * result is the first variant that has the same failure, or else a passing run. A line on standard error says which. A variant never
+     * fails a plan that you have edited. detsim runs no variants of a body that changes the objects that it captures.
      *
      * @throws IllegalArgumentException if the file is none of a plan; the message names the line and what was expected
      */
     public static Simulator plan(Path file) throws IOException {
         requireJdk();
-        String text = EditedText.read(file);
-        return new Simulator(RunOptions.of(PlanText.parse(text)), PlanText.hash(text), true);
+        SavedPlan saved = SavedPlan.parse(EditedText.read(file));
+        return new Simulator(RunOptions.of(saved.plan()), new Source(file, saved));
     }
 
     /** The same run, whose faults and turns of threads are written to a file at its end. */
@@ -141,11 +151,28 @@ public final class Simulator {
      */
     public RunResult result(SimBody body) {
         requireNonNull(body, "the body is [null]: expected the code to run in the simulation");
-        if (isFromFile) {
-            JvmOptions.checkRunsHere(options.plan().settings());
-            return Worlds.run(options, body);
+        if (source == null) {
+            return Worlds.run(options.planned(options.plan().with(JvmOptions.current(System.getProperties()))), body);
         }
-        return Worlds.run(options.planned(options.plan().with(JvmOptions.current(System.getProperties()))), body);
+        JvmOptions.checkRunsHere(options.plan().settings());
+        return source.saved().mayHaveFailed() && options.losses().isEmpty() ? search(source, body)
+                : Worlds.run(options, body);
+    }
+
+    /** A variant that decides the result is run once more, to print its output and to write its plan. */
+    private RunResult search(Source from, SimBody body) {
+        long captured = CapturedState.hash(body);
+        PlanSearch search = new PlanSearch(from.saved().changedTo(options.plan()), options,
+                each -> Worlds.run(each, body),
+                phrase -> System.err.println("detsim: the plan " + from.file() + ": " + phrase));
+        PlanResult result = search.run(first -> CapturedState.hash(body) == captured ? Optional.empty()
+                : Optional.of(new PlanResult(PlanResult.Kind.NO_LONGER_APPLIES, SIDE_EFFECTS, options.plan(), first)));
+        System.err.println(result.line(from.file()));
+        if (result.plan().equals(options.plan()) || result.run().tainted()) {
+            return result.run();
+        }
+        RunResult shown = Worlds.run(options.planned(result.plan()), body);
+        return shown.isSameAs(result.run()) ? shown : result.run();
     }
 
     /**
@@ -177,7 +204,7 @@ public final class Simulator {
         if (r.failure().isPresent()) {
             throw new AssertionError("seed " + r.seed() + " failed after " + r.steps() + " steps and "
                     + Duration.ofNanos(r.nanos()) + " of virtual time, trace hash " + Long.toHexString(r.hash())
-                    + (written.orElse(r.hash()) == r.hash() ? ""
+                    + (source == null || source.saved().hash().orElse(r.hash()) == r.hash() ? ""
                             : " (the run diverged from the run that the plan records)")
                     + ": " + r.failure().get(), r.failure().get());
         }

@@ -38,7 +38,11 @@ public record SavedPlan(RunPlan plan, OptionalLong hash, Origin origin) {
      * @throws IllegalArgumentException if a line cannot be read; the message names the line and what was expected
      */
     public static SavedPlan parse(String text) {
-        RunPlan plan = PlanText.parse(text);
+        return of(PlanText.parse(text), text);
+    }
+
+    /** Returns a plan that was parsed from this text, with its origin. */
+    public static SavedPlan of(RunPlan plan, String text) {
         OptionalLong hash = PlanText.hash(text);
         Optional<Origin> checked = text.lines().map(WRITTEN::matcher).filter(Matcher::lookingAt).findFirst()
                 .map(written -> written.group(1).equals(checksum(text)) ? Origin.UNCHANGED : Origin.EDITED);

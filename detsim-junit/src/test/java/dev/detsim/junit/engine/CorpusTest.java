@@ -114,7 +114,7 @@ class CorpusTest {
                 : bench.worlds.run(options, body);
         assertThat(run()).isEmpty();
         assertThat(bench.err())
-                .contains("\ndetsim: warning: the plan " + plan + " no longer tests anything: it never came to that\n");
+                .contains("detsim: warning: the plan " + plan + " no longer applies: it never came to that\n");
     }
 
     private void changeSeedFive(UnaryOperator<RunResult> change) {
@@ -130,7 +130,7 @@ class CorpusTest {
         changeSeedFive(run -> run.failedBy(new TestAbortedException("no quorum")));
         assertThat(run()).get().asString().startsWith("seed 8 failed");
         assertThat(bench.err()).contains("ran 2 plans from the corpus, 1 failed",
-                aborted + " no longer tests anything: an assumption failed: no quorum");
+                aborted + " no longer applies: an assumption failed: no quorum");
         assertThat(aborted).hasContent("seed 5\n");
     }
 
@@ -159,9 +159,9 @@ class CorpusTest {
         engine.knobs.putAll(Map.of("detsim.corpus", corpus.toString(), "detsim.seeds", "1"));
         assertThat(engine.run(Samples.Outcomes.class, "failsFromSevenOn")).isEmpty();
         assertThat(engine.err())
-                .contains(fault + " no longer tests anything: the run ended without [fault kill server");
+                .contains(fault + " no longer applies: the run ended without [fault kill server");
         assertThat(fault).content().startsWith("seed 3");
-        assertThat(engine.err()).contains(operation + " no longer tests anything: the run ended without [operation");
+        assertThat(engine.err()).contains(operation + " no longer applies: the run ended without [operation");
     }
 
     @Test

@@ -3,11 +3,14 @@ package dev.detsim.runner.report;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /** A digest of class files: what is built beside the test, and so changes between runs. Jars have versions. */
@@ -22,6 +25,22 @@ final class ClassDigest {
         var digest = sha256();
         roots.filter(Files::isDirectory).forEach(root -> add(digest, root));
         return HexFormat.of().formatHex(digest.digest()).substring(0, LENGTH);
+    }
+
+    /** Returns a digest of the names, sizes and dates of all files but class files. Reports may be in a root's folder {@code detsim}. */
+    static String ofOtherFiles(List<Path> roots) {
+        var digest = sha256();
+        for (var root : roots.stream().filter(Files::exists).toList()) {
+            try (var files = Files.walk(root, FileVisitOption.FOLLOW_LINKS)) {
+                files.filter(file -> Files.isRegularFile(file) && !file.toString().endsWith(".class")
+                        && !file.startsWith(root.resolve("detsim"))).sorted().map(Path::toFile)
+                        .forEach(file -> digest.update((file + " " + file.length() + " " + file.lastModified())
+                                .getBytes(StandardCharsets.UTF_8)));
+            } catch (IOException | UncheckedIOException unreadable) {
+                return UUID.randomUUID().toString(); // Unknown files never count as unchanged.
+            }
+        }
+        return HexFormat.of().formatHex(digest.digest());
     }
 
     private static void add(MessageDigest digest, Path root) {

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 public final class Fingerprints {
     /** Of the classes as they were when this JVM was first asked: those that it has loaded. */
     private static final Map<List<Path>, String> DIGESTS = new ConcurrentHashMap<>();
+    private static final Map<List<Path>, String> OTHER_FILES = new ConcurrentHashMap<>();
 
     private Fingerprints() {
     }
@@ -33,6 +34,11 @@ public final class Fingerprints {
                 Worlds.accessPoints(), asserts(type),
                 DIGESTS.computeIfAbsent(roots(type, system).toList(), roots -> ClassDigest.of(roots.stream())),
                 software(type.getClassLoader()));
+    }
+
+    /** Returns a digest of what a fingerprint leaves out: the sizes and dates of the jars and resources on the class path. */
+    public static String ofOtherFiles(Class<?> type, Properties system) {
+        return OTHER_FILES.computeIfAbsent(roots(type, system).toList(), ClassDigest::ofOtherFiles);
     }
 
     private static Map<String, String> software(ClassLoader loader) {

@@ -104,7 +104,8 @@ public final class SubjectRunner implements AutoCloseable {
         var trial = planner.trial(settings, around);
         Supplier<Verdicts> sweep = () -> new SweepRun(trial, resources, enough).run().verdicts();
         return switch (mode) {
-            case Mode.SingleSeed _, Mode.PlanReplay _ -> sweep.get();
+            case Mode.SingleSeed _ -> sweep.get();
+            case Mode.PlanReplay(Path file) -> new PlanRun(trial, file).replay(resources, enough);
             case Mode.FlakySearch _ -> counted(() -> search(trial, enough));
             case Mode.Sweep _ -> afterCorpus(planner, trial, enough, sweep);
             case Mode.Shard shard ->

@@ -43,14 +43,14 @@ public record PlannedRun(String text, SeedRunner runner, Supplier<Fingerprint> f
         try (var file = new PlanFile()) {
             var written = options.planFile().isPresent() ? options : options.planWrittenTo(file.name());
             var result = runner.run(written, body);
-            compare(result, PlanFile.read(written.planFile().orElseThrow()));
+            compare(options, result, PlanFile.read(written.planFile().orElseThrow()));
             return result;
         }
     }
 
-    private void compare(RunResult result, String ran) {
+    private void compare(RunOptions options, RunResult result, String ran) {
         if (!ran.isBlank()) {
-            PlanFit.firstMisfit(PlanText.parse(text), PlanText.parse(ran))
+            PlanFit.firstMisfit(options.plan(), PlanText.parse(ran))
                     .ifPresent(line -> err.println(MISFIT.formatted(line)));
         }
         PlanText.hash(text).stream().filter(then -> then != result.hash())

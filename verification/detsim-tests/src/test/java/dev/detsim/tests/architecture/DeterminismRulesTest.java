@@ -61,12 +61,13 @@ class DeterminismRulesTest {
 
     /**
      * One line says that the agent was attached late, before any world; {@code SharedOutput} stands before the real streams.
-     * {@code StreamFunctions} prints for C code, to the streams of its process.
+     * {@code StreamFunctions} prints for C code, to the streams of its process. {@code Simulator} prints the result of a plan, between runs.
      */
     @Test
     void nothingPrints() {
         noClasses().that(resideInAnyPackage(SIMULATOR).and(not(named("dev.detsim.core.run.Agents")))
                 .and(not(named("dev.detsim.core.world.output.SharedOutput")))
+                .and(not(named("dev.detsim.Simulator")))
                 .and(not(named("dev.detsim.natives.StreamFunctions")))).should()
                 .accessField(System.class, "out")
                 .orShould().accessField(System.class, "err").check(Product.CLASSES);

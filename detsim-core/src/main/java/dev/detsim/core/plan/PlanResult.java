@@ -1,0 +1,34 @@
+package dev.detsim.core.plan;
+
+import dev.detsim.RunResult;
+
+/**
+ * What a saved plan shows about the program as it is now.
+ *
+ * @param detail the text that follows the name of the kind in the printed result
+ * @param plan   the plan that shows the result: the saved one, or a variant of it
+ * @param run    the run of that plan
+ */
+public record PlanResult(Kind kind, String detail, RunPlan plan, RunResult run) {
+    /** The three results. */
+    public enum Kind {
+        /** The plan fails as written, or a variant has the stated failure. */
+        FAILS("fails"),
+        /** Neither the plan nor any variant has the stated failure. */
+        PASSES("passes"),
+        /** The runs do not show whether the failure is still possible. */
+        NO_LONGER_APPLIES("no longer applies");
+
+        private final String words;
+
+        Kind(String words) {
+            this.words = words;
+        }
+    }
+
+    /** Returns the line that reports the result for a plan file. */
+    public String line(Object file) {
+        return "detsim: %sthe plan %s %s%s".formatted(kind == Kind.NO_LONGER_APPLIES ? "warning: " : "", file,
+                kind.words, detail);
+    }
+}

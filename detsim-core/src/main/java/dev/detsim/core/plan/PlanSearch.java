@@ -1,0 +1,210 @@
+package dev.detsim.core.plan;
+
+import dev.detsim.RunResult;
+import dev.detsim.StuckError;
+import dev.detsim.core.plan.PlanResult.Kind;
+import dev.detsim.core.plan.SavedPlan.Origin;
+import dev.detsim.core.trace.RecordingPlan;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Runs a saved plan. If a plan that once failed passes, this class runs its {@link Variants} until one has the stated failure. The search
+ * is bounded by counts, so it gives the same result on every machine. An instance is used once.
+ */
+public final class PlanSearch {
+    /** Maximum number of variants of a plan whose few delays still name their methods. */
+    private static final int NEAR_VARIANTS = 100;
+    /** Maximum number of variants of any other plan, whose failure depends more on chance. */
+    private static final int FAR_VARIANTS = 400;
+    /** Maximum number of steps in all variants together, unless that is less than {@link #LEAST_VARIANTS} runs. */
+    private static final long MOST_STEPS = 4_000_000;
+    private static final int LEAST_VARIANTS = 20;
+    /** A run that rarely switches threads has few steps, so this many scheduling points count as one more step. */
+    private static final int POINTS_PER_STEP = 20;
+    private static final long PROGRESS_STEPS = 1_000_000;
+
+    private final SavedPlan saved;
+    private final RunOptions options;
+    private final Function<RunOptions, RunResult> runner;
+    private final Consumer<String> progress;
+    /** The failures of variants that are not the stated one. */
+    private final List<Throwable> others = new ArrayList<>();
+    private Optional<String> missing = Optional.empty();
+    private int tried;
+
+    /**
+     * Creates a search.
+     *
+     * @param options  the options of the first run, with the saved plan; the variants print nothing and write no files
+     * @param progress receives a phrase now and then during a long search
+     */
+    public PlanSearch(SavedPlan saved, RunOptions options, Function<RunOptions, RunResult> runner,
+            Consumer<String> progress) {
+        this.saved = saved;
+        this.options = options;
+        this.runner = runner;
+        this.progress = progress;
+    }
+
+    /** Runs the plan. If it needs a search, {@code shortcut} gets the plan's run first, and can give the result instead. */
+    public PlanResult run(Function<RunResult, Optional<PlanResult>> shortcut) {
+        RunResult first = runAsWritten();
+        if (first.tainted() || StatedFailure.failuresOf(first).findAny().isPresent()) {
+            return result(Kind.FAILS, saved.plan().failure().filter(_ -> !hasStatedFailure(first))
+                    .map(" as written, but not with its stated failure [%s]"::formatted).orElse(" as written"), first);
+        }
+        if (needsSearch(first)) {
+            return shortcut.apply(first).orElseGet(() -> search(first));
+        }
+        return missedPlace(first).or(() -> whyUntested(first)).map(why -> inapplicable(why, first))
+                .orElseGet(() -> result(Kind.PASSES, "; it states no failure, so it has no variants", first));
+    }
+
+    /** An old plan that states no failure and gives its saved run is the plan of a passing run. */
+    private boolean needsSearch(RunResult first) {
+        return saved.plan().failure().isPresent()
+                || (saved.mayHaveFailed() && saved.hash().stream().noneMatch(hash -> hash == first.hash()));
+    }
+
+    private RunResult runAsWritten() {
+        try {
+            Path scratch = Files.createTempFile("detsim", ".plan");
+            try {
+                String file = options.planFile().orElse(scratch.toString());
+                RunResult run = runner.apply(options.planWrittenTo(file));
+                missing = Optional.of(Files.readString(Path.of(file))).filter(ran -> !ran.isBlank())
+                        .flatMap(ran -> PlanFit.firstMisfit(requiredLines(), PlanText.parseWithFirstTurns(ran)));
+                return run;
+            } finally {
+                Files.delete(scratch);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot record the run of a plan: check [java.io.tmpdir]", e);
+        }
+    }
+
+    /** Returns the lines that must happen. Any fix changes the schedule, and the variants of a plan move its delays. */
+    private RunPlan requiredLines() {
+        ThreadPlan threads = saved.plan().threads();
+        return saved.plan()
+                .scheduled(ThreadPlan.DRAWN.delayed(threads.holdUps().filter(_ -> !saved.mayHaveFailed())));
+    }
+
+    private PlanResult search(RunResult first) {
+        RunResult survey = runner.apply(quiet(saved.plan())
+                .recorded(new RecordingPlan(Long.MAX_VALUE, Optional.empty()).withPositions()));
+        if (!survey.isSameAs(first)) {
+            return inapplicable("a second run of it differed from the first, so its variants would show nothing."
+                    + " Look for state that outlives a run", first);
+        }
+        Variants variants = new Variants(saved, survey.recording());
+        long points = survey.recording().sites().visits().stream().mapToLong(visits -> visits.count()).sum();
+        long limit = Math.max(MOST_STEPS, LEAST_VARIANTS * (first.steps() + points / POINTS_PER_STEP));
+        int most = variants.isAnchored() ? NEAR_VARIANTS : FAR_VARIANTS;
+        PlanResult passing = result(Kind.PASSES, "", first);
+        for (long steps = 0; tried < most && steps < limit;) {
+            RunPlan variant = variants.next();
+            RunResult run = runner.apply(quiet(variant));
+            tried++;
+            if (hasStatedFailure(run)) {
+                return found(variant, run, first);
+            }
+            StatedFailure.failuresOf(run).findFirst().ifPresent(others::add);
+            if (isHarmful(run)) {
+                return inapplicable("the search ended at variant " + tried + ", which could not be stopped normally"
+                        + otherFailures(), first);
+            }
+            if (run.passed() && !passing.run().passed()) {
+                passing = new PlanResult(Kind.PASSES, "", variant, run);
+            }
+            steps = count(steps, run.steps() + points / POINTS_PER_STEP);
+        }
+        return notFound(first, variants, passing);
+    }
+
+    private long count(long before, long steps) {
+        if ((before + steps) / PROGRESS_STEPS > before / PROGRESS_STEPS) {
+            progress.accept("searching for its failure, " + tried + " variants so far");
+        }
+        return before + steps;
+    }
+
+    private RunOptions quiet(RunPlan plan) {
+        return RunOptions.of(plan).watched(options.watchdog()).shown(Printing.NOTHING);
+    }
+
+    /** Any failure counts for a plan that states none. */
+    private boolean hasStatedFailure(RunResult run) {
+        return StatedFailure.failuresOf(run)
+                .anyMatch(thrown -> saved.plan().failure().map(stated -> stated.matches(thrown)).orElse(true));
+    }
+
+    /** Returns whether more such runs would leave threads behind, wait for the watchdog, or end their JVMs. */
+    private static boolean isHarmful(RunResult run) {
+        return run.tainted() || (!run.passed() && run.steps() == 0) || StatedFailure.failuresOf(run)
+                .anyMatch(thrown -> StatedFailure.typeOf(thrown).equals(StuckError.class.getName()));
+    }
+
+    /** A user edits a plan to see the verdict of that very run, so a variant must not fail the test. */
+    private PlanResult found(RunPlan variant, RunResult run, RunResult first) {
+        if (saved.origin() == Origin.EDITED) {
+            return inapplicable(
+                    ("it was edited and passes as written, but its failure is still possible with the faults"
+                            + " and operations that it lists: variant %d has it, with other delays or another schedule. To let"
+                            + " variants fail the test, delete the plan's comment [# trace hash]").formatted(tried),
+                    first);
+        }
+        return new PlanResult(Kind.FAILS, " again in variant " + tried + ", although it no longer fails as written"
+                + anyFailureCounts() + otherFailures(), variant, run);
+    }
+
+    /** {@code passing} is the first run that passed, because the saved plan itself may have missed the place of a delay. */
+    private PlanResult notFound(RunResult first, Variants variants, PlanResult passing) {
+        String none = "none of " + tried + " variants has its failure";
+        Optional<String> why = missedPlace(passing.run()).or(() -> whyUntested(first)).or(variants::whyUnanchored)
+                .or(() -> saved.plan().failure().filter(stated -> others.stream().anyMatch(stated::resembles))
+                        .map("a variant has a failure that is similar to its stated failure [%s]"::formatted));
+        return why.map(reason -> inapplicable(reason + "; " + none + anyFailureCounts() + otherFailures(), first))
+                .orElseGet(() -> new PlanResult(Kind.PASSES,
+                        " all " + tried + " variants" + anyFailureCounts() + otherFailures(), passing.plan(),
+                        passing.run()));
+    }
+
+    private String anyFailureCounts() {
+        return saved.plan().failure().isPresent() ? ""
+                : ". An earlier release saved it without stating a failure, so any failure counts";
+    }
+
+    private String otherFailures() {
+        return others.isEmpty() ? ""
+                : ". %d of the variants failed in another way, which does not count: %s".formatted(others.size(),
+                        others.stream().map(StatedFailure::of).distinct().limit(3).toList());
+    }
+
+    /** In a class with several tests, the aborted one may be the test that the plan was saved for. */
+    private Optional<String> whyUntested(RunResult run) {
+        return StatedFailure.allOf(run).filter(StatedFailure::isAssumption).findFirst()
+                .map(aborted -> "an assumption failed: " + StatedFailure.textOf(aborted))
+                .or(() -> missing.map("the run ended without [%s]"::formatted));
+    }
+
+    private static Optional<String> missedPlace(RunResult run) {
+        return run.failure().filter(StatedFailure::isMissedPlace).map(StatedFailure::textOf);
+    }
+
+    private PlanResult inapplicable(String why, RunResult first) {
+        return result(Kind.NO_LONGER_APPLIES, ": " + why, first);
+    }
+
+    private PlanResult result(Kind kind, String detail, RunResult first) {
+        return new PlanResult(kind, detail, saved.plan(), first);
+    }
+}

@@ -1,0 +1,105 @@
+package dev.detsim.tests.kept;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
+
+import dev.detsim.Sim;
+import dev.detsim.Simulator;
+import dev.detsim.core.plan.PlanText;
+import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.testkit.engine.EngineTestKit;
+
+/** Each failing plan that an earlier build has saved, in any format, brings its failure back. */
+@Tag("slow")
+class KeptPlansTest {
+    private static final Path PLANS = Path.of("src/test/resources/kept/plans");
+
+    /** A plan, and a part of the message with which it failed. */
+    record Kept(Path file, String failure) {
+        Method test() throws IOException, ClassNotFoundException {
+            String name = PlanText.parse(Files.readString(file)).test();
+            return Stream.of(Class.forName(name.substring(0, name.lastIndexOf('.'))).getDeclaredMethods())
+                    .filter(method -> name.endsWith("." + method.getName())).findFirst().orElseThrow();
+        }
+    }
+
+    static List<Kept> all() throws IOException {
+        return Files.readAllLines(PLANS.resolve("failures.txt")).stream()
+                .filter(line -> !line.isBlank() && !line.startsWith("#")).map(line -> line.split(" \\| ", 2))
+                .map(parts -> new Kept(PLANS.resolve(parts[0]), parts[1])).toList();
+    }
+
+    /** Returns one plan of each build, which together have all formats. */
+    static List<Kept> few() throws IOException {
+        return all().stream().filter(kept -> kept.file().toString().matches(
+                ".*(b7b7c28c.*withdrawsOnce|05a1c235.*initializesOnce|782c428e.*transfersBothWays"
+                        + "|f2f7483b.*createsEachSessionOnce|554ccd2a.*hasOnePrimary|c4de83e0.*freesOnce).*"))
+                .toList();
+    }
+
+    @Test
+    void everyPlanIsListed() throws IOException {
+        try (var files = Files.walk(PLANS)) {
+            assertThat(files.filter(Files::isRegularFile).filter(file -> !PLANS.equals(file.getParent())))
+                    .containsExactlyInAnyOrderElementsOf(all().stream().map(Kept::file).toList());
+        }
+        assertThat(few()).hasSize(6);
+    }
+
+    @ParameterizedTest
+    @MethodSource("all")
+    void failsThroughSimulator(Kept kept) throws Exception {
+        Method test = kept.test();
+
+        assertThat(Simulator.plan(kept.file()).result(sim -> invoke(test, sim)).failure()).get().asString()
+                .contains(kept.failure());
+    }
+
+    private static void invoke(Method test, Sim sim) throws Throwable {
+        Object instance = test.getDeclaringClass().getDeclaredConstructor().newInstance();
+        try {
+            test.invoke(instance, test.getParameterCount() == 0 ? new Object[0] : new Object[] {sim});
+        } catch (InvocationTargetException thrown) {
+            throw thrown.getCause();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("few")
+    void failsThroughThePlanOption(Kept kept) throws Exception {
+        assertThat(report(kept, "detsim.plan", kept.file())).get().asString().contains(kept.failure(),
+                "-Ddetsim.plan=" + kept.file());
+    }
+
+    @ParameterizedTest
+    @MethodSource("few")
+    void failsThroughTheCorpus(Kept kept, @TempDir Path corpus) throws Exception {
+        Path copy = Files.copy(kept.file(), corpus.resolve("plan.txt"));
+
+        assertThat(report(kept, "detsim.corpus", corpus)).get().asString().contains(kept.failure(),
+                "-Ddetsim.plan=" + copy);
+        assertThat(copy).hasSameTextualContentAs(kept.file());
+    }
+
+    private static Optional<Throwable> report(Kept kept, String option, Path value) throws Exception {
+        Method test = kept.test();
+        return EngineTestKit.engine("detsim").selectors(selectMethod(test.getDeclaringClass(), test))
+                .configurationParameter(option, value.toString()).configurationParameter("detsim.explain", "0")
+                .execute().testEvents().finished().stream()
+                .flatMap(event -> event.getRequiredPayload(TestExecutionResult.class).getThrowable().stream())
+                .findFirst();
+    }
+}
