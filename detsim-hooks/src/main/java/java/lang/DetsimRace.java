@@ -10,8 +10,8 @@ package java.lang;
 public record DetsimRace(String memory, Access first, Access second) {
     /** Is told of each race that a world finds, by one of the two threads. */
     public interface Witness {
-        /** The second access is just about to happen. */
-        void saw(DetsimRace race);
+        /** The second access is just about to happen. Returns false if the test ignores this race. */
+        boolean saw(DetsimRace race);
     }
 
     /**

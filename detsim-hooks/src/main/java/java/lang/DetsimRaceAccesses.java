@@ -29,6 +29,21 @@ public final class DetsimRaceAccesses {
         }
     }
 
+    /** A constructor writes a field. Only stale reads depend on that. */
+    @ForceInline
+    public static void initialize(Object o, String field, String place) {
+        if (DetsimStaleReads.worlds != 0) {
+            initialWrite(o, field, place);
+        }
+    }
+
+    private static void initialWrite(Object o, String field, String place) {
+        DetsimRaceClock me = o == null ? null : accessor();
+        if (me != null && me.thread.world.races.draws != null) {
+            DetsimLastWrite.write(me.thread.world.races.cell(o, field, 0), me, place, true);
+        }
+    }
+
     /** A field that was found to be 0 is written, as the cache of a number would be. */
     @ForceInline
     public static void cache(Object o, long value, String field, String place) {
@@ -83,8 +98,10 @@ public final class DetsimRaceAccesses {
             return;
         }
         DetsimRaceCell cell = me.thread.world.races.cell(o, memory, index);
-        if (me.thread.world.races.draws != null) {
-            cell.hand(me, writes);
+        if (writes && me.thread.world.races.draws != null) {
+            DetsimLastWrite.write(cell, me, place, false);
+        } else if (cell.lastWrite != null) {
+            cell.lastWrite.read(o, memory, me, place);
         }
         report(me, writes ? cell.write(me, place, cached) : cell.read(me, place, false));
     }
@@ -109,17 +126,15 @@ public final class DetsimRaceAccesses {
         return me;
     }
 
-    /** Reports a race, unless it is null. */
-    static void report(DetsimRaceClock me, DetsimRace race) {
-        if (race != null) {
-            tell(me.thread.world.races.witness, race);
-        }
+    /** Reports a race, unless it is null. Returns whether it is a race that the test does not ignore. */
+    static boolean report(DetsimRaceClock me, DetsimRace race) {
+        return race != null && tell(me.thread.world.races.witness, race);
     }
 
-    private static void tell(DetsimRace.Witness witness, DetsimRace race) {
+    private static boolean tell(DetsimRace.Witness witness, DetsimRace race) {
         DetsimMode.enterReal();
         try {
-            witness.saw(race);
+            return witness.saw(race);
         } finally {
             DetsimMode.exitReal();
         }

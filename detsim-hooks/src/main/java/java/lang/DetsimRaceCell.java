@@ -20,11 +20,8 @@ final class DetsimRaceCell extends WeakReference<Object> {
     /** The first race for a cache, which is one only if it turns out to be none. */
     private DetsimRace excused;
 
-    /** What it had before it was written last. */
-    private Object old = DetsimStaleReads.NONE;
-    /** Who sees that until it learns something new, as if it had kept the value in a register. */
-    private DetsimRaceClock blind;
-    private int[] blindSince;
+    /** The latest write, if the world has stale reads; otherwise null. */
+    DetsimLastWrite lastWrite;
 
     /** Who has read it since it was last written, and is not known to those who came later. */
     private static final class Read {
@@ -47,20 +44,6 @@ final class DetsimRaceCell extends WeakReference<Object> {
 
     boolean is(Object object, String what, int at) {
         return index == at && (memory == what || memory != null && memory.equals(what)) && refersTo(object);
-    }
-
-    /** Takes the value that a thread writes over, or decides what a thread sees that reads it: before the write or the read itself. */
-    void hand(DetsimRaceClock by, boolean writes) {
-        if (writes) {
-            old = by.overwrites;
-            by.overwrites = DetsimStaleReads.NONE;
-            blind = null;
-        } else if (old != DetsimStaleReads.NONE && by.racesWith(writer, written)
-                && (blind == by && blindSince == by.times || by.thread.world.races.isStale())) {
-            blind = by;
-            blindSince = by.times;
-            by.sees = old;
-        }
     }
 
     /** A thread reads it; returns the race that this shows, or null. */

@@ -22,6 +22,10 @@ final class DetsimRaceClock {
     Object overwrites = DetsimStaleReads.NONE;
     /** What it sees of the field that it reads, if not the latest value. */
     Object sees = DetsimStaleReads.NONE;
+    /** The vector clock of the write that its current read races with, or null. */
+    int[] readsFrom;
+    /** The latest object that it has received through a race without the guarantee of final fields, or null. */
+    Object received;
     /** The monitor that it waits on, until it does something else. */
     Object waitsOn;
     /** The method handle through which it is about to access a volatile field, or null. */

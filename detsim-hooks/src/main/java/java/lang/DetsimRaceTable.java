@@ -58,7 +58,7 @@ final class DetsimRaceTable {
         return clock;
     }
 
-    private void tick(DetsimRaceClock clock) {
+    void tick(DetsimRaceClock clock) {
         clock.time = ++newest[clock.slot];
     }
 

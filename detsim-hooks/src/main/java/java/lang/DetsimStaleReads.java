@@ -4,7 +4,7 @@ import jdk.internal.vm.annotation.ForceInline;
 
 /**
  * Reads of plain fields that give an earlier value, as the memory model allows where nothing orders them after the latest write. Rewritten code
- * hands in the value of a field before it is written, and after it was read; {@link DetsimRaceCell} decides which reads are stale.
+ * hands in the value of a field before it is written, and after it was read; {@link DetsimLastWrite} decides which reads are stale.
  */
 public final class DetsimStaleReads {
     /** The value of a read that is not stale, and of a field that nobody has written. */
@@ -82,11 +82,23 @@ public final class DetsimStaleReads {
     /** What a thread sees that has read a reference. */
     @ForceInline
     public static Object seen(Object value) {
-        if (worlds == 0) {
-            return value;
+        return worlds == 0 ? value : reference(value);
+    }
+
+    private static Object reference(Object latest) {
+        DetsimRaceClock me = DetsimRaces.me();
+        int[] write = me == null ? null : me.readsFrom;
+        if (write == null) {
+            return latest;
         }
         Object old = stale();
-        return old == NONE ? value : old;
+        Object value = old == NONE ? latest : old;
+        if (DetsimValueClasses.hasFinalReferences(value)) {
+            me.learn(write);
+        } else {
+            me.received = value;
+        }
+        return value;
     }
 
     private static void keep(Object value) {
@@ -103,6 +115,7 @@ public final class DetsimStaleReads {
         }
         Object old = me.sees;
         me.sees = NONE;
+        me.readsFrom = null;
         return old;
     }
 }

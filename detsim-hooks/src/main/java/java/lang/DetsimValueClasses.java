@@ -11,6 +11,8 @@ final class DetsimValueClasses {
     private static final int DEPTH = 3;
     private static final DetsimClassSet VALUES = new DetsimClassSet();
     private static final DetsimClassSet OTHERS = new DetsimClassSet();
+    private static final DetsimClassSet WITH_FINALS = new DetsimClassSet();
+    private static final DetsimClassSet WITHOUT_FINALS = new DetsimClassSet();
 
     private DetsimValueClasses() {
     }
@@ -20,6 +22,38 @@ final class DetsimValueClasses {
             return false;
         }
         return VALUES.has(o.getClass()) || learn(o.getClass());
+    }
+
+    /** Returns whether an object has a final field through which it may reach mutable objects. */
+    static boolean hasFinalReferences(Object o) {
+        if (o == null || WITHOUT_FINALS.has(o.getClass())) {
+            return false;
+        }
+        if (!WITH_FINALS.has(o.getClass())) {
+            DetsimMode.enterReal();
+            try {
+                (declaresFinalReferences(o.getClass()) ? WITH_FINALS : WITHOUT_FINALS).add(o.getClass());
+            } finally {
+                DetsimMode.exitReal();
+            }
+        }
+        return WITH_FINALS.has(o.getClass());
+    }
+
+    private static boolean declaresFinalReferences(Class<?> type) {
+        try {
+            for (Class<?> c = type; c != null && !isOfJdk(c); c = c.getSuperclass()) {
+                for (Field field : c.getDeclaredFields()) {
+                    if (Modifier.isFinal(field.getModifiers()) && !Modifier.isStatic(field.getModifiers())
+                            && !field.getType().isPrimitive() && !isOfJdk(field.getType())) {
+                        return true;
+                    }
+                }
+            }
+            return false;
+        } catch (LinkageError fieldTypeIsMissing) {
+            return true;
+        }
     }
 
     private static boolean learn(Class<?> type) {

@@ -72,10 +72,26 @@ final class MemoryHooks {
         };
     }
 
-    private void insert(FieldInsnNode field, String place) {
-        boolean isPlain = (modifiers.applyAsInt(field) & (Opcodes.ACC_VOLATILE | Opcodes.ACC_FINAL)) == 0
+    /** Inserts the hooks for an instruction of a constructor, whose writes matter only to stale reads. */
+    void insertInConstructor(AbstractInsnNode i, String place) {
+        if (i instanceof FieldInsnNode field && field.getOpcode() == Opcodes.PUTFIELD && isPlain(field)) {
+            stale.beforeWrite(field);
+            code.underValue(field, hook("initialize", FIELD), name(field), place);
+        }
+    }
+
+    private boolean isPlain(FieldInsnNode field) {
+        return (modifiers.applyAsInt(field) & (Opcodes.ACC_VOLATILE | Opcodes.ACC_FINAL)) == 0
                 && !field.name.startsWith("this$") && !field.name.startsWith("val$");
-        String name = field.owner.replace('/', '.').replace(DetsimClasses.HOLDER, "") + "." + field.name;
+    }
+
+    private static String name(FieldInsnNode field) {
+        return field.owner.replace('/', '.').replace(DetsimClasses.HOLDER, "") + "." + field.name;
+    }
+
+    private void insert(FieldInsnNode field, String place) {
+        boolean isPlain = isPlain(field);
+        String name = name(field);
         if (isPlain && field.getOpcode() == Opcodes.GETFIELD) {
             code.onTop(field, hook("read", FIELD), name, place);
             stale.afterRead(field);

@@ -76,7 +76,12 @@ public final class RaceHooks {
     private void insert(AbstractInsnNode i) {
         boolean isStatic = i instanceof FieldInsnNode field && field.owner.endsWith(DetsimClasses.HOLDER);
         // What a constructor writes is seen by others through a reference, for which they race if at all; final fields need no order.
-        if (looksAtMemory && !isProbe.test(i) && (isStatic ? !method.name.equals("$clinit") : !constructs)) {
+        if (!looksAtMemory || isProbe.test(i)) {
+            return;
+        }
+        if (constructs && !isStatic) {
+            memory.insertInConstructor(i, place);
+        } else if (!isStatic || !method.name.equals("$clinit")) {
             memory.insert(i, place);
         }
     }

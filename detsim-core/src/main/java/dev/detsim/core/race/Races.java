@@ -19,11 +19,13 @@ public final class Races {
         this.rules = rules;
     }
 
-    /** Adds a race, unless it is known or none. */
-    public void add(Race race) {
-        if (!rules.silence(race) && known.add(key(race))) {
+    /** Adds a race, unless it is known or ignored. Returns false if it is ignored. */
+    public boolean add(Race race) {
+        boolean counts = !rules.silence(race);
+        if (counts && known.add(key(race))) {
             found.add(race);
         }
+        return counts;
     }
 
     /** Whether it is for a field. */

@@ -33,8 +33,14 @@ class FakeProcesses implements SeedProcesses {
         return List.of();
     }
 
-    private RunResult look(long seed) {
-        return new RunResult(seed, Optional.empty(), 1, 1, 1, Recording.NONE, new TreeMap<>(), List.of(), races(seed),
+    /** Returns the failure of a run in a JVM that looks for races. */
+    Optional<Throwable> failure(RunOptions options) throws ProcessDied {
+        return Optional.empty();
+    }
+
+    private RunResult look(RunOptions options) throws ProcessDied {
+        long seed = options.seed();
+        return new RunResult(seed, failure(options), 1, 1, 1, Recording.NONE, new TreeMap<>(), List.of(), races(seed),
                 Map.of());
     }
 
@@ -58,7 +64,7 @@ class FakeProcesses implements SeedProcesses {
         return new SeedProcess() {
             @Override
             public RunResult run(Subject subject, RunOptions options) throws ProcessDied {
-                return looks ? look(options.seed())
+                return looks ? look(options)
                         : FakeProcesses.this.run(subject, options, conditions);
             }
 

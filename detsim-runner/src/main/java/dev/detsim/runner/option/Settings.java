@@ -87,6 +87,11 @@ public record Settings(Mode mode, Overrides overrides, Execution execution, Outp
         return of(given.withBase(base));
     }
 
+    /** Returns a copy with another value of {@code detsim.races}. */
+    public Settings withRaces(RaceRules races) {
+        return of(given.with(Knob.RACES, races.text()));
+    }
+
     /** Returns a copy that runs a plan instead of seeds. */
     public Settings replaying(Path plan) {
         return of(given.with(Knob.PLAN, plan.toString()));

@@ -88,7 +88,8 @@ public final class FailureReport {
         }
     }
 
-    private String command(Failure failure) {
+    /** Returns the command that reproduces a failure. */
+    public String command(Failure failure) {
         return ReproduceCommand.of(tool, failure.test(), failure.first().seed(), options, more(failure));
     }
 

@@ -1,8 +1,10 @@
 package dev.detsim.runner.report;
 
 import dev.detsim.Race;
+import dev.detsim.RunResult;
 import dev.detsim.core.race.Races;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
 
@@ -23,6 +25,27 @@ public final class RaceNotice {
     /** Those of a test, if there are any, without a line break at the end. */
     public static Optional<String> of(String test, Collection<Race> races) {
         return text("detsim: " + test + ": " + Figures.count(races.size(), "data race"), races, MOST);
+    }
+
+    /** Returns the lines about a seed that fails with stale reads, and passes without them. */
+    public static String harmful(RunResult run, String command) {
+        return Plain.text(
+                "  warning: a data race can fail this test. Seed %d fails only with stale reads: %s\n  reproduce: %s"
+                        .formatted(run.seed(), Failure.headline(run), command));
+    }
+
+    /** Returns the lines about seeds of which stale reads failed none. The {@code unrelated} ones fail without stale reads too. */
+    public static String notShownHarmful(int tried, List<Long> unrelated) {
+        return "  Stale reads caused no failure in %s. To try more, set detsim.races=stale and detsim.seeds"
+                .formatted(Figures.count(tried, "seed"))
+                + (unrelated.isEmpty() ? ""
+                        : "\n  warning: seed %1$d fails even without stale reads. To see why, set detsim.seed=%1$d"
+                                .formatted(unrelated.getFirst()));
+    }
+
+    /** Returns the line about a seed whose JVM ended during the search for a failure with stale reads. */
+    public static String undecided(long seed, Exception cause) {
+        return "  The search with stale reads stopped at seed %d: %s".formatted(seed, cause.getMessage());
     }
 
     /** Returns the short section of a failure report; empty if there are no races. */

@@ -50,7 +50,8 @@ final class RaceSearch {
         }
         var search = search(jvms);
         found = search.races().values();
-        var notice = RaceNotice.of(trial.subject().spoken(), found);
+        var notice = RaceNotice.of(trial.subject().spoken(), found)
+                .map(races -> races + search.effect().map("\n"::concat).orElse(""));
         if (rules.mode() == RaceRules.Mode.FAIL) {
             return notice.or(search::obstacle).map(AssertionFailedError::new).<TestOutcome>map(TestOutcome.Failed::new)
                     .orElse(new TestOutcome.Passed());
@@ -74,8 +75,12 @@ final class RaceSearch {
      *
      * @param races    each once, with the first seed that shows it
      * @param obstacle what has kept some of the seeds from being looked at; empty if nothing has
+     * @param effect   whether stale reads can fail the test; empty if that was not tried
      */
-    private record Search(SortedMap<String, Race> races, Optional<String> obstacle) {
+    private record Search(SortedMap<String, Race> races, Optional<String> obstacle, Optional<String> effect) {
+        Search(SortedMap<String, Race> races, Optional<String> obstacle) {
+            this(races, obstacle, Optional.empty());
+        }
     }
 
     private Search search(SeedProcesses jvms) {
@@ -90,7 +95,9 @@ final class RaceSearch {
                 jvm.run(trial.subject(), options(trial.plan().seeds().at(i))).races()
                         .forEach(race -> races.putIfAbsent(Races.key(race), race));
             }
-            return new Search(races, Optional.empty());
+            return new Search(races, Optional.empty(),
+                    races.isEmpty() || isReplay() ? Optional.empty()
+                            : Optional.of(new StaleReadSearch(trial, jvm).run()));
         } catch (ProcessDied | RuntimeException noJvm) {
             return new Search(races, Optional.of(NOT_DONE.formatted(trial.subject().spoken(), noJvm.getMessage())));
         }

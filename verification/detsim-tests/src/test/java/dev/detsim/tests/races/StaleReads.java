@@ -7,9 +7,12 @@ import dev.detsim.SimBody;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.race.RaceRules;
 import dev.detsim.core.run.Worlds;
+import java.lang.invoke.VarHandle;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Programs that are right in each order of their steps, and wrong by the memory model: fields are not volatile that should be. */
@@ -94,5 +97,109 @@ class StaleReads {
             var box = new Box();
             both(box::fill, () -> assertThat(box.isReady ? box.look() : "full22.0").isEqualTo("full22.0"));
         });
+    }
+
+    @Test
+    void fencesOrderPlainFields() {
+        assertThat(failing(_ -> {
+            var doors = new Doors();
+            both(() -> {
+                doors.a = 1;
+                VarHandle.fullFence();
+                doors.seenByA = doors.b;
+            }, () -> {
+                doors.b = 1;
+                VarHandle.fullFence();
+                doors.seenByB = doors.a;
+            });
+            assertThat(doors.seenByA + doors.seenByB).isPositive();
+        }, STALE)).isZero();
+    }
+
+    @Test
+    void ignoredFieldsAreNeverStale() {
+        assertThat(failing(_ -> {
+            var box = new Box();
+            both(box::fill, () -> assertThat(box.isFull ? box.number : 2).isEqualTo(2));
+        }, new RaceRules(RaceRules.Mode.STALE, List.of(Box.class.getName() + ".number")))).isZero();
+    }
+
+    /** An object with a field that is not final. */
+    private static final class Limit {
+        private int value;
+
+        Limit(int value) {
+            this.value = value;
+        }
+    }
+
+    /** Values that are computed on first use. */
+    private static final class Lazy {
+        private @Nullable Limit plain;
+        private volatile @Nullable Limit ordered;
+        private @Nullable List<Limit> frozen;
+        private int hash;
+
+        @SuppressWarnings("DoubleCheckedLocking")
+        Limit plain() {
+            if (plain == null) {
+                synchronized (this) {
+                    if (plain == null) {
+                        plain = new Limit(7);
+                    }
+                }
+            }
+            return plain;
+        }
+
+        Limit ordered() {
+            if (ordered == null) {
+                synchronized (this) {
+                    if (ordered == null) {
+                        ordered = new Limit(7);
+                    }
+                }
+            }
+            return ordered;
+        }
+
+        Limit behindFinalField() {
+            if (frozen == null) {
+                var limit = new Limit(0);
+                limit.value = 7;
+                frozen = List.of(limit);
+            }
+            return frozen.getFirst();
+        }
+
+        int hash() {
+            if (hash == 0) {
+                hash = 7;
+            }
+            return hash;
+        }
+    }
+
+    private static SimBody bothGetSeven(ToIntFunction<Lazy> getter) {
+        return _ -> {
+            var lazy = new Lazy();
+            Runnable use = () -> assertThat(getter.applyAsInt(lazy)).isEqualTo(7);
+            both(use, use);
+        };
+    }
+
+    @Test
+    void doubleCheckedLockingShowsAnUnconstructedObject() {
+        assertFound(bothGetSeven(lazy -> lazy.plain().value), bothGetSeven(lazy -> lazy.ordered().value));
+    }
+
+    @Test
+    void finalFieldsPublishWhatTheyReach() {
+        assertThat(failing(bothGetSeven(lazy -> lazy.behindFinalField().value), STALE)).isZero();
+    }
+
+    @Test
+    void aCachedHashIsNeverLostAgain() {
+        assertThat(failing(bothGetSeven(Lazy::hash), STALE)).isZero();
     }
 }

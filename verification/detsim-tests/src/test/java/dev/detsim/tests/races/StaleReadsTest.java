@@ -6,6 +6,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import dev.detsim.junit.Simulation;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.engine.TestExecutionResult;
@@ -41,5 +42,15 @@ class StaleReadsTest {
         assertThat(run(Map.of("detsim.races", "stale"))).get().asString().contains(
                 "uncaught exception in thread b",
                 "detsim.races=stale", "Replay: verified in a fresh JVM", Published.class.getName() + ".text");
+    }
+
+    @Tag("slow")
+    @Test
+    void theSeedThatTheDetectorNamesFailsWithStaleReads() {
+        var report = run(Map.of("detsim.races", "fail")).orElseThrow();
+        var seed = Pattern.compile("Seed (\\d+) fails only with stale reads").matcher(report);
+        assertThat(seed.find()).as(report).isTrue();
+        assertThat(run(Map.of("detsim.races", "stale", "detsim.seed", seed.group(1), "detsim.explain", "0"))).get()
+                .asString().contains("uncaught exception in thread b");
     }
 }

@@ -1,0 +1,91 @@
+package dev.detsim.junit.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
+
+import dev.detsim.Race;
+import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.race.RaceRules.Mode;
+import dev.detsim.runner.jvm.ProcessDied;
+import dev.detsim.tests.junit.Samples;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** After a data race is found, seeds with stale reads show whether it can fail the test. The test itself still passes. */
+class StaleReadSearchTest {
+    private static final Race.Access WRITE = new Race.Access("test/a", "com.example.Hits.hit(Hits.java:7)", true);
+
+    private final Bench bench = new Bench();
+    private final List<Long> staleSeeds = new ArrayList<>();
+    private List<Race> races = List.of(new Race(0, "com.example.Hits.count", WRITE, WRITE));
+    private Duration cpuPerSeed = Duration.ZERO;
+
+    /** Decides whether a run fails. */
+    private interface Outcome {
+        boolean fails(long seed, boolean isStale) throws ProcessDied;
+    }
+
+    @Test
+    void aSeedThatFailsOnlyWithStaleReadsIsAWarning() {
+        bench.parameters.put("detsim.races", "notice,-com.example.Other");
+        assertThat(output((seed, isStale) -> isStale && seed >= 30))
+                .contains("warning: a data race can fail this test. Seed 30 fails only with stale reads: ", "lost hit")
+                .containsPattern("reproduce: .*-Ddetsim.seed=30 .*-Ddetsim.races=stale,-com.example.Other");
+        assertThat(staleSeeds).hasSize(31);
+    }
+
+    @Test
+    void aSeedThatAlwaysFailsIsNotBlamedOnTheRace() {
+        assertThat(output((seed, _) -> seed == 30)).doesNotContain("can fail this test")
+                .contains("Stale reads caused no failure in 50 seeds", "seed 30 fails even without stale reads");
+    }
+
+    @Test
+    void slowSeedsEndTheSearchEarly() {
+        cpuPerSeed = Duration.ofSeconds(2);
+        assertThat(output((_, _) -> false)).contains("Stale reads caused no failure in 3 seeds");
+    }
+
+    @Test
+    void theRaceIsStillReportedIfTheJvmDies() {
+        assertThat(output((_, isStale) -> {
+            if (isStale) {
+                throw new ProcessDied("status 134", List.of());
+            }
+            return false;
+        })).contains("1 data race", "The search with stale reads stopped at seed 0: status 134");
+    }
+
+    @Test
+    void aTestWithoutARaceRunsNoFurtherSeed() {
+        races = List.of();
+        assertThat(output((_, isStale) -> isStale)).doesNotContainIgnoringCase("stale");
+        assertThat(staleSeeds).isEmpty();
+    }
+
+    private String output(Outcome outcome) {
+        bench.jvms = new FakeProcesses(bench) {
+            @Override
+            List<Race> races(long seed) {
+                return races;
+            }
+
+            @Override
+            Optional<Throwable> failure(RunOptions options) throws ProcessDied {
+                boolean isStale = options.races().mode() == Mode.STALE;
+                if (isStale) {
+                    staleSeeds.add(options.seed());
+                }
+                cpuNanos += cpuPerSeed.toNanos();
+                return outcome.fails(options.seed(), isStale) ? Optional.of(new AssertionError("lost hit"))
+                        : Optional.empty();
+            }
+        };
+        bench.run(selectMethod(Samples.Outcomes.class, "passes", "dev.detsim.Sim")).testEvents()
+                .assertStatistics(events -> events.succeeded(1));
+        return bench.err();
+    }
+}
