@@ -16,7 +16,6 @@ public final class DetsimCallPoints {
     /** Of this many frequent calls, one counts as an access. */
     private static final int FREQUENT_CALLS = 32;
 
-
     private DetsimCallPoints() {
     }
 
