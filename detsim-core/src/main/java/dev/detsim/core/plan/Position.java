@@ -13,6 +13,8 @@ import java.util.Optional;
 public record Position(String node, Site site, Optional<Site> after, int visit) implements Anchor {
     /** The number that stands for all visits. */
     public static final int EVERY = 0;
+    /** The largest visit that a plan can name. */
+    public static final int LAST = 999_999_999;
 
     /** Returns another visit to the same site. */
     public Position atVisit(int number) {

@@ -17,8 +17,6 @@ public final class NodeVisits {
     static final int ANY = 1;
     /** Takes that place in the key of a {@link Hint.SiteNumber}. */
     static final int NUMBERED = 3;
-    /** The largest number that a plan can name. */
-    private static final int MOST_VISITS = 999_999_999;
 
     final String node;
     private final boolean countsAll;
@@ -77,7 +75,7 @@ public final class NodeVisits {
     /** Counts a visit, and returns its number. */
     int count(int previous, int site) {
         long key = key(previous, site);
-        int number = Math.min(counts.get(key) + 1, MOST_VISITS);
+        int number = Math.min(counts.get(key) + 1, Position.LAST);
         counts.put(key, number);
         return number;
     }

@@ -11,14 +11,13 @@ import java.util.stream.Stream;
 /** Follows the position of one thread, and finds the delays that the plan lists there. A run that neither reads nor writes delays has none. */
 public final class PositionTracker {
     private static final int[] KINDS = Stream.of(Point.values()).map(Site::of).mapToInt(Site::id).toArray();
-    private static final int NOTHING = Site.NOTHING.id();
     private static final int COLLECTION = Site.COLLECTION.id();
 
     private final NodeVisits node;
     private final IntUnaryOperator formerIds;
     private final List<Delay> due = new ArrayList<>();
     /** The last instruction, and the number that it has in older plans. */
-    private int instruction = NOTHING;
+    private int instruction = Site.NOTHING.id();
     private int formerInstruction;
     // The current visit. Other threads may visit the same site while this one is delayed, so the numbers are kept here.
     private int site;
@@ -76,7 +75,7 @@ public final class PositionTracker {
 
     /** Forgets the last instruction, so that the positions of an episode do not depend on how the previous episode ended. */
     public void startEpisode() {
-        instruction = NOTHING;
+        instruction = Site.NOTHING.id();
         formerInstruction = 0;
     }
 

@@ -193,15 +193,6 @@ class PlanTextTest {
             switches often                        | expected switches random, or switches accesses 8 starts 4 others 16
             switches accesses 8 starts 80 others 1 | the switch rates are [8, 80, 1]: expected 0 or more for accesses
             speed n1 fast                         | expected speed NODE 4000ns
-            delays listed;delay at 1s for 1ns | expected delay NODE at OPERATION #1 in CLASS.METHOD(TYPES) visit 2 for 25000ns
-            delays listed;delay n1 at 7 for 1ns | expected delay NODE at OPERATION
-            delays listed;delay n1 before access 0 in C.d for 1ns | expected delay NODE at OPERATION
-            delays listed;delay at 7 for n1   | expected delay NODE at OPERATION
-            delays listed;delay n1 at read x #0 in C.d() visit 1 for 1ns | expected delay NODE at OPERATION
-            delays listed;delay n1 at read x #1 in C.d visit 1 for 1ns | expected delay NODE at OPERATION
-            delays listed;delay n1 at reed x #1 in C.d() visit 1 for 1ns | expected delay NODE at OPERATION
-            delays listed;delay n1 at read x #1 in C.d() for 1ns | expected delay NODE at OPERATION
-            delays listed;delay n1 at read x #1 in C.d() after unlock visit 1 for 1ns | expected delay NODE at OPERATION
             schedule quiet                        | expected random, listed or calm
             turn test 65ns 4                      | expected turn NODE.RUN/THREAD 65ns POINTS
             """)
@@ -210,6 +201,16 @@ class PlanTextTest {
         assertThatThrownBy(() -> PlanText.parse(String.join("\n", lines))).isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith(
                         "line " + lines.length + " of the plan [" + lines[lines.length - 1] + "]: " + expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"delay at 1s for 1ns", "delay n1 at 7 for 1ns", "delay n1 before access 0 in C.d for 1ns",
+        "delay at 7 for n1", "delay n1 at read x #0 in C.d() visit 1 for 1ns",
+        "delay n1 at read x #1 in C.d visit 1 for 1ns", "delay n1 at reed x #1 in C.d() visit 1 for 1ns",
+        "delay n1 at read x #1 in C.d() for 1ns", "delay n1 at read x #1 in C.d() after unlock visit 1 for 1ns"})
+    void aWrongDelayIsNamed(String line) {
+        lineThatCannotBeReadIsNamed("delays listed;" + line,
+                "expected delay NODE at OPERATION #1 in CLASS.METHOD(TYPES) visit 2 for 25000ns");
     }
 
     @ParameterizedTest

@@ -37,7 +37,6 @@ final class Positions {
     private final Map<String, NodeVisits> nodes = new TreeMap<>();
     private final SiteNames names = new SiteNames();
     private final List<Injected> injected = new ArrayList<>();
-    private final boolean isListed;
     private final boolean reportsVisits;
     private final boolean reportsStrikes;
     private final boolean namesDelays;
@@ -47,9 +46,8 @@ final class Positions {
 
     Positions(RunOptions options) {
         List<Delay> listed = options.plan().threads().holdUps().orElse(List.of());
-        isListed = !listed.isEmpty();
         reportsVisits = options.recording().filter(plan -> plan.positions()).isPresent();
-        reportsStrikes = isListed && options.recording().isPresent();
+        reportsStrikes = !listed.isEmpty() && options.recording().isPresent();
         namesDelays = options.planFile().isPresent() || reportsVisits || reportsStrikes
                 || options.recording().filter(plan -> plan.switches()).isPresent();
         for (Delay delay : listed) {
@@ -68,7 +66,7 @@ final class Positions {
     /** Returns the tracker for a new thread of a node, or null if the run does not need its position. */
     @Nullable
     PositionTracker tracker(String node) {
-        return namesDelays || (isListed && nodes.containsKey(node)) ? new PositionTracker(node(node), names::formerId)
+        return namesDelays || nodes.containsKey(node) ? new PositionTracker(node(node), names::formerId)
                 : null;
     }
 
