@@ -15,8 +15,6 @@ import java.util.stream.Stream;
  */
 final class NearbyPositions {
     private static final int MOST_POSITIONS = 200;
-    /** Maximum total nanoseconds of a delay that moves to every visit of a site. More could make a correct program time out. */
-    private static final long MOST_TOTAL = 200_000_000;
     /** The distance of another method, in the unit of which the next visit has 1. */
     private static final int OTHER_METHOD = 4;
 
@@ -43,11 +41,11 @@ final class NearbyPositions {
                 .map(Candidate::position).limit(MOST_POSITIONS).toList();
     }
 
-    /** Offers the visits around the delay's own, the first, the last, and all of them. */
+    /** Offers the visits around the delay's own, the first, the last, and all of them if their delays add up to little. */
     private Stream<Candidate> candidates(Visits site) {
         int visit = Math.clamp(own.map(Position::visit).orElse(1), 1, site.count());
         boolean allowsEvery =
-                site.count() > 1 && site.count() <= MOST_TOTAL / Math.max(Variants.LEAST_LONGER, delay.nanos());
+                site.count() > 1 && site.count() <= Variants.MOST_LONGER / Math.max(1, delay.nanos());
         List<Integer> numbers = IntStream
                 .of(visit, allowsEvery ? Position.EVERY : visit, visit + 1, Math.max(1, visit - 1), 1,
                         site.count(), visit + 2, Math.max(1, visit - 2))

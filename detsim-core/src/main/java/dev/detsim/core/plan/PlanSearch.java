@@ -4,6 +4,7 @@ import dev.detsim.RunResult;
 import dev.detsim.StuckError;
 import dev.detsim.core.plan.PlanResult.Kind;
 import dev.detsim.core.plan.SavedPlan.Origin;
+import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.RecordingPlan;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,16 +21,16 @@ import java.util.function.Function;
  * is bounded by counts, so it gives the same result on every machine. An instance is used once.
  */
 public final class PlanSearch {
-    /** Maximum number of variants of a plan whose few delays still name their methods. */
+    /** Maximum number of variants. Every build runs them for each fixed bug, so they cost about as much as a default sweep. */
     private static final int NEAR_VARIANTS = 100;
-    /** Maximum number of variants of any other plan, whose failure depends more on chance. */
+    /** The same for a plan that is not {@linkplain Variants#isNear near} its failure, which then depends more on chance. */
     private static final int FAR_VARIANTS = 400;
-    /** Maximum number of steps in all variants together, unless that is less than {@link #LEAST_VARIANTS} runs. */
-    private static final long MOST_STEPS = 4_000_000;
+    /** The average number of steps that the variants may take. Longer runs get fewer variants, down to {@link #LEAST_VARIANTS}. */
+    private static final long STEPS_PER_VARIANT = 10_000;
     private static final int LEAST_VARIANTS = 20;
     /** A run that rarely switches threads has few steps, so this many scheduling points count as one more step. */
     private static final int POINTS_PER_STEP = 20;
-    private static final long PROGRESS_STEPS = 1_000_000;
+    private static final long PROGRESS_STEPS = 500_000;
 
     private final SavedPlan saved;
     private final RunOptions options;
@@ -107,8 +108,8 @@ public final class PlanSearch {
         }
         Variants variants = new Variants(saved, survey.recording());
         long points = survey.recording().sites().visits().stream().mapToLong(visits -> visits.count()).sum();
-        long limit = Math.max(MOST_STEPS, LEAST_VARIANTS * (first.steps() + points / POINTS_PER_STEP));
-        int most = variants.isAnchored() ? NEAR_VARIANTS : FAR_VARIANTS;
+        int most = variants.isNear() ? NEAR_VARIANTS : FAR_VARIANTS;
+        long limit = Math.max(most * STEPS_PER_VARIANT, LEAST_VARIANTS * (first.steps() + points / POINTS_PER_STEP));
         PlanResult passing = result(Kind.PASSES, "", first);
         for (long steps = 0; tried < most && steps < limit;) {
             RunPlan variant = variants.next();
@@ -169,13 +170,24 @@ public final class PlanSearch {
     /** {@code passing} is the first run that passed, because the saved plan itself may have missed the place of a delay. */
     private PlanResult notFound(RunResult first, Variants variants, PlanResult passing) {
         String none = "none of " + tried + " variants has its failure";
-        Optional<String> why = missedPlace(passing.run()).or(() -> whyUntested(first)).or(variants::whyUnanchored)
-                .or(() -> saved.plan().failure().filter(stated -> others.stream().anyMatch(stated::resembles))
-                        .map("a variant has a failure that is similar to its stated failure [%s]"::formatted));
+        Optional<String> why = similarFailure().or(() -> missedPlace(passing.run())).or(() -> whyUntested(first))
+                .or(variants::whyUnanchored).or(() -> otherFaults(first));
         return why.map(reason -> inapplicable(reason + "; " + none + anyFailureCounts() + otherFailures(), first))
                 .orElseGet(() -> new PlanResult(Kind.PASSES,
                         " all " + tried + " variants" + anyFailureCounts() + otherFailures(), passing.plan(),
                         passing.run()));
+    }
+
+    /** Another release may choose other faults from the same seed. */
+    private Optional<String> otherFaults(RunResult run) {
+        return Optional.of("an earlier release chose its faults from the seed, and it does not list them")
+                .filter(_ -> saved.origin() == Origin.UNCHECKED && saved.plan().faults().isEmpty()
+                        && run.counters().keySet().stream().anyMatch(name -> name.startsWith(CounterNames.INJECTED)));
+    }
+
+    private Optional<String> similarFailure() {
+        return saved.plan().failure().filter(stated -> others.stream().anyMatch(stated::resembles)).map(
+                "a variant fails similarly to its stated failure [%s], so correct its line [failure] if that is the same bug"::formatted);
     }
 
     private String anyFailureCounts() {

@@ -1,5 +1,6 @@
 package dev.detsim.core.plan;
 
+import dev.detsim.Delays;
 import dev.detsim.core.random.Draws;
 import dev.detsim.core.trace.Recording;
 import java.util.ArrayList;
@@ -23,9 +24,10 @@ import java.util.stream.Stream;
 final class Variants {
     /** A plan with more delays than this was not shrunk, and moving one of them is unlikely to matter. */
     private static final int FEW_DELAYS = 8;
-    /** A longer version of a delay lasts at least this many nanoseconds, and at most {@link #MOST_ADDED} more than the delay. */
+    /** The least nanoseconds to which a delay is lengthened. */
     static final long LEAST_LONGER = 1_000_000;
-    private static final long MOST_ADDED = 50_000_000;
+    /** The most nanoseconds to which a delay is lengthened. Sweeps inject this much anywhere, so a correct program survives it. */
+    static final long MOST_LONGER = 32_000_000;
     /** Faults move by up to 2<sup>n</sup> nanoseconds, with n between these: 65 µs to 0.5 s. */
     private static final int LEAST_SHIFT = 16;
     private static final int MOST_SHIFT = 29;
@@ -36,6 +38,7 @@ final class Variants {
     private final List<NearbyPositions> delays;
     /** An old plan without a failure, faults or delays may be one whose last delay a user has deleted, to see it pass. */
     private final boolean staysCalm;
+    private final boolean isOld;
     private final Iterator<RunPlan> moved;
     private int number;
     private int random;
@@ -46,6 +49,7 @@ final class Variants {
         plan = saved.plan();
         listed = plan.threads().holdUps().orElse(List.of());
         delays = listed.stream().limit(FEW_DELAYS).map(delay -> new NearbyPositions(delay, run)).toList();
+        isOld = saved.origin() == SavedPlan.Origin.UNCHECKED;
         staysCalm = plan.failure().isEmpty() && plan.threads().isCalm() && listed.isEmpty()
                 && plan.faults().orElse(List.of()).isEmpty();
         int ranks = listed.size() > FEW_DELAYS ? 0 : delays.stream().mapToInt(NearbyPositions::size).max().orElse(0);
@@ -55,9 +59,9 @@ final class Variants {
                 .iterator();
     }
 
-    /** Returns whether the plan has a few delays, and each still names a method that runs. */
-    boolean isAnchored() {
-        return !listed.isEmpty() && listed.size() <= FEW_DELAYS && whyUnanchored().isEmpty();
+    /** Returns whether each delay still names a method that runs. An earlier release's plan needs such a delay, because its timing is lost. */
+    boolean isNear() {
+        return whyUnanchored().isEmpty() && (!isOld || (!listed.isEmpty() && listed.size() <= FEW_DELAYS));
     }
 
     /** Returns why the variants do not cover the code that the delays were in; empty if they do, or if the plan was not shrunk. */
@@ -84,23 +88,27 @@ final class Variants {
             return List.copyOf(all);
         });
         return Stream.of(Stream.of(delays.stream().map(near -> near.moved(rank)).toList()), each,
-                delays.stream().map(near -> List.of(longer(near.moved(rank))))).flatMap(lists -> lists);
+                delays.stream().map(near -> near.moved(rank))
+                        .flatMap(one -> Stream.of(List.of(longer(one, 4 * one.nanos())),
+                                List.of(longer(one, MOST_LONGER)))))
+                .flatMap(lists -> lists);
     }
 
     /** A preemption becomes a delay, because the thread that it names may have another number now. */
-    private static Delay longer(Delay delay) {
-        if (delay.nanos() > 0 && delay.position().filter(at -> at.visit() == Position.EVERY).isPresent()) {
+    private Delay longer(Delay delay, long wanted) {
+        if (plan.threads().often() == Delays.NONE
+                || delay.position().filter(at -> at.visit() == Position.EVERY).isPresent()) {
             return delay;
         }
-        long nanos = Math.max(LEAST_LONGER, delay.nanos() + Math.min(3 * delay.nanos(), MOST_ADDED));
-        return new Delay(delay.at(), nanos, delay.withProcess(), Optional.empty());
+        return new Delay(delay.at(), Math.max(delay.nanos(), Math.clamp(wanted, LEAST_LONGER, MOST_LONGER)),
+                delay.withProcess(), Optional.empty());
     }
 
     private ThreadPlan perturbed(int variant) {
         List<Delay> all = new ArrayList<>(listed);
         for (int index = 0; index < delays.size(); index++) {
             Delay delay = choose(2) == 0 ? listed.get(index) : delays.get(index).moved(choose(1 + random));
-            all.set(index, choose(4) == 0 ? longer(delay) : delay);
+            all.set(index, choose(4) == 0 ? longer(delay, delay.nanos() << choose(4)) : delay);
         }
         return plan.threads().withVariant(variant).delayed(plan.threads().holdUps().map(_ -> List.copyOf(all)));
     }

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.TestExecutionResult;
@@ -162,6 +163,42 @@ class CorpusTest {
                 .contains(fault + " no longer applies: the run ended without [fault kill server");
         assertThat(fault).content().startsWith("seed 3");
         assertThat(engine.err()).contains(operation + " no longer applies: the run ended without [operation");
+    }
+
+    /** The fake worlds give every variant the same run, so the runner decides which of them fails. */
+    @Test
+    void aFailingVariantIsReportedWithTheCommandOfItsPlan() throws IOException {
+        var plan =
+                keep("drifted.txt", "# passing since 2020-02-29\nseed 3\nfailure java.lang.AssertionError: lost 1\n");
+        bench.runner = (options, body) -> options.plan().threads().variant() == 5
+                ? bench.worlds.run(options, body).failedBy(new AssertionError("lost 2"))
+                : bench.worlds.run(options, body);
+        assertThat(run()).get().asString().contains("lost 2", "-Ddetsim.plan=" + plan, "Replay: verified");
+        assertThat(bench.err()).contains(plan + " fails again in variant 5");
+        assertThat(plan).content().startsWith("seed 3");
+    }
+
+    @Tag("slow")
+    @Test
+    void aSearchIsRepeatedOnlyIfItsInputsHaveChanged() throws IOException {
+        var plan = keep("fixed.txt", "seed 3\nfailure java.lang.AssertionError\n");
+        var searched = plan + " passes all 100 variants\n";
+        assertThat(consoleOfRealRun()).contains(searched);
+        assertThat(consoleOfRealRun()).contains(plan + " passes all 100 variants (from an earlier build");
+        System.setProperty("corpus.test.feature", "on");
+        try {
+            assertThat(consoleOfRealRun()).contains(searched);
+        } finally {
+            System.clearProperty("corpus.test.feature");
+        }
+        assertThat(plan).content().startsWith("# passing since");
+    }
+
+    private String consoleOfRealRun() {
+        var engine = new RealEngine();
+        engine.knobs.putAll(Map.of("detsim.corpus", corpus.toString(), "detsim.seeds", "1"));
+        assertThat(engine.run(Samples.Outcomes.class, "failsFromSevenOn")).isEmpty();
+        return engine.err();
     }
 
     @Test

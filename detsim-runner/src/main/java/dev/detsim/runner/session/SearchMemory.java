@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 final class SearchMemory {
     /** The properties that tools set anew for each JVM, or that only select tests and output. */
     private static final Pattern VOLATILE =
-            Pattern.compile("(java\\.class|sun|surefire|org\\.gradle|idea|detsim)\\..*|test");
+            Pattern.compile("(java\\.class|sun|surefire|org\\.gradle|idea)\\..*|detsim\\.(?!share).*|test");
 
     private final Trial trial;
     private final Path planFile;

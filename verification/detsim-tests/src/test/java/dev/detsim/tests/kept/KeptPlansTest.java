@@ -87,7 +87,8 @@ class KeptPlansTest {
     @ParameterizedTest
     @MethodSource("few")
     void failsThroughTheCorpus(Kept kept, @TempDir Path corpus) throws Exception {
-        Path copy = Files.copy(kept.file(), corpus.resolve("plan.txt"));
+        Path copy = Files.writeString(corpus.resolve("plan.txt"),
+                "# passing since 2026-01-01\n" + Files.readString(kept.file()));
 
         assertThat(report(kept, "detsim.corpus", corpus)).get().asString().contains(kept.failure(),
                 "-Ddetsim.plan=" + copy);

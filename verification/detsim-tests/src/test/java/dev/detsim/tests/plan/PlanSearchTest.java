@@ -19,7 +19,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -79,7 +81,7 @@ class PlanSearchTest {
 
     @ParameterizedTest
     @ValueSource(classes = {SeatDesks.AddedLine.class, SeatDesks.OtherOperation.class, SeatDesks.Renamed.class,
-        SeatDesks.Extracted.class})
+        SeatDesks.Extracted.class, SeatDesks.Slower.class})
     void theFailureReturnsAfterAnEdit(Class<? extends SeatDesks.Desk> desk) {
         PlanResult result = search(desk);
 
@@ -124,7 +126,7 @@ class PlanSearchTest {
         PlanResult result = search(SeatDesks.Reworded.class);
 
         assertThat(result.kind()).isEqualTo(Kind.NO_LONGER_APPLIES);
-        assertThat(result.detail()).contains("similar to its stated failure", "a seat was sold twice");
+        assertThat(result.detail()).contains("similarly to its stated failure", "a seat was sold twice");
     }
 
     @Test
@@ -148,6 +150,16 @@ class PlanSearchTest {
                 "any failure counts");
         assertThat(search(SeatDesks.Original.class, plan -> unstated(plan).replace(DELAY, "")).kind())
                 .as("without its only delay").isEqualTo(Kind.PASSES);
+    }
+
+    @Test
+    void anOlderPlanThatDoesNotListItsFaultsNoLongerApplies() {
+        RunResult run = Worlds.run(RunOptions.of(0), _ -> {});
+        RunResult struck = new RunResult(0, run.failure(), 1, 0, 0, run.recording(),
+                new TreeMap<>(Map.of("drawn.kill", 1L)), List.of(), run.tests());
+
+        assertThat(search("# java.lang.Error\n# hash 0123456789abcdef\nseed 0", _ -> struck).line("p"))
+                .contains("no longer applies: an earlier release chose its faults", "none of 400 variants");
     }
 
     @Test

@@ -15,6 +15,10 @@ final class SeatDesks {
 
         abstract void serve();
 
+        long gap() {
+            return 2_000_000;
+        }
+
         void check() {
             if (seats.get() < 0) {
                 throw new AssertionError(complaint());
@@ -27,7 +31,7 @@ final class SeatDesks {
 
         final void sell() throws InterruptedException {
             Thread other = new Thread(() -> {
-                LockSupport.parkNanos(2_000_000);
+                LockSupport.parkNanos(gap());
                 serve();
             });
             other.start();
@@ -93,6 +97,20 @@ final class SeatDesks {
         private void takeIfFree() {
             if (seats.get() > 0) {
                 seats.getAndDecrement();
+            }
+        }
+    }
+
+    static class Slower extends Original {
+        @Override
+        long gap() {
+            return 30_000_000;
+        }
+
+        @Override
+        void book() {
+            if (seats.get() > 0) {
+                seats.decrementAndGet();
             }
         }
     }
