@@ -8,7 +8,10 @@ package dev.detsim;
 public enum Delays {
     /** No injected delays and no spurious wakeups. */
     NONE,
-    /** Chosen from the seed: some seeds have no delays, and the others have a few or many. This is the default. */
+    /**
+     * Chosen from the seed: some seeds have no delays, and the others have a few or many. They do not make a timeout expire that is at least
+     * 500 ms and ten times the real duration. This is the default.
+     */
     RANDOM,
     /** Every seed has delays. Some of them stop a whole process, for up to 4 seconds. */
     ALWAYS
