@@ -74,7 +74,7 @@ public final class Simulator {
      * still fails.
      *
      * <p>
-     * If the plan of a failing run passes, detsim runs the body up to 400 more times, with variants of the plan's delays and schedule. The
+     * If the plan of a failing run passes, detsim runs the body again, possibly hundreds of times, with variants of the plan's delays and schedule. The
      * result is the first variant that has the same failure, or else a passing run. A line on standard error says which. A variant never
      * fails a plan that you have edited. detsim runs no variants of a body that changes the objects that it captures.
      *

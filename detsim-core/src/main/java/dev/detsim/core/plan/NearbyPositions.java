@@ -83,10 +83,12 @@ final class NearbyPositions {
         return rank < positions.size() ? delay.movedTo(positions.get(rank)) : delay;
     }
 
-    /** Returns whether the run has reached a method that the delay's own line names, or a point inside the JDK that it names. */
+    /** Returns whether the run has reached all methods that the delay's own line names, or else its point inside the JDK. */
     boolean isAnchored() {
-        return reached.stream().anyMatch(site -> delay.methods().contains(site.methodName())
-                || (delay.methods().isEmpty()
-                        && delay.position().filter(at -> at.site().equals(site.site())).isPresent()));
+        if (delay.methods().isEmpty()) {
+            return delay.position().filter(at -> reached.stream().map(Visits::site).anyMatch(at.site()::equals))
+                    .isPresent();
+        }
+        return reached.stream().map(Visits::methodName).toList().containsAll(delay.methods());
     }
 }

@@ -114,6 +114,14 @@ class PlanSearchTest {
     }
 
     @Test
+    void aCallerThatStillRunsDoesNotStandInForAMissingMethod() {
+        String caller = " after call AtomicInteger.get #1 in " + SeatDesks.Desk.class.getName() + ".check() visit 1";
+
+        assertThat(search(SeatDesks.FixedAndRenamed.class, plan -> plan.replace(" visit 1", caller)).detail())
+                .contains("no longer reaches the method");
+    }
+
+    @Test
     void anotherBugIsMentionedButNotAccepted() {
         PlanResult result = search(SeatDesks.OtherBug.class);
 
