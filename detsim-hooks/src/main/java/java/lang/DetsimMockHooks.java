@@ -5,10 +5,19 @@ import jdk.internal.misc.Unsafe;
 
 /** The hooks of Mockito, whose classes of mocks are made once in a JVM. */
 public final class DetsimMockHooks {
+    private static final int ACCESSES_PER_CALL = 1_000;
     /** Registers a class file transformer that runs after detsim's own. Set by the agent. */
     public static volatile Consumer<Object> lateTransformers;
 
     private DetsimMockHooks() {
+    }
+
+    /** Counts the work of a call of a mock, which records a stack trace. A loop over mocks would otherwise make millions of calls in a second. */
+    public static void called(Object handler, Object invocation) {
+        if (DetsimWorld.current() != null && DetsimCarrier.current().current instanceof DetsimContinuation thread
+                && !thread.isInSharedInitializer()) {
+            thread.hiddenAccesses += ACCESSES_PER_CALL;
+        }
     }
 
     /**

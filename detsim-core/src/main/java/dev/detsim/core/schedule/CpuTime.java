@@ -36,6 +36,7 @@ public final class CpuTime {
     private long busyNanos;
     private long wakeups;
     private int sites;
+    private int delayedThreads;
     /** Changes at each sign of progress, which ends the streak of iterations of every polling thread. */
     private long epoch;
 
@@ -82,7 +83,8 @@ public final class CpuTime {
             to = Math.min(to, streak(ready.get(i)));
         }
         if (to > from && to > POLLS_PER_NANO) {
-            clock.passUpToTimer((to - from) * (from + to) / (2 * POLLS_PER_NANO));
+            // The time until a delay ends is lost anyway, so it can pass faster still.
+            clock.passUpToTimer((to - from) * (from + to) / 2 / (delayedThreads > 0 ? 1 : POLLS_PER_NANO));
         }
     }
 
@@ -113,11 +115,20 @@ public final class CpuTime {
         waiting(thread, Math.min(latency, SWITCH_NANOS));
     }
 
-    /** Notes that no thread has work until the next timer. */
-    void idle() {
+    /** Notes that a thread's injected delay begins or ends. */
+    void delayed(boolean begins) {
+        delayedThreads += begins ? 1 : -1;
+    }
+
+    /** Notes that no thread can run until the next timer, and returns whether the world is idle. A delayed thread still has work. */
+    boolean idle() {
+        if (delayedThreads > 0) {
+            return false;
+        }
         busyNanos = 0;
         wakeups = 0;
         epoch++;
+        return true;
     }
 
     /** Notes that a thread has ended, so that its work was not endless. */

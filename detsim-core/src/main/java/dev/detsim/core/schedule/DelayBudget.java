@@ -29,6 +29,11 @@ public final class DelayBudget {
         return draws.between(least, 2 * least);
     }
 
+    /** Returns the delay that a thread gets in place of a chosen one: at most 1 ms in a node that is starting, as tests wait for that with a sleep. */
+    static long forThread(ThreadState thread, long nanos) {
+        return thread.process.isStarting ? nanos >> DOUBLINGS / 2 : nanos;
+    }
+
     /** Returns the longest delay that can start now. A delay costs nothing while it overlaps with another. */
     long available(long now) {
         return levelAt(now) + Math.max(0, delayedUntil - now);

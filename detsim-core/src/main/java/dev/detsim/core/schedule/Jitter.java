@@ -60,14 +60,15 @@ public final class Jitter {
         return pointsLeft < 0 && now >= notBefore;
     }
 
-    /** Returns the delay that is due. */
-    public Pause take(long now) {
+    /** Returns the delay that is due for this thread. */
+    public Pause take(ThreadState thread, long now) {
         planNext(now);
         if (pausesProcesses && draws.below(PAUSE_RARITY) == 0) {
             long least = SHORTEST_PAUSE << draws.below(PAUSE_DOUBLINGS);
             return new Pause(draws.between(least, 2 * least), true);
         }
-        return new Pause(Math.max(1, budget.spendPart(now, DelayBudget.randomDuration(draws))), false);
+        long nanos = DelayBudget.forThread(thread, DelayBudget.randomDuration(draws));
+        return new Pause(Math.max(1, budget.spendPart(now, nanos)), false);
     }
 
     private void planNext(long now) {

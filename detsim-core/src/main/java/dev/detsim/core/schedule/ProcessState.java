@@ -15,6 +15,8 @@ public final class ProcessState {
     int speed;
     /** Whether it is the process of the test body, which has the first thread of the world. */
     boolean isOfTest;
+    /** Whether it is a node's process, and the world has not been idle since it started. */
+    boolean isStarting;
     private int pauses;
     private @Nullable Carriers carriers;
     /** Its threads, in the order in which they were made. */
@@ -42,6 +44,10 @@ public final class ProcessState {
         for (ThreadState t = first; t != null; t = t.next) {
             visitor.accept(t);
         }
+    }
+
+    boolean isNew() {
+        return first == null;
     }
 
     void add(ThreadState t) {

@@ -83,7 +83,7 @@ public final class SiteDelays {
             return 0;
         }
         visits.thread.delayedAt = visits.thread.position();
-        return budget.spendPart(now, nanos);
+        return budget.spendPart(now, DelayBudget.forThread(visits.thread, nanos));
     }
 
     private long duration(SiteVisits visits) {

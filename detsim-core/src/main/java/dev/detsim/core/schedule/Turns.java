@@ -4,6 +4,7 @@ import dev.detsim.core.time.Clock;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Point;
 import dev.detsim.core.trace.Trace;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +26,7 @@ public final class Turns {
     private final BooleanSupplier freed;
     private final ReadySet ready = new ReadySet();
     private final CpuTime cpu;
-    /** The number of threads that wait for an injected delay to end. */
-    private int delayed;
+    private final List<ProcessState> starting = new ArrayList<>();
     private int atMonitor;
     /** The thread that has the next turn, or null if none was chosen yet. */
     private @Nullable ThreadState chosen;
@@ -67,10 +67,12 @@ public final class Turns {
         return running.workInStep > TIME_SLICE;
     }
 
-    /** Notes that no thread can run until the next timer. A thread that is only delayed still has work. */
+    /** Notes that no thread can run until the next timer. */
     public void idle() {
-        if (delayed == 0) {
-            cpu.idle();
+        if (cpu.idle()) {
+            while (!starting.isEmpty()) {
+                starting.removeLast().isStarting = false;
+            }
         }
     }
 
@@ -169,6 +171,10 @@ public final class Turns {
     /** A thread was made; it is not ready yet. */
     public void created(ThreadState t) {
         t.isAlive = true;
+        if (t.process.isNew() && t.number > 0) {
+            t.process.isStarting = true;
+            starting.add(t.process);
+        }
         t.process.add(t);
         strategy.created(t);
     }
@@ -222,7 +228,7 @@ public final class Turns {
 
     private void putOff(ThreadState t) {
         t.isPutOff = true;
-        delayed++;
+        cpu.delayed(true);
         clock.after(t.heldUp, () -> {
             if (t.isPutOff) {
                 endDelay(t);
@@ -233,8 +239,10 @@ public final class Turns {
     }
 
     private void endDelay(ThreadState t) {
-        delayed -= t.isPutOff ? 1 : 0;
-        t.isPutOff = false;
+        if (t.isPutOff) {
+            t.isPutOff = false;
+            cpu.delayed(false);
+        }
     }
 
     /** A thread runs out of turn, since it is to end. */

@@ -49,7 +49,8 @@ public final class Accesses {
         }
         if (count > 0) {
             t.charged += count;
-            cpu.work(t.state, count * t.accessNanos);
+            cpu.work(t.state, count * t.accessNanos + t.hiddenAccesses * CpuTime.ACCESS_NANOS);
+            t.hiddenAccesses = 0;
         }
         if (t.loopIterations > 0) {
             // An iteration without any counted work cannot have observed another thread.
@@ -94,10 +95,11 @@ public final class Accesses {
             t.accessNanos = nanos;
             charge(t);
             grant(t);
-            if (stepper.turns.isSliceOver(t.state)) {
-                stepper.endSlice(t);
-            } else if (isSeen) {
+            if (isSeen) {
                 stepper.point(t, Point.ACCESS);
+            }
+            if (stepper.turns.isSliceOver(t.state) && !t.dead) {
+                stepper.endSlice(t);
             }
         } else if (isSeen) {
             stepper.visit(t); // no point for the strategy, but the thread may be delayed at this site

@@ -64,6 +64,14 @@ class CpuTimeTest {
     }
 
     @Test
+    void aDelayPassesInAFewThousandPolls() {
+        cpu.delayed(true);
+        clock.after(10 * MILLI, () -> cpu.delayed(false));
+
+        assertThat(poll(thread, 5_000)).isBetween(10 * MILLI, 11 * MILLI);
+    }
+
+    @Test
     void pollingIsNotFasterWhileAnotherThreadHasWork() {
         ready.add(other);
 

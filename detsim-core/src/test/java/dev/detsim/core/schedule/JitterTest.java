@@ -15,11 +15,12 @@ class JitterTest {
     /** Returns the delays of a run whose points are spread evenly over a time. */
     private static List<Jitter.Pause> delays(Jitter jitter, int points, long nanos) {
         List<Jitter.Pause> all = new ArrayList<>();
+        var thread = new ThreadState(0, new ProcessState("test", 1), 0);
         for (int i = 0; i < points; i++) {
             long now = nanos / points * i;
             jitter.countPoint();
             if (jitter.isDue(now)) {
-                all.add(jitter.take(now));
+                all.add(jitter.take(thread, now));
             }
         }
         return all;

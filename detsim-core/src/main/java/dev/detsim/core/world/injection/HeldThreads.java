@@ -81,7 +81,7 @@ public final class HeldThreads {
             hold(t, delay);
         }
         if (jitter.isDue(clock.now())) {
-            Jitter.Pause pause = jitter.take(clock.now());
+            Jitter.Pause pause = jitter.take(t.state, clock.now());
             hold(t, chosen(t, pause.nanos(), pause.withProcess()));
         }
         visit(t);

@@ -7,8 +7,10 @@ import dev.detsim.tests.twin.TwinTest;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Timer;
 import java.util.TimerTask;
+import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -25,16 +27,17 @@ import java.util.concurrent.atomic.AtomicInteger;
 class ScheduledTwinTest {
     @TwinTest
     void delaysKeepTheirOrder() throws Exception {
+        Map<ScheduledFuture<?>, String> due = new TreeMap<>(); // by deadline, as this thread may be delayed between the calls
         List<String> seen = Collections.synchronizedList(new ArrayList<>());
         try (ScheduledExecutorService pool = Executors.newSingleThreadScheduledExecutor()) {
             CountDownLatch go = new CountDownLatch(1);
             pool.execute(() -> await(go));
-            pool.schedule(() -> seen.add("c"), 30, TimeUnit.MILLISECONDS);
-            pool.schedule(() -> seen.add("a"), 10, TimeUnit.MILLISECONDS);
-            pool.schedule(() -> seen.add("b"), 20, TimeUnit.MILLISECONDS);
+            due.put(pool.schedule(() -> seen.add("c"), 30, TimeUnit.MILLISECONDS), "c");
+            due.put(pool.schedule(() -> seen.add("a"), 10, TimeUnit.MILLISECONDS), "a");
+            due.put(pool.schedule(() -> seen.add("b"), 20, TimeUnit.MILLISECONDS), "b");
             go.countDown();
         }
-        assertThat(seen).containsExactly("a", "b", "c");
+        assertThat(seen).hasSize(3).containsExactlyElementsOf(due.values());
     }
 
     @TwinTest

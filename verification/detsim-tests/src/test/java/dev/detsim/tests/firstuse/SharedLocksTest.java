@@ -33,7 +33,7 @@ class SharedLocksTest {
     @Test
     void oneOfAProgramIsSeenToBeHeld() {
         assertThat(sharedAndHeld(() -> SharedSection.call(() -> {
-            Thread.yield();
+            Thread.sleep(1);
             return 0;
         }))).hasSize(1).first().asString().contains(SharedSection.class.getName());
     }

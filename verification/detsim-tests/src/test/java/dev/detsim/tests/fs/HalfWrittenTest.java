@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What one thread sees of a file that another one writes at the same time. ext4 copies page by page. */
 class HalfWrittenTest {
-    private static final int SEEDS = 100;
+    private static final int SEEDS = 300;
     private static final int PAGE = 4096;
     private static final int LENGTH = 16 * PAGE;
     private static final Path FILE = Path.of("file");

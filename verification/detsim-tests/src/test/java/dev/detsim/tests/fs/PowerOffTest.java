@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** What a node finds on its disk after it has lost its power. */
 class PowerOffTest {
-    private static final int SEEDS = 60;
+    private static final int SEEDS = 150;
 
     private static void write(boolean force) throws IOException {
         try (FileChannel file = FileChannel.open(Path.of("log"), CREATE, WRITE)) {

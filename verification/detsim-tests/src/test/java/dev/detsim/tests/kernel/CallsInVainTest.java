@@ -2,7 +2,9 @@ package dev.detsim.tests.kernel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.Delays;
 import dev.detsim.RunResult;
+import dev.detsim.Simulator;
 import java.io.InputStream;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
@@ -137,7 +139,7 @@ class CallsInVainTest {
     /** Who waits or gets something now and then is in no such loop: time does not run away from it. */
     @Test
     void bytesThatAreReadOneByOneTakeNoTime() {
-        RunResult run = Runs.passing(2, _ -> {
+        RunResult run = Simulator.seed(2).delays(Delays.NONE).result(_ -> {
             var server = new ServerSocket(0);
             Socket client = Loop.connected(server);
             client.getOutputStream().write(new byte[50_000]);
@@ -149,6 +151,7 @@ class CallsInVainTest {
             }
             assertThat(read).isEqualTo(50_000);
         });
+        assertThat(run.failure()).isEmpty();
         assertThat(run.nanos()).isLessThan(SECOND / 10);
     }
 }

@@ -141,6 +141,7 @@ class ForeignLockTest {
     }
 
     private void assertNoTrace(long seed, SimBody body) throws Exception {
+        waiter = null;
         RunResult free = Worlds.run(RunOptions.of(seed), body);
         waiter = null;
         Future<RunResult> held;
@@ -159,7 +160,9 @@ class ForeignLockTest {
         Thread next = new Thread(() -> enter(own, waitsWithin));
         if (waitsWithin) {
             next.start();
-            Thread.sleep(1);
+            while (next.getState() != Thread.State.WAITING) {
+                Thread.sleep(1);
+            }
         }
         synchronized (own) {
             if (!waitsWithin) {

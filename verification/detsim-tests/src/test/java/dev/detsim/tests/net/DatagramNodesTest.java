@@ -3,6 +3,7 @@ package dev.detsim.tests.net;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.detsim.Delays;
 import dev.detsim.Node;
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.RunOptions;
@@ -42,7 +43,7 @@ class DatagramNodesTest {
     /** On a real machine, too, a thread gets no more than so many out in a tenth of a second. */
     @Test
     void whoSendsWithoutEndDoesNotStopTheClock() {
-        RunResult run = Worlds.run(RunOptions.of(1), sim -> {
+        RunResult run = Worlds.run(RunOptions.of(1).heldUp(Delays.NONE), sim -> {
             Thread sender = new Thread(DatagramNodesTest::sendWithoutEnd);
             sender.setDaemon(true);
             sender.start();

@@ -172,6 +172,7 @@ class RecordingTest {
             }).start();
             Thread.sleep(1);
             try (Socket socket = new Socket("server", 7000)) {
+                Thread.sleep(500); // so that the bytes and the end of the stream arrive before the first read
                 assertThat(socket.getInputStream().readAllBytes()).hasSize(9);
             }
         });

@@ -73,6 +73,18 @@ class GenerousTimeoutsTest {
         });
     }
 
+    @Test
+    void aShortSleepIsEnoughForANodeToStart() {
+        for (int seed = 0; seed < 200; seed++) {
+            Simulator.seed(seed).run(sim -> {
+                var started = new AtomicLong();
+                sim.node("n").main(() -> started.set(relay(new ConcurrentHashMap<>(), 5))).start();
+                Thread.sleep(50);
+                assertThat(started).hasPositiveValue();
+            });
+        }
+    }
+
     /** Each hand-over can be delayed, and the delays of all threads add up. */
     private static SimBody relay(Duration timeout) {
         return _ -> Computation.start(() -> relay(new ConcurrentHashMap<>(), 30)).get(timeout.toNanos(),

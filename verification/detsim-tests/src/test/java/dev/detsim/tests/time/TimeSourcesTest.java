@@ -3,6 +3,7 @@ package dev.detsim.tests.time;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import dev.detsim.Delays;
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.run.Worlds;
@@ -94,7 +95,7 @@ class TimeSourcesTest {
 
     private static List<Long> readings(Callable<Long> clock) {
         List<Long> readings = new ArrayList<>();
-        RunResult result = Worlds.run(RunOptions.of(5), sim -> {
+        RunResult result = Worlds.run(RunOptions.of(5).heldUp(Delays.NONE), sim -> {
             readings.add(clock.call());
             Thread.sleep(SLEEP);
             readings.add(clock.call());
