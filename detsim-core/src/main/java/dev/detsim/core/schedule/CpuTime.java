@@ -100,10 +100,10 @@ public final class CpuTime {
 
     /**
      * Returns the nanoseconds for which a running thread must now wait to pay for new code, or 0. It waits, because other threads have their
-     * own processors. It does so only while none of them is ready, because their new code is free, and they would win every race.
+     * own processors. It does so only while none of them is ready or delayed, because their new code is free, and they would win every race.
      */
     public long takeSetUpTime(ThreadState thread) {
-        long nanos = ready.size() == 0 ? thread.setUpNanos : 0;
+        long nanos = ready.size() == 0 && delayedThreads == 0 ? thread.setUpNanos : 0;
         thread.setUpNanos -= nanos;
         return nanos;
     }

@@ -3,20 +3,19 @@ package dev.detsim.core.schedule;
 import dev.detsim.core.random.Draws;
 
 /**
- * A token bucket for the time during which any thread of a world is delayed. Delays fill at most 390 ms of any 500 ms, and a fifth of any
- * longer time, so they cannot make a generous timeout expire. The bucket is shared because a request can pass through all threads and nodes.
+ * A token bucket for the time during which any thread of a world is delayed. Delays fill at most 375 ms of any 500 ms, and a sixth of any
+ * further time, so they cannot make a generous timeout expire. The bucket is shared because a request can pass through all threads and nodes.
  */
 public final class DelayBudget {
     /** The shortest delay, in nanoseconds. */
     static final long SHORTEST = 16_000;
     /** The longest ordinary delay is {@link #SHORTEST} doubled this many times, 32 ms. */
     private static final int DOUBLINGS = 11;
-    private static final long CAPACITY = 240_000_000;
-    /** The bucket gains one nanosecond in this many. */
+    private static final long CAPACITY = 340_000_000;
+    /** The bucket gains one nanosecond in this many during which no thread is delayed. */
     private static final int REFILL_PERIOD = 5;
 
     private long level = CAPACITY;
-    private long updatedAt;
     /** The virtual time at which the last of the current delays ends. */
     private long delayedUntil;
 
@@ -57,7 +56,6 @@ public final class DelayBudget {
     long spend(long now, long nanos) {
         long end = now + nanos;
         level = levelAt(now) - Math.max(0, end - Math.max(now, delayedUntil));
-        updatedAt = now;
         delayedUntil = Math.max(delayedUntil, end);
         return nanos;
     }
@@ -68,6 +66,6 @@ public final class DelayBudget {
     }
 
     private long levelAt(long now) {
-        return Math.min(CAPACITY, level + (now - updatedAt) / REFILL_PERIOD);
+        return Math.min(CAPACITY, level + Math.max(0, now - delayedUntil) / REFILL_PERIOD);
     }
 }

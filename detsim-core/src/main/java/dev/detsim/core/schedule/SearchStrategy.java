@@ -15,11 +15,11 @@ public enum SearchStrategy {
     /** Prefers the newest thread, so that one thread of many overtakes the others. */
     YOUNGEST_FIRST(4),
     /** Spreads delays over time; see {@link Jitter}. */
-    JITTER(7),
+    JITTER(6),
     /** Spreads delays over the code; see {@link SiteDelays}. */
-    SITE_DELAYS(3),
+    SITE_DELAYS(2),
     /** Delays threads until timers have fired, so that a thread that polls sees unfinished work. */
-    LONG_DELAYS(2),
+    LONG_DELAYS(4),
     /** Delays rarely executed code by one fixed time, so that two such pieces of code take turns. This finds races that need two delays. */
     LOCKSTEP(3);
 

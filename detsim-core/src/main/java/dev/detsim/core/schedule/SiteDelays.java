@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
  * Nothing is learned from other runs, so the seed alone decides.
  */
 public final class SiteDelays {
-    /** A run's p is one over one of these. */
+    /** A run's p is one over one of these. It is half as much for long delays, of which the budget allows only a few. */
     private static final List<Integer> RARITIES = List.of(4, 16, 64);
     /** In lockstep, the number of points that a thread passes after a delay before it can be delayed again. */
     static final int LOCKSTEP_TURN = 4;
@@ -48,7 +48,8 @@ public final class SiteDelays {
         key = newKey;
         var draws = new Draws(key, "delays by site");
         boolean isLockstep = strategy == SearchStrategy.LOCKSTEP;
-        threshold = chooses ? (1L << Integer.SIZE) / (isLockstep ? 2 : SearchStrategy.oneOf(RARITIES, draws)) : 0;
+        int rarity = SearchStrategy.oneOf(RARITIES, draws) * (strategy == SearchStrategy.LONG_DELAYS ? 2 : 1);
+        threshold = chooses ? (1L << Integer.SIZE) / (isLockstep ? 2 : rarity) : 0;
         isOneAtATime = !isLockstep && draws.below(2) == 0;
         lockstepNanos = DelayBudget.randomDuration(draws);
     }
@@ -91,21 +92,22 @@ public final class SiteDelays {
             boolean hasItsTurn = visits.thread.position() - visits.thread.delayedAt <= LOCKSTEP_TURN;
             return visits.number() > 1 || hasItsTurn ? 0 : lockstepNanos;
         }
-        // The budget of a long delay is better spent on its extension.
-        return isLong(visits) ? DelayBudget.SHORTEST : DelayBudget.randomDuration(new Draws(visits.key() ^ key));
+        // The budget of long delays is better spent on their extensions.
+        return strategy == SearchStrategy.LONG_DELAYS && visits.thread.process.isOfTest ? DelayBudget.SHORTEST
+                : DelayBudget.randomDuration(new Draws(visits.key() ^ key));
     }
 
     /** Returns the nanoseconds by which a chosen delay that has outlasted {@code timers} timers continues, to outlast the next one; or 0. */
     public long extension(SiteVisits visits, Clock clock, long nanos, int timers) {
-        // A long delay outlasts one timer, and each further one half of the time.
-        boolean continues = isLong(visits) && (timers == 0 || new Draws(visits.key() + timers).below(2) == 0);
+        // A long delay outlasts one timer, and each further one with probability 1/4.
+        boolean continues = isLong(visits) && (timers == 0 || new Draws(visits.key() + timers).below(4) == 0);
         return continues && clock.isTimerDueWithin(budget.available(clock.now()) - nanos)
                 ? budget.spend(clock.now(), clock.untilTimer() + nanos) : 0;
     }
 
-    /** Nodes get no long delays, because cluster tests often sleep for a moment to let one start. */
+    /** The test's thread gets none because it is the one that polls, and nodes get none because tests wait for them with a sleep. */
     private boolean isLong(SiteVisits visits) {
-        return strategy == SearchStrategy.LONG_DELAYS && visits.thread.process.isOfTest;
+        return strategy == SearchStrategy.LONG_DELAYS && visits.thread.process.isOfTest && visits.thread.number > 0;
     }
 
     /** Returns the run's strategy, and the instructions that it has reached and delayed if that strategy searches by site. */

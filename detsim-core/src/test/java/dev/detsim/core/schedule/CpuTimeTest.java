@@ -115,7 +115,7 @@ class CpuTimeTest {
     }
 
     @Test
-    void onlyALargeSetUpTakesTimeAndOnlyWhileNoThreadIsReady() {
+    void onlyALargeSetUpTakesTimeAndOnlyWhileNoOtherThreadHasWork() {
         cpu.reachedNewSites(thread, 500);
         assertThat(cpu.takeSetUpTime(thread)).isZero();
 
@@ -124,6 +124,10 @@ class CpuTimeTest {
         assertThat(cpu.takeSetUpTime(thread)).isZero();
 
         ready.remove(other);
+        cpu.delayed(true);
+        assertThat(cpu.takeSetUpTime(thread)).isZero();
+
+        cpu.delayed(false);
         assertThat(cpu.takeSetUpTime(thread)).isEqualTo(SECOND);
         assertThat(cpu.takeSetUpTime(thread)).isZero();
     }

@@ -16,7 +16,7 @@ class DelayBudgetTest {
     /** Asks for short delays and for the longest possible ones at random times, up to this many microseconds apart. */
     @ParameterizedTest
     @ValueSource(ints = {10, 1_000, 100_000, 2_000_000})
-    void noHalfSecondHasMoreThan390MillisecondsOfDelay(int gap) {
+    void noHalfSecondHasMoreThan375MillisecondsOfDelay(int gap) {
         var budget = new DelayBudget();
         var draws = new Draws(gap);
         var delayedMicros = new BitSet();
@@ -28,9 +28,9 @@ class DelayBudgetTest {
         }
 
         for (int start = 0; start < 20_000_000; start += 10_000) {
-            assertThat(delayedMicros.get(start, start + 500_000).cardinality()).isLessThanOrEqualTo(390_000);
+            assertThat(delayedMicros.get(start, start + 500_000).cardinality()).isLessThanOrEqualTo(375_000);
         }
-        assertThat(delayedMicros.cardinality()).isBetween(500_000, 4_300_000);
+        assertThat(delayedMicros.cardinality()).isBetween(500_000, 3_700_000);
     }
 
     @Test

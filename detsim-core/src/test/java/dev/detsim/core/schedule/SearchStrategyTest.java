@@ -24,8 +24,8 @@ class SearchStrategyTest {
     void theSharesAreThoseOfTheManual() {
         var counts = strategies(ThreadPlan.DRAWN).stream().map(SearchStrategy::displayName)
                 .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
-        var shares = Map.of("random", 0.05, "youngest-first", 0.2, "jitter", 0.35, "site-delays", 0.15, "long-delays",
-                0.1, "lockstep", 0.15);
+        var shares = Map.of("random", 0.05, "youngest-first", 0.2, "jitter", 0.3, "site-delays", 0.1, "long-delays",
+                0.2, "lockstep", 0.15);
 
         assertThat(counts).containsOnlyKeys(shares.keySet());
         shares.forEach((name, share) -> assertThat(Math.abs(counts.getOrDefault(name, 0L) - SEEDS * share)).as(name)
