@@ -16,6 +16,8 @@ import java.util.function.BooleanSupplier;
 public final class SiteDelays {
     /** A run's p is one over one of these. It is half as much for long delays, of which the budget allows only a few. */
     private static final List<Integer> RARITIES = List.of(4, 16, 64);
+    /** The nanoseconds by which a long delay outlasts a timer, so that the thread of that timer can wake up and look. */
+    private static final long HEAD_START = 500_000;
     /** In lockstep, the number of points that a thread passes after a delay before it can be delayed again. */
     static final int LOCKSTEP_TURN = 4;
 
@@ -98,11 +100,11 @@ public final class SiteDelays {
     }
 
     /** Returns the nanoseconds by which a chosen delay that has outlasted {@code timers} timers continues, to outlast the next one; or 0. */
-    public long extension(SiteVisits visits, Clock clock, long nanos, int timers) {
+    public long extension(SiteVisits visits, Clock clock, int timers) {
         // A long delay outlasts one timer, and each further one with probability 1/4.
         boolean continues = isLong(visits) && (timers == 0 || new Draws(visits.key() + timers).below(4) == 0);
-        return continues && clock.isTimerDueWithin(budget.available(clock.now()) - nanos)
-                ? budget.spend(clock.now(), clock.untilTimer() + nanos) : 0;
+        return continues && clock.isTimerDueWithin(budget.available(clock.now()) - HEAD_START)
+                ? budget.spend(clock.now(), clock.untilTimer() + HEAD_START) : 0;
     }
 
     /** The test's thread gets none because it is the one that polls, and nodes get none because tests wait for them with a sleep. */

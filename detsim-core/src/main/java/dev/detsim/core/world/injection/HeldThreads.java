@@ -103,7 +103,7 @@ public final class HeldThreads {
         for (int timers = 0; next > 0 && !t.dead; timers++) {
             visits.delayed();
             hold(t, chosen(t, next, false));
-            next = sites.extension(visits, clock, nanos, timers);
+            next = sites.extension(visits, clock, timers);
         }
     }
 
