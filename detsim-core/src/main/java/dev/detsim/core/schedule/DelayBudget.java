@@ -10,7 +10,7 @@ public final class DelayBudget {
     /** The shortest delay, in nanoseconds. */
     static final long SHORTEST = 16_000;
     /** The longest ordinary delay is {@link #SHORTEST} doubled this many times, 32 ms. */
-    private static final int DOUBLINGS = 11;
+    static final int DOUBLINGS = 11;
     private static final long CAPACITY = 340_000_000;
     /** The bucket gains one nanosecond in this many during which no thread is delayed. */
     private static final int REFILL_PERIOD = 5;
@@ -30,7 +30,7 @@ public final class DelayBudget {
 
     /** Returns the delay that a thread gets in place of a chosen one: at most 1 ms in a node that is starting, as tests wait for that with a sleep. */
     static long forThread(ThreadState thread, long nanos) {
-        return thread.process.isStarting ? nanos >> DOUBLINGS / 2 : nanos;
+        return thread.process.isStarting ? nanos >> (DOUBLINGS / 2) : nanos;
     }
 
     /** Returns the longest delay that can start now. A delay costs nothing while it overlaps with another. */

@@ -94,9 +94,8 @@ public final class SiteDelays {
             boolean hasItsTurn = visits.thread.position() - visits.thread.delayedAt <= LOCKSTEP_TURN;
             return visits.number() > 1 || hasItsTurn ? 0 : lockstepNanos;
         }
-        // The budget of long delays is better spent on their extensions.
-        return strategy == SearchStrategy.LONG_DELAYS && visits.thread.process.isOfTest ? DelayBudget.SHORTEST
-                : DelayBudget.randomDuration(new Draws(visits.key() ^ key));
+        // The budget of a long delay is better spent on its extension.
+        return isLong(visits) ? DelayBudget.SHORTEST : DelayBudget.randomDuration(new Draws(visits.key() ^ key));
     }
 
     /** Returns the nanoseconds by which a chosen delay that has outlasted {@code timers} timers continues, to outlast the next one; or 0. */
@@ -107,7 +106,7 @@ public final class SiteDelays {
                 ? budget.spend(clock.now(), clock.untilTimer() + HEAD_START) : 0;
     }
 
-    /** The test's thread gets none because it is the one that polls, and nodes get none because tests wait for them with a sleep. */
+    /** The test's thread gets no long delays because it is the one that polls, and nodes get none because tests wait for them with a sleep. */
     private boolean isLong(SiteVisits visits) {
         return strategy == SearchStrategy.LONG_DELAYS && visits.thread.process.isOfTest && visits.thread.number > 0;
     }

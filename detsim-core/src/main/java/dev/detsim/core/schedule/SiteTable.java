@@ -10,7 +10,6 @@ final class SiteTable {
     // An entry, from its low bits up: 32 bits of the site, one flag, and 31 bits of the visits in this episode.
     private static final long USED = 1L << 32;
     private static final int VISITS = 33;
-    private static final long ONE_VISIT = 1L << VISITS;
 
     /** The key of the node's random choices in this episode. */
     long key;
@@ -71,7 +70,7 @@ final class SiteTable {
     int visit(int slot) {
         long entry = entries[slot];
         if (entry >>> VISITS < Integer.MAX_VALUE) {
-            entry += ONE_VISIT;
+            entry += 1L << VISITS;
             entries[slot] = entry;
         }
         return (int) (entry >>> VISITS);
@@ -81,7 +80,7 @@ final class SiteTable {
     void startEpisode(long newKey) {
         key = newKey;
         for (int slot = 0; slot < entries.length; slot++) {
-            entries[slot] &= ONE_VISIT - 1;
+            entries[slot] &= (1L << VISITS) - 1;
         }
     }
 

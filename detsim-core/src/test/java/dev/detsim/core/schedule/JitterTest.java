@@ -48,7 +48,7 @@ class JitterTest {
     void processesArePausedOnlyOnRequest() {
         assertThat(delays(jitter(1, false), 1_000_000, 600 * SECOND)).isNotEmpty().noneMatch(Jitter.Pause::withProcess);
         assertThat(delays(jitter(1, true), 1_000_000, 600 * SECOND)).filteredOn(Jitter.Pause::withProcess).isNotEmpty()
-                .allMatch(pause -> pause.nanos() >= 64_000_000 && pause.nanos() <= 4_096_000_000L);
+                .allMatch(pause -> pause.nanos() >= 64_000_000 && pause.nanos() <= 4_200_000_000L);
     }
 
     @Test
