@@ -81,7 +81,8 @@ final class LoopExits {
 
     /** Examines the expression that an instruction consumes. {@code awaitsSuccess} tells that the loop ends when it is true or not null. */
     private void trace(AbstractInsnNode consumer, boolean awaitsSuccess) {
-        for (var part = consumer.getPrevious(); part != loop.head() && !endsStatement(part); part = part.getPrevious()) {
+        for (var part = consumer.getPrevious(); part != loop.head() && !endsStatement(part); part =
+                part.getPrevious()) {
             switch (part) {
                 case IincInsnNode _ -> endsItself = true;
                 case VarInsnNode variable when !isStore(variable) -> traceVariable(variable.var, awaitsSuccess);
@@ -138,8 +139,10 @@ final class LoopExits {
     /** Returns whether a call looks like a getter, a clock read, or a calculation with times. */
     private static boolean isQuery(MethodInsnNode call) {
         return call.owner.startsWith("java/time/") || call.owner.equals("java/util/concurrent/TimeUnit")
-                || call.desc.startsWith("()") && !Changes.isWrite(call.name) && (call.getOpcode() == Opcodes.INVOKESTATIC
-                        || call.name.startsWith("get") || call.name.startsWith("is") || call.name.equals("size"));
+                || call.desc.startsWith("()") && !Changes.isWrite(call.name)
+                        && (call.getOpcode() == Opcodes.INVOKESTATIC
+                                || call.name.startsWith("get") || call.name.startsWith("is")
+                                || call.name.equals("size"));
     }
 
     /** The loop {@code while (!queue.isEmpty()) queue.poll()} ends itself. Objects are told apart by their types. */
@@ -151,6 +154,7 @@ final class LoopExits {
 
     private boolean spins() {
         return loop.body().stream().anyMatch(instruction -> instruction instanceof MethodInsnNode call
-                && call.owner.equals("java/lang/Thread") && (call.name.equals("yield") || call.name.equals("onSpinWait")));
+                && call.owner.equals("java/lang/Thread")
+                && (call.name.equals("yield") || call.name.equals("onSpinWait")));
     }
 }

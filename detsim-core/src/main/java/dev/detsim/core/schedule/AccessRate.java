@@ -41,7 +41,8 @@ public final class AccessRate {
         }
         long young = rates.plain() ? points * points / SearchStrategy.PLAIN_FACTOR : points;
         long usual = startsDense ? Math.min(rates.accesses(), young) : rates.accesses();
-        long thinned = Math.min(LONGEST_DISTANCE, thread.workSinceProgress / THINNING / (isSparse ? 1 : LONGEST_DISTANCE));
+        long thinned =
+                Math.min(LONGEST_DISTANCE, thread.workSinceProgress / THINNING / (isSparse ? 1 : LONGEST_DISTANCE));
         return (int) (-Math.log(1 - (random >>> 11) * 0x1.0p-53) * Math.max(usual, thinned));
     }
 }

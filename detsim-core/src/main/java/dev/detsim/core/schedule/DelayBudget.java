@@ -24,7 +24,8 @@ public final class DelayBudget {
 
     /** Returns a duration in nanoseconds. Every order of magnitude occurs, and the longer ones more often. */
     static long randomDuration(Draws draws) {
-        long least = SHORTEST << Math.max(draws.below(DOUBLINGS), draws.below(DOUBLINGS));
+        int first = draws.below(DOUBLINGS);
+        long least = SHORTEST << Math.max(first, draws.below(DOUBLINGS));
         return draws.between(least, 2 * least);
     }
 

@@ -58,7 +58,7 @@ class CpuTimeTest {
 
     @Test
     void pollingDoesNotRushPastATimer() {
-        clock.after(100 * MILLI, () -> ready.add(other));
+        var _ = clock.after(100 * MILLI, () -> ready.add(other));
 
         assertThat(poll(thread, 1_000_000)).isBetween(100 * MILLI, 105 * MILLI);
     }
@@ -66,7 +66,7 @@ class CpuTimeTest {
     @Test
     void aDelayPassesInAFewThousandPolls() {
         cpu.delayed(true);
-        clock.after(10 * MILLI, () -> cpu.delayed(false));
+        var _ = clock.after(10 * MILLI, () -> cpu.delayed(false));
 
         assertThat(poll(thread, 5_000)).isBetween(10 * MILLI, 11 * MILLI);
     }

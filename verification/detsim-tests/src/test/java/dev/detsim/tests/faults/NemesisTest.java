@@ -95,14 +95,14 @@ class NemesisTest {
     @ParameterizedTest
     @EnumSource(names = {"PARTITION", "PARTITION_ONE_WAY", "RESET", "RESET_ONE_WAY"})
     void loneServerIsCutOffFromAllOthers(FaultKind kind) {
-        RunResult run = passed(1, sim -> {
+        List<RunResult> runs = LongStream.range(0, 8).mapToObj(seed -> passed(seed, sim -> {
             sim.faults(Faults.swarm().only(kind), Echo.start(sim, 1));
             for (int i = 0; i < 100; i++) {
                 Echo.answers("n1");
                 Thread.sleep(FAULTY.dividedBy(100));
             }
-        });
-        assertThat(total(List.of(run), "effective.", kind)).isPositive();
+        })).toList();
+        assertThat(total(runs, "effective.", kind)).isPositive();
     }
 
     @Test

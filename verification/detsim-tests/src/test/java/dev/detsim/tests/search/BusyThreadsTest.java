@@ -108,8 +108,8 @@ class BusyThreadsTest {
     @Tag("slow")
     @Test
     void anEndlessLoopThatLooksFiniteReachesTheTimeLimit() {
+        var isDone = new AtomicBoolean();
         var run = Simulator.seed(0).timeLimit(Duration.ofSeconds(5)).result(_ -> {
-            var isDone = new AtomicBoolean();
             for (long i = 0; i < Long.MAX_VALUE && !isDone.get(); i++) {
                 Thread.onSpinWait();
             }

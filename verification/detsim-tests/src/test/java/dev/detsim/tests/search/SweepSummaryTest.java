@@ -41,7 +41,9 @@ class SweepSummaryTest {
         System.setErr(new PrintStream(text, true, StandardCharsets.UTF_8));
         try {
             EngineTestKit.engine("detsim").selectors(DiscoverySelectors.selectMethod(Sweeps.class, test, Sim.class))
-                    .configurationParameters(Map.of("detsim.failures", "all", "detsim.explain", "0", "detsim.counters", "true")).execute()
+                    .configurationParameters(
+                            Map.of("detsim.failures", "all", "detsim.explain", "0", "detsim.counters", "true"))
+                    .execute()
                     .testEvents()
                     .failed().stream()
                     .flatMap(event -> event.getRequiredPayload(TestExecutionResult.class).getThrowable().stream())
@@ -64,7 +66,8 @@ class SweepSummaryTest {
 
     @Test
     void theFailuresOfAllStrategiesAddUp() {
-        var rows = Pattern.compile("(?m)^  (random|youngest-first|jitter|site-delays|long-delays|lockstep) +(\\d+) +(\\d+)$")
+        var rows = Pattern
+                .compile("(?m)^  (random|youngest-first|jitter|site-delays|long-delays|lockstep) +(\\d+) +(\\d+)$")
                 .matcher(output("failsInTwoWays")).results().toList();
 
         assertThat(rows).hasSize(6);
