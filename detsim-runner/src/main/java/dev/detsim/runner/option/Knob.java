@@ -91,7 +91,7 @@ public enum Knob {
             "Real time between progress lines"),
     /** Whether a sweep prints its counters. */
     COUNTERS("detsim.counters", Form.FLAG, "false", false,
-            "Prints the counter table and heap use after a sweep"),
+            "Prints the counters, the failures of each strategy and the heap use after a sweep"),
     /** Where all events go. */
     EVENTS("detsim.events", Form.TEXT, "none", false,
             "File for all events of the failing or single seed; a name ending in .html gives the trace viewer"),
