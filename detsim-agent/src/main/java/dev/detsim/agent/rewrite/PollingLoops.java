@@ -16,7 +16,7 @@ import org.objectweb.asm.tree.MethodNode;
 
 /** Inserts the hooks that count the iterations of {@linkplain LoopExits polling loops}, so that virtual time can pass faster in them. */
 public final class PollingLoops {
-    private static final String HOOKS = "java/lang/DetsimLoopHooks";
+    private static final String HOOKS = "java/lang/DetsimPollingLoops";
 
     private final InsnList code;
 

@@ -7,8 +7,8 @@ import jdk.internal.vm.annotation.ForceInline;
  * The hooks in polling loops, which only another thread or the clock can end. They only count: the world reads the counts at the thread's next
  * scheduling point. Each hook takes a number that identifies its loop.
  */
-public final class DetsimLoopHooks {
-    private DetsimLoopHooks() {
+public final class DetsimPollingLoops {
+    private DetsimPollingLoops() {
     }
 
     /** Called at the start of each iteration but the first. */
