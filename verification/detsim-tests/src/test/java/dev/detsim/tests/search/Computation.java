@@ -31,7 +31,8 @@ enum Computation {
         long run() {
             long increasing = 0;
             for (int i = 0; i < 350_000; i++) {
-                increasing += System.nanoTime() - System.nanoTime() <= 0 ? 1 : 0;
+                long before = System.nanoTime();
+                increasing += System.nanoTime() - before >= 0 ? 1 : 0;
             }
             return increasing;
         }
