@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Takes operations, faults, hold-ups and switches of threads out of the plan of a failing run, and looks whether it still fails alike, as a person would do
@@ -112,7 +113,20 @@ public final class Reducer {
                 .filter(delay -> !isDisturbed || !delay.isPreemption()).toList(), Delay.class).toList();
         return Optional.of(drawn.trigger().delayedBy(delays).calm())
                 .filter(calm -> !drawn.trigger().plan().threads().isCalm() && attempts.fails(calm))
-                .flatMap(calm -> recorded(failed, new TriggerSearch(attempts).fewest(calm, 1))).filter(Smaller::isDone);
+                .map(calm -> new TriggerSearch(attempts).fewest(calm, 1))
+                .flatMap(calm -> recorded(failed, withOnePreemption(calm, attempts))).filter(Smaller::isDone);
+    }
+
+    /** One preemption may only change which thread arrives at another. With its roles swapped, that other one is then enough. */
+    private static Trigger withOnePreemption(Trigger calm, Attempts attempts) {
+        var successors = calm.delays().stream().flatMap(delay -> delay.next().stream()).distinct().toList();
+        if (successors.size() < 2 || calm.delays().size() > FEW) {
+            return calm;
+        }
+        return attempts.recording(calm.toPlan()).stream().flatMap(run -> run.strikes().reversed().stream())
+                .flatMap(strike -> strike.byPlace() instanceof Delay delay
+                        ? successors.stream().map(next -> Delay.preemption(delay.at(), next)) : Stream.empty())
+                .map(one -> calm.delayedBy(List.of(one))).filter(attempts::fails).findFirst().orElse(calm);
     }
 
     private Reduction reduction(RunResult failed, List<Part> all, Smaller found) {
