@@ -3,12 +3,15 @@ package dev.detsim.agent.rewrite;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.IincInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
+import org.objectweb.asm.tree.LookupSwitchInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.TableSwitchInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /**
@@ -38,14 +41,20 @@ final class LoopExits {
                 exits.examine(jump);
             }
         }
-        return !exits.endsItself && !exits.switches() && (exits.observes || exits.spins() || exits.hasNoExit())
+        return !exits.endsItself && !exits.leavesBySwitch() && (exits.observes || exits.spins() || exits.hasNoExit())
                 && !exits.usesQueriedObject();
     }
 
-    /** A switch can leave the loop too, and is typical of parsers and state machines. */
-    private boolean switches() {
-        return loop.body().stream().anyMatch(instruction -> instruction.getOpcode() == Opcodes.TABLESWITCH
-                || instruction.getOpcode() == Opcodes.LOOKUPSWITCH);
+    /** Parsers and state machines leave their loops from a case of a switch. */
+    private boolean leavesBySwitch() {
+        var cases = loop.body().stream().flatMap(instruction -> switch (instruction) {
+            case TableSwitchInsnNode table -> Stream.concat(table.labels.stream(), Stream.of(table.dflt));
+            case LookupSwitchInsnNode lookup -> Stream.concat(lookup.labels.stream(), Stream.of(lookup.dflt));
+            default -> Stream.empty();
+        }).toList();
+        return !cases.isEmpty() && (!loop.body().containsAll(cases)
+                || loop.body().stream().anyMatch(LoopExits::isReturn)
+                || loop.jumps().stream().anyMatch(jump -> jump.getOpcode() == Opcodes.GOTO && loop.isLeftBy(jump)));
     }
 
     private boolean hasNoExit() {

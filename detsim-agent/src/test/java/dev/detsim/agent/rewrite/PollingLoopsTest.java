@@ -89,6 +89,16 @@ class PollingLoopsTest {
             }
         }
 
+        void choosesAnOperation(AtomicLong count) {
+            while (running) {
+                switch ((int) count.get() % 3) {
+                    case 0 -> count.incrementAndGet();
+                    case 1 -> count.addAndGet(4);
+                    default -> count.set(0);
+                }
+            }
+        }
+
         void untilInterruptedWithAnAssertion(AtomicLong count) {
             while (!Thread.currentThread().isInterrupted()) {
                 if (count.incrementAndGet() < 0) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class CostTest {
     private static final Map<String, Long> EXPECTED =
-            Map.of("raft steps", 22_279L, "raft kilobytes", 31_031L, "echo steps", 21_154L, "echo kilobytes", 6_069L);
+            Map.of("raft steps", 26_321L, "raft kilobytes", 32_411L, "echo steps", 21_786L, "echo kilobytes", 6_600L);
 
     @Test
     void stepsAndAllocationStayWithinFivePercent() throws Exception {
