@@ -47,16 +47,27 @@ public final class CpuTime {
 
     /** Charges work of a running thread. */
     public void work(ThreadState thread, long nanos) {
-        clock.pass(nanos);
         thread.worked(nanos);
         if (!thread.isPolling()) {
             epoch++;
+        } else if (thread.isBusy() && isAnyReadyWithWork()) {
+            return; // It spins on a processor of its own, and must not slow down the work that it waits for.
         }
+        clock.pass(nanos);
         busyNanos += nanos;
         if (busyNanos >= BUSY_NANOS) {
             double periods = (double) busyNanos / BUSY_NANOS;
             clock.passUpToTimer((long) (nanos * periods * periods * periods));
         }
+    }
+
+    private boolean isAnyReadyWithWork() {
+        for (int i = 0; i < ready.size(); i++) {
+            if (!ready.get(i).isPolling()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Charges a call or a wakeup by which a thread waits for others. In a polling loop, it counts as one or more iterations. */

@@ -72,10 +72,10 @@ class CpuTimeTest {
     }
 
     @Test
-    void pollingIsNotFasterWhileAnotherThreadHasWork() {
+    void pollingTakesNoTimeWhileAnotherThreadHasWork() {
         ready.add(other);
 
-        assertThat(poll(thread, 1_000_000)).isEqualTo(5 * MILLI);
+        assertThat(poll(thread, 1_000_000)).isLessThan(MILLI / 10);
     }
 
     @Test

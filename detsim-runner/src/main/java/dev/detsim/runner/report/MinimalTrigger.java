@@ -41,8 +41,12 @@ final class MinimalTrigger {
     private static String summary(Reduction minimal) {
         var needed = counts(minimal.faults().size(), minimal.needed() - minimal.faults().size(), preemptions(minimal),
                 minimal.operations().size());
-        var original = Stream.of(minimal.all() == 0 ? "" : Figures.count(minimal.all()) + " faults and delays",
-                count(minimal.allOperations(), "operation")).filter(text -> !text.isEmpty())
+        var original = Stream
+                .of(minimal.all() == 0 ? ""
+                        : Figures.count(minimal.all())
+                                + (minimal.all() == 1 ? " fault or delay" : " faults and delays"),
+                        count(minimal.allOperations(), "operation"))
+                .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining(", "));
         boolean isShrunk = minimal.needed() < minimal.all() || minimal.operations().size() < minimal.allOperations();
         return (needed.isEmpty() ? "no injected fault or delay; the seed also fails without them"

@@ -37,6 +37,10 @@ final class TriggerSearch {
 
     private Trigger shrink(Trigger failing) {
         var smallest = fewest(failing, 1);
+        if (smallest.faults().size() > 1) {
+            smallest =
+                    new FaultIsolator(attempts).lastFaultEarlier(smallest).map(one -> fewest(one, 1)).orElse(smallest);
+        }
         for (int schedules : RETRIES) {
             if (Part.injected(smallest.parts(), Disturbance.class).count() > SMALL) {
                 smallest = fewest(new DelayMerger(attempts).merge(smallest), schedules);

@@ -50,9 +50,8 @@ class OperationsTest {
                 .configurationParameter("detsim.planTo", plan.toString()).execute().testEvents().failed().stream()
                 .map(event -> event.getRequiredPayload(TestExecutionResult.class).getThrowable().orElseThrow())
                 .map(Throwable::toString).findFirst().orElseThrow();
-        assertThat(report).contains(
-                "\nMinimal trigger: 2 operations (shrunk from 10 operations)",
-                "\n  operations order 3, order 7\n");
+        assertThat(report).containsPattern("\nMinimal trigger: 2 operations \\(shrunk from (.*, )?10 operations\\)")
+                .contains("\n  operations order 3, order 7\n");
         assertThat(Files.readString(plan))
                 .contains("\noperations listed\noperation order 3\noperation order 7\nfaults ");
     }
