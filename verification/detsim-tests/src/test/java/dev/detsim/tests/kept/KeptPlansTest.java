@@ -26,6 +26,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 @Tag("slow")
 class KeptPlansTest {
     private static final Path PLANS = Path.of("src/test/resources/kept/plans");
+    private static final String SHARE = "detsim.share";
 
     /** A plan, and a part of the message with which it failed. */
     record Kept(Path file, String failure) {
@@ -63,9 +64,15 @@ class KeptPlansTest {
     @MethodSource("all")
     void failsThroughSimulator(Kept kept) throws Exception {
         Method test = kept.test();
-
-        assertThat(Simulator.plan(kept.file()).result(sim -> invoke(test, sim)).failure()).get().asString()
-                .contains(kept.failure());
+        // A test that simulates plain JUnit tests in this JVM adds the loggers to this property. These programs do not log.
+        String shared = System.getProperty(SHARE, "");
+        System.setProperty(SHARE, shared.replaceAll(",-?(org\\.slf4j|ch\\.qos\\.logback)\\.", ""));
+        try {
+            assertThat(Simulator.plan(kept.file()).result(sim -> invoke(test, sim)).failure()).get().asString()
+                    .contains(kept.failure());
+        } finally {
+            System.setProperty(SHARE, shared);
+        }
     }
 
     private static void invoke(Method test, Sim sim) throws Throwable {
