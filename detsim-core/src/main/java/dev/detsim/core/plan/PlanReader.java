@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 final class PlanReader {
     /** The format that this release writes. */
     static final int FORMAT = 6;
+    private static final int FIRST_WITH_FAILURE = 6;
     /** Of seconds. */
     static final String NUMBER = "(\\d{1,20}(?:\\.\\d{1,20})?)";
     private static final Pattern TIME_LIMIT = Pattern.compile("time-limit " + NUMBER + "s");
@@ -115,11 +116,11 @@ final class PlanReader {
                 : read;
     }
 
-    /** A corpus plan without the line {@code failure} states its failure in a comment above its trace hash. */
-    private static RunPlan withHeadline(RunPlan read, String text) {
+    /** An older corpus plan states its failure in a comment above its trace hash. */
+    private RunPlan withHeadline(RunPlan read, String text) {
         List<String> comments = text.lines().takeWhile(line -> isForPeople(line.strip()))
                 .filter(line -> line.startsWith("#")).toList();
-        return read.failure().isPresent() || PlanText.hash(String.join("\n", comments)).isEmpty() ? read
+        return format >= FIRST_WITH_FAILURE || read.failure().isPresent() || PlanText.hash(String.join("\n", comments)).isEmpty() ? read
                 : read.stating(comments.stream().takeWhile(line -> PlanText.hash(line).isEmpty())
                         .flatMap(line -> StatedFailure.inHeadline(line).stream()).findFirst());
     }

@@ -170,11 +170,11 @@ public final class PlanSearch {
     /** {@code passing} is the first run that passed, because the saved plan itself may have missed the place of a delay. */
     private PlanResult notFound(RunResult first, Variants variants, PlanResult passing) {
         String none = "none of " + tried + " variants has its failure";
-        Optional<String> why = similarFailure().or(() -> missedPlace(passing.run())).or(() -> whyUntested(first))
+        Optional<String> why = whyAmbiguous().or(() -> missedPlace(passing.run())).or(() -> whyUntested(first))
                 .or(variants::whyUnanchored).or(() -> otherFaults(first));
         return why.map(reason -> inapplicable(reason + "; " + none + anyFailureCounts() + otherFailures(), first))
                 .orElseGet(() -> new PlanResult(Kind.PASSES,
-                        " all " + tried + " variants" + anyFailureCounts() + otherFailures(), passing.plan(),
+                        " all " + tried + " variants" + anyFailureCounts(), passing.plan(),
                         passing.run()));
     }
 
@@ -185,9 +185,10 @@ public final class PlanSearch {
                         && run.counters().keySet().stream().anyMatch(name -> name.startsWith(CounterNames.INJECTED)));
     }
 
-    private Optional<String> similarFailure() {
-        return saved.plan().failure().filter(stated -> others.stream().anyMatch(stated::resembles)).map(
-                "a variant fails similarly to its stated failure [%s], so correct its line [failure] if that is the same bug"::formatted);
+    /** After an edit, the same bug can show as another failure, such as a time limit instead of a deadlock. */
+    private Optional<String> whyAmbiguous() {
+        return saved.plan().failure().filter(_ -> !others.isEmpty()).map(
+                "variants fail, but not with its stated failure [%s], so correct its line [failure] if that is the same bug"::formatted);
     }
 
     private String anyFailureCounts() {
@@ -197,7 +198,7 @@ public final class PlanSearch {
 
     private String otherFailures() {
         return others.isEmpty() ? ""
-                : ". %d of the variants failed in another way, which does not count: %s".formatted(others.size(),
+                : ". %d of the variants failed in another way: %s".formatted(others.size(),
                         others.stream().map(StatedFailure::of).distinct().limit(3).toList());
     }
 

@@ -108,18 +108,8 @@ public record StatedFailure(String type, String method, String message) {
 
     /** Returns whether an exception is this failure. */
     public boolean matches(Throwable thrown) {
-        return differences(thrown) == 0;
-    }
-
-    /** Returns whether an exception may be this failure after an edit: it differs in only one of class, method and message. */
-    boolean resembles(Throwable thrown) {
-        return differences(thrown) == 1 && (type.equals(typeOf(thrown)) || !method.isEmpty() || !message.isEmpty());
-    }
-
-    private long differences(Throwable thrown) {
-        return Stream.of(type.equals(typeOf(thrown)), method.isEmpty() || method.equals(methodOf(thrown)),
-                MessagePattern.matches(message, UNCAUGHT.matcher(textOf(thrown)).replaceFirst("")))
-                .filter(isSame -> !isSame).count();
+        return type.equals(typeOf(thrown)) && (method.isEmpty() || method.equals(methodOf(thrown)))
+                && MessagePattern.matches(message, UNCAUGHT.matcher(textOf(thrown)).replaceFirst(""));
     }
 
     static String typeOf(Throwable thrown) {

@@ -64,9 +64,10 @@ final class Variants {
         return whyUnanchored().isEmpty() && (!isOld || (!listed.isEmpty() && listed.size() <= FEW_DELAYS));
     }
 
-    /** Returns why the variants do not cover the code that the delays were in; empty if they do, or if the plan was not shrunk. */
+    /** Returns why the variants do not cover the code that the delays were in. A plan that was not shrunk needs only one of its delays. */
     Optional<String> whyUnanchored() {
-        return delays.stream().filter(near -> !near.isAnchored() && listed.size() <= FEW_DELAYS).findFirst()
+        boolean hasEnough = listed.size() > FEW_DELAYS && delays.stream().anyMatch(NearbyPositions::isAnchored);
+        return delays.stream().filter(near -> !near.isAnchored() && !hasEnough).findFirst()
                 .map(near -> (near.delay().methods().isEmpty() ? "[%s] names no method"
                         : "the run no longer reaches the method of [%s]").formatted(near.delay().line()));
     }

@@ -22,6 +22,22 @@ class SavedPlanTest {
     }
 
     @Test
+    void aRenamedFieldIsNoEdit() {
+        String delay = "delays listed\ndelay n1 at read seats #2 in com.example.Desk.take() visit 1 for 5ns\n";
+
+        assertThat(origin(PlanText.of(PlanText.parse(delay), 7).replace("seats", "chairs")))
+                .isEqualTo(Origin.UNCHANGED);
+    }
+
+    @Test
+    void onlyAnOlderPlanStatesItsFailureInAComment() {
+        String headline = "# java.lang.Error: full\n";
+
+        assertThat(PlanText.parse(headline + WRITTEN).failure()).isEmpty();
+        assertThat(PlanText.parse(headline + WRITTEN.replace("format 6", "format 5")).failure()).isPresent();
+    }
+
+    @Test
     void aRemovedOrChangedLineIsAnEdit() {
         assertThat(origin(WRITTEN.replace(FAULT, ""))).isEqualTo(Origin.EDITED);
         assertThat(origin(WRITTEN.replace(FAULT, "# " + FAULT))).isEqualTo(Origin.EDITED);

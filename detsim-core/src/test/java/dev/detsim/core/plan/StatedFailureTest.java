@@ -66,13 +66,12 @@ class StatedFailureTest {
     }
 
     @Test
-    void anotherClassOrMethodOnlyResemblesIt() {
+    void anotherClassOrMethodIsAnotherFailure() {
         StatedFailure stated = StatedFailure.of(failed("full"));
         Throwable renamed = thrown(new AssertionError("full"), "com.example.Desk", "book", 1);
         Throwable otherClass = thrown(new Error("full"), "com.example.Desk", "take", 1);
 
-        assertThat(new Throwable[] {renamed, otherClass}).noneMatch(stated::matches).allMatch(stated::resembles);
-        assertThat(stated.resembles(thrown(new Error("empty"), "com.example.Desk", "take", 1))).isFalse();
+        assertThat(new Throwable[] {renamed, otherClass}).noneMatch(stated::matches);
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.opentest4j.TestAbortedException;
 
 /** After a data race is found, seeds with stale reads show whether it can fail the test. The test itself still passes. */
 class StaleReadSearchTest {
@@ -22,6 +23,7 @@ class StaleReadSearchTest {
     private final List<Long> staleSeeds = new ArrayList<>();
     private List<Race> races = List.of(new Race(0, "com.example.Hits.count", WRITE, WRITE));
     private Duration cpuPerSeed = Duration.ZERO;
+    private Throwable thrown = new AssertionError("lost hit");
 
     /** Decides whether a run fails. */
     private interface Outcome {
@@ -41,6 +43,13 @@ class StaleReadSearchTest {
     void aSeedThatAlwaysFailsIsNotBlamedOnTheRace() {
         assertThat(output((seed, _) -> seed == 30)).doesNotContain("can fail this test")
                 .contains("Stale reads caused no failure in 50 seeds", "seed 30 fails even without stale reads");
+    }
+
+    @Test
+    void aFailedAssumptionIsNoFailure() {
+        thrown = new TestAbortedException("no hits");
+        assertThat(output((seed, isStale) -> seed == 30 || (isStale && seed == 31)))
+                .contains("Stale reads caused no failure in 50 seeds").doesNotContain("fails even without");
     }
 
     @Test
@@ -80,8 +89,7 @@ class StaleReadSearchTest {
                     staleSeeds.add(options.seed());
                 }
                 cpuNanos += cpuPerSeed.toNanos();
-                return outcome.fails(options.seed(), isStale) ? Optional.of(new AssertionError("lost hit"))
-                        : Optional.empty();
+                return outcome.fails(options.seed(), isStale) ? Optional.of(thrown) : Optional.empty();
             }
         };
         bench.run(selectMethod(Samples.Outcomes.class, "passes", "dev.detsim.Sim")).testEvents()

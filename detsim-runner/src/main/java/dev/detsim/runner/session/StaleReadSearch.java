@@ -8,6 +8,7 @@ import dev.detsim.runner.jvm.SeedProcess;
 import dev.detsim.runner.report.Failure;
 import dev.detsim.runner.report.FailureReport;
 import dev.detsim.runner.report.RaceNotice;
+import dev.detsim.runner.sweep.Tally;
 import dev.detsim.runner.trial.Trial;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,8 +42,8 @@ final class StaleReadSearch {
             long seed = trial.plan().seeds().at(0) + tried++;
             try {
                 var run = run(seed, stale);
-                if (!run.passed()) {
-                    if (run(seed, trial.races()).passed()) {
+                if (Tally.hasFailed(run)) {
+                    if (!Tally.hasFailed(run(seed, trial.races()))) {
                         return RaceNotice.harmful(run, command(run));
                     }
                     unrelated.add(seed);

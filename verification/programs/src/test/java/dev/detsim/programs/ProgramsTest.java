@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -61,7 +62,10 @@ class ProgramsTest {
         List<List<ProgramRun>> runs = inAll(List.of(Jvm.worlds(1), Jvm.worlds(2)), others, 2);
         assertThat(runs.get(0)).hasSize(2 * others.size()).allSatisfy(run -> assertThat(run.result()).as(run.program())
                 .isNotBlank().doesNotContain(ProgramRuns.FAILED, ProgramRuns.LEFTOVER));
-        assertThat(runs.get(1)).as("two worlds at once").isEqualTo(runs.get(0));
+        assertThat(runs.get(1)).hasSameSizeAs(runs.get(0));
+        // Lists only the runs that differ, because a build log may be cut short.
+        assertThat(IntStream.range(0, runs.get(0).size()).filter(i -> !runs.get(0).get(i).equals(runs.get(1).get(i)))
+                .mapToObj(i -> List.of(runs.get(0).get(i), runs.get(1).get(i)))).as("two worlds at once").isEmpty();
     }
 
     private static void assertSameEverywhere(List<String> programs, int seeds) throws Exception {

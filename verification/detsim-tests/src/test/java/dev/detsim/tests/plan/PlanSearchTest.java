@@ -24,6 +24,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -125,16 +127,27 @@ class PlanSearchTest {
     void anotherBugIsMentionedButNotAccepted() {
         PlanResult result = search(SeatDesks.OtherBug.class);
 
-        assertThat(result.kind()).isEqualTo(Kind.PASSES);
+        assertThat(result.kind()).isEqualTo(Kind.NO_LONGER_APPLIES);
+        assertThat(result.run().passed()).isTrue();
         assertThat(result.detail()).contains("failed in another way", "a call was not counted");
     }
 
     @Test
-    void aSimilarFailureKeepsThePlanFromPassing() {
+    void aRewordedFailureKeepsThePlanFromPassing() {
         PlanResult result = search(SeatDesks.Reworded.class);
 
         assertThat(result.kind()).isEqualTo(Kind.NO_LONGER_APPLIES);
-        assertThat(result.detail()).contains("similarly to its stated failure", "a seat was sold twice");
+        assertThat(result.detail()).contains("correct its line [failure]", "a seat was sold twice");
+    }
+
+    @Test
+    void anUnshrunkPlanWhoseMethodsAreGoneNoLongerApplies() {
+        String delays = IntStream.rangeClosed(1, 9).mapToObj(visit -> DELAY.replace("visit 1", "visit " + visit))
+                .collect(Collectors.joining());
+
+        assertThat(search("failure java.lang.Error\ndelays listed\n" + delays,
+                options -> Worlds.run(options, body(SeatDesks.FixedAndRenamed.class))).line("p"))
+                .contains("no longer applies: the run no longer reaches the method");
     }
 
     @Test
