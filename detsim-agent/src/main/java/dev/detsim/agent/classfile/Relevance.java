@@ -28,7 +28,7 @@ public final class Relevance {
         return table.hasBodies(className) || usesTarget(className, classFile);
     }
 
-    /** Whether some row may concern a class outside the JDK, whose initialiser is always rewritten. */
+    /** Whether some row may concern a class outside {@code java.base}, whose initialiser is always rewritten. */
     public boolean concernsApplication(String className, byte[] classFile) {
         return concerns(className, classFile)
                 || table.hasInitializers() && new ConstantPool(classFile).hasUtf8(INITIALIZER);

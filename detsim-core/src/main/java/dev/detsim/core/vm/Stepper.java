@@ -242,6 +242,9 @@ public final class Stepper {
 
     /** Lets others run if the strategy says so, and holds the thread up if it is time for that. */
     public void point(SimThread t, Point at) {
+        if (t.initializer() != null) {
+            return; // Only the first world of a JVM gets here, so nothing may change.
+        }
         accesses.charge(t);
         if (at.isProgress()) {
             t.state.progressed();

@@ -13,6 +13,8 @@ import java.security.Security;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TimeZone;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import javax.crypto.Cipher;
 import org.junit.jupiter.api.Test;
@@ -28,6 +30,53 @@ class InitializerEffectsTest {
                 .filteredOn(line -> line.startsWith(MARK))
                 .hasSize(2)
                 .containsOnly(MARK + "[asked for http, asked for ftp, Asia/Tokyo, null, null, null, set by the body]");
+    }
+
+    @Test
+    void aWakeupInAnInitializerDoesNotMoveLaterSchedulingPoints() throws Exception {
+        var options = Stream.concat(AnotherJvm.agent(), Stream.of("-Ddetsim.share=" + Wakes.class.getName())).toList();
+        List<String> hashes = AnotherJvm.run(options, BusyNodes.class, List.of()).succeeded().stream()
+                .filter(line -> line.startsWith(MARK)).toList();
+
+        assertThat(hashes).hasSize(2).containsOnly(hashes.getFirst());
+    }
+
+    /** Its initializer passes a scheduling point that would end a long computation. */
+    static final class Wakes {
+        static {
+            LockSupport.unpark(Thread.currentThread());
+            synchronized (Wakes.class) {
+                Wakes.class.notifyAll();
+            }
+        }
+
+        private Wakes() {
+        }
+    }
+
+    /** Runs in a JVM of its own. Two nodes compute for so long that their scheduling points become sparse. */
+    static final class BusyNodes {
+        private BusyNodes() {
+        }
+
+        public static void main(String[] args) {
+            for (int run = 0; run < 2; run++) {
+                System.out.println(MARK + Simulator.seed(0).result(sim -> {
+                    sim.node("a").main(BusyNodes::compute).start();
+                    sim.node("b").main(BusyNodes::compute).start();
+                    Thread.sleep(1_000);
+                }).hash());
+            }
+        }
+
+        private static void compute() throws ClassNotFoundException {
+            var counter = new AtomicInteger();
+            while (counter.incrementAndGet() < 20_000) {
+                if (counter.get() == 10_000) {
+                    Class.forName(Wakes.class.getName());
+                }
+            }
+        }
     }
 
     /** Its initializer fills a cache, fixes a default and changes settings of the JDK. */
