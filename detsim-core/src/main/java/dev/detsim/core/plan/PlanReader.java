@@ -120,9 +120,10 @@ final class PlanReader {
     private RunPlan withHeadline(RunPlan read, String text) {
         List<String> comments = text.lines().takeWhile(line -> isForPeople(line.strip()))
                 .filter(line -> line.startsWith("#")).toList();
-        return format >= FIRST_WITH_FAILURE || read.failure().isPresent() || PlanText.hash(String.join("\n", comments)).isEmpty() ? read
-                : read.stating(comments.stream().takeWhile(line -> PlanText.hash(line).isEmpty())
-                        .flatMap(line -> StatedFailure.inHeadline(line).stream()).findFirst());
+        return format >= FIRST_WITH_FAILURE || read.failure().isPresent()
+                || PlanText.hash(String.join("\n", comments)).isEmpty() ? read
+                        : read.stating(comments.stream().takeWhile(line -> PlanText.hash(line).isEmpty())
+                                .flatMap(line -> StatedFailure.inHeadline(line).stream()).findFirst());
     }
 
     /** Keeps no line, because the plan of a long run has millions. */

@@ -18,7 +18,8 @@ public record SavedPlan(RunPlan plan, OptionalLong hash, Origin origin) {
     static final String CHECKSUM = ", checksum ";
     private static final Pattern WRITTEN = Pattern.compile("# trace hash .*" + CHECKSUM + "(\\p{XDigit}{8})\\b");
     /** The lines and the parts of lines that a rename in the program forces a user to change. */
-    private static final Pattern NAMES = Pattern.compile("^(?:test|failure) .*|(?<= read | write )\\S+|(?<!\\S)\\S*\\.[\\p{L}_$<]\\S*");
+    private static final Pattern NAMES =
+            Pattern.compile("^(?:test|failure) .*|(?<= read | write )\\S+|(?<!\\S)\\S*\\.[\\p{L}_$<]\\S*");
 
     /** Who has written the lines of a plan. */
     public enum Origin {

@@ -34,6 +34,7 @@ public final class CpuTime {
     private final Clock clock;
     private final ReadySet ready;
     private long busyNanos;
+    private long addedNanos;
     private long wakeups;
     private int sites;
     private int delayedThreads;
@@ -43,6 +44,11 @@ public final class CpuTime {
     CpuTime(Clock clock, ReadySet ready) {
         this.clock = clock;
         this.ready = ready;
+    }
+
+    /** Returns the nanoseconds that have passed beyond the price of the work. */
+    public long addedNanos() {
+        return addedNanos;
     }
 
     /** Charges work of a running thread. */
@@ -57,7 +63,7 @@ public final class CpuTime {
         busyNanos += nanos;
         if (busyNanos >= BUSY_NANOS) {
             double periods = (double) busyNanos / BUSY_NANOS;
-            clock.passUpToTimer((long) (nanos * periods * periods * periods));
+            addedNanos += clock.passUpToTimer((long) (nanos * periods * periods * periods));
         }
     }
 
@@ -95,7 +101,9 @@ public final class CpuTime {
         }
         if (to > from && to > POLLS_PER_NANO) {
             // The time until a delay ends is lost anyway, so it can pass faster still.
-            clock.passUpToTimer((to - from) * (from + to) / 2 / (delayedThreads > 0 ? 1 : POLLS_PER_NANO));
+            long passed =
+                    clock.passUpToTimer((to - from) * (from + to) / 2 / (delayedThreads > 0 ? 1 : POLLS_PER_NANO));
+            addedNanos += delayedThreads > 0 ? 0 : passed;
         }
     }
 

@@ -56,6 +56,11 @@ public enum SearchStrategy {
         return this != RANDOM && this != YOUNGEST_FIRST;
     }
 
+    /** Returns whether {@link SiteDelays} chooses its delays. */
+    boolean delaysBySite() {
+        return injectsDelays() && this != JITTER;
+    }
+
     /** Returns its name in reports, such as {@code site-delays}. */
     public String displayName() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');

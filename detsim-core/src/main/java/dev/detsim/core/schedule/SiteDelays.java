@@ -28,7 +28,7 @@ public final class SiteDelays {
     private final Map<String, SiteTable> tables = new TreeMap<>();
     /** The key of the current episode's choices. */
     private long key;
-    /** The probability p in units of 2<sup>-32</sup>, or 0 if the seed chooses no delays. */
+    /** The probability p in units of 2<sup>-32</sup>. */
     private long threshold;
     /** Whether a delay must wait for the previous one to end. A race needs one thread to run, so two delays can cancel each other out. */
     private boolean isOneAtATime;
@@ -39,10 +39,7 @@ public final class SiteDelays {
         runKey = key;
         this.strategy = strategy;
         this.budget = budget;
-        chooses = mayChoose && switch (strategy) {
-            case SITE_DELAYS, LONG_DELAYS, LOCKSTEP -> true;
-            case RANDOM, YOUNGEST_FIRST, JITTER -> false;
-        };
+        chooses = mayChoose && strategy.delaysBySite();
         choose(key);
     }
 
@@ -51,7 +48,7 @@ public final class SiteDelays {
         var draws = new Draws(key, "delays by site");
         boolean isLockstep = strategy == SearchStrategy.LOCKSTEP;
         int rarity = SearchStrategy.oneOf(RARITIES, draws) * (strategy == SearchStrategy.LONG_DELAYS ? 2 : 1);
-        threshold = chooses ? (1L << Integer.SIZE) / (isLockstep ? 2 : rarity) : 0;
+        threshold = (1L << Integer.SIZE) / (isLockstep ? 2 : rarity);
         isOneAtATime = !isLockstep && draws.below(2) == 0;
         lockstepNanos = DelayBudget.randomDuration(draws);
     }

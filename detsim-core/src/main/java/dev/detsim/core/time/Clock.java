@@ -29,9 +29,11 @@ public final class Clock {
         now += nanos;
     }
 
-    /** So much time passes, but none beyond the next timer: what comes meanwhile is not missed. */
-    public void passUpToTimer(long nanos) {
-        now = Math.max(now, Math.min(now + nanos, timers.next()));
+    /** Advances the time, but not beyond the next timer, and returns the nanoseconds that have passed. */
+    public long passUpToTimer(long nanos) {
+        long passed = Math.max(0, Math.min(nanos, timers.next() - now));
+        now += passed;
+        return passed;
     }
 
     /** The time after a delay; a delay without end never ends. */

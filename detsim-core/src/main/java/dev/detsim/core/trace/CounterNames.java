@@ -29,6 +29,8 @@ public final class CounterNames {
     public static final String DISK_BYTES = "disk bytes";
     /** The number of times that a restarted process read data from before its restart. */
     public static final String DISK_REREADS = "disk rereads";
+    /** The milliseconds by which the clock was sped up for busy threads; absent if that is less than one. */
+    public static final String SPED_UP_MILLIS = "milliseconds sped up";
     /** The number of episodes that have started. */
     public static final String EPISODES = "episodes";
     /** The number of the episode during which the run ended; absent if it ended outside of episodes. */

@@ -51,6 +51,7 @@ final class ReportText {
             section("Threads that could not be stopped:", Plain.first(failure.leftovers(), MOST_ITEMS))
                     .ifPresent(tail::add);
         }
+        SpeedUpNotice.of(failure.first()).ifPresent(tail::add);
         RaceNotice.section(failure.first().races()).ifPresent(tail::add);
         tail.addAll(Plain.first(others(), MOST_ITEMS));
         tail.add(ReplayStatus.line(failure));
@@ -69,6 +70,7 @@ final class ReportText {
         keyEvents(MOST_EVENTS).ifPresent(text::add);
         LastValues.of(failure.told().writes(), Integer.MAX_VALUE).ifPresent(text::add);
         section("Blocked threads:", failure.told().waiting()).ifPresent(text::add);
+        SpeedUpNotice.of(failure.first()).ifPresent(text::add);
         RaceNotice.of(failure.test().spoken(), failure.first().races()).ifPresent(text::add);
         section("Threads that could not be stopped:", failure.leftovers()).ifPresent(text::add);
         text.addAll(others());

@@ -8,6 +8,8 @@ import static org.mockito.Mockito.spy;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
+import dev.detsim.Delays;
+import dev.detsim.Simulator;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.run.Worlds;
 import java.util.ArrayList;
@@ -83,6 +85,19 @@ class MockitoTest {
             other.join();
             assertThat(store.find(1)).isEqualTo("x");
         }).failure().isPresent();
+    }
+
+    @Test
+    void aCallOfAMockTakesFiveMicroseconds() {
+        Simulator.seed(0).delays(Delays.NONE).run(_ -> {
+            Store store = mock(Store.class);
+            store.find(0);
+            long start = System.nanoTime();
+            for (int key = 0; key < 1_000; key++) {
+                store.find(key);
+            }
+            assertThat(System.nanoTime() - start).isBetween(5_000_000L, 6_000_000L);
+        });
     }
 
     /** The first world makes the classes, the others find them. */

@@ -1,10 +1,13 @@
 package dev.detsim.core.world.diagnostics;
 
 import dev.detsim.core.time.Clock;
+import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.Moment;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The outcome of a run: its first failure, if any, and its state when the test body ended. */
@@ -12,6 +15,7 @@ public final class Outcome {
     private final Clock clock;
     private final RunLog log;
     private final Waiting waiting;
+    private final LongSupplier spedUpNanos;
     private @Nullable Throwable failure;
     private List<String> blockedThreads = List.of();
     private @Nullable TestFailure testFailure;
@@ -32,10 +36,11 @@ public final class Outcome {
     }
 
     /** Creates the outcome of a run that has neither failed nor ended. */
-    public Outcome(Clock clock, RunLog log, Waiting waiting) {
+    public Outcome(Clock clock, RunLog log, Waiting waiting, LongSupplier spedUpNanos) {
         this.clock = clock;
         this.log = log;
         this.waiting = waiting;
+        this.spedUpNanos = spedUpNanos;
     }
 
     /** Fails the run, unless it has already failed or ended. */
@@ -90,6 +95,15 @@ public final class Outcome {
 
     /** Returns the final state, or the current state if the run has not ended. */
     public End state() {
-        return end != null ? end : new End(clock.steps(), clock.now(), log.trace().hash(), log.counters());
+        return end != null ? end : new End(clock.steps(), clock.now(), log.trace().hash(), counters());
+    }
+
+    private Map<String, Long> counters() {
+        Map<String, Long> counters = log.counters();
+        long spedUp = TimeUnit.NANOSECONDS.toMillis(spedUpNanos.getAsLong());
+        if (spedUp > 0) {
+            counters.put(CounterNames.SPED_UP_MILLIS, spedUp);
+        }
+        return counters;
     }
 }

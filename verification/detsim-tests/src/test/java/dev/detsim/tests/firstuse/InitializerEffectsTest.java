@@ -62,15 +62,14 @@ class InitializerEffectsTest {
         public static void main(String[] args) {
             for (int run = 0; run < 2; run++) {
                 System.out.println(MARK + Simulator.seed(0).result(sim -> {
-                    sim.node("a").main(BusyNodes::compute).start();
-                    sim.node("b").main(BusyNodes::compute).start();
+                    sim.node("a").main(() -> compute(new AtomicInteger())).start();
+                    sim.node("b").main(() -> compute(new AtomicInteger())).start();
                     Thread.sleep(1_000);
                 }).hash());
             }
         }
 
-        private static void compute() throws ClassNotFoundException {
-            var counter = new AtomicInteger();
+        private static void compute(AtomicInteger counter) throws ClassNotFoundException {
             while (counter.incrementAndGet() < 20_000) {
                 if (counter.get() == 10_000) {
                     Class.forName(Wakes.class.getName());

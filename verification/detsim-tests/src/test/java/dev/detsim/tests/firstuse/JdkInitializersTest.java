@@ -79,8 +79,7 @@ class JdkInitializersTest {
         private static void initialize(String name) throws ClassNotFoundException {
             try {
                 Class.forName(name);
-            } catch (Error _) {
-            }
+            } catch (Error _) {}
         }
     }
 }

@@ -3,7 +3,6 @@ package dev.detsim.tests.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.detsim.Delays;
 import dev.detsim.RunResult;
 import dev.detsim.Sim;
 import dev.detsim.SimBody;
@@ -70,16 +69,13 @@ class SwitchesTest {
                 + String.join("\n", holdUps) + "\nschedule calm\n";
     }
 
-    /**
-     * The preemptions of a failing run also make a calm run fail. Delays are off, because steps take another time in a calm run, so that a short
-     * delay can end in another step.
-     */
+    /** The preemptions and delays of a failing run also make a calm run fail. */
     @Test
     void onlySwitchesThatAreListedMatter() {
         var failing = 0;
         for (long seed = 0; seed < SEEDS; seed++) {
             assertThat(calm(seed, List.of(), SwitchesTest::shop).failure()).isEmpty();
-            var drawn = Worlds.run(RunOptions.of(seed).heldUp(Delays.NONE).recorded(RecordingPlan.WHOLE.withSwitches()),
+            var drawn = Worlds.run(RunOptions.of(seed).recorded(RecordingPlan.WHOLE.withSwitches()),
                     SwitchesTest::shop);
             if (!drawn.passed()) {
                 failing++;

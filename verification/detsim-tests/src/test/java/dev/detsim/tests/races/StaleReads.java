@@ -33,7 +33,7 @@ class StaleReads {
     }
 
     /** Of two threads that announce themselves and look for the other one, at least one sees the other: if the fields are volatile. */
-    private static final class Doors {
+    private static final class Flags {
         private int a;
         private int b;
         private volatile int orderedA;
@@ -45,25 +45,25 @@ class StaleReads {
     @Test
     void twoThreadsMissEachOther() {
         assertFound(_ -> {
-            var doors = new Doors();
+            var flags = new Flags();
             both(() -> {
-                doors.a = 1;
-                doors.seenByA = doors.b;
+                flags.a = 1;
+                flags.seenByA = flags.b;
             }, () -> {
-                doors.b = 1;
-                doors.seenByB = doors.a;
+                flags.b = 1;
+                flags.seenByB = flags.a;
             });
-            assertThat(doors.seenByA + doors.seenByB).isPositive();
+            assertThat(flags.seenByA + flags.seenByB).isPositive();
         }, _ -> {
-            var doors = new Doors();
+            var flags = new Flags();
             both(() -> {
-                doors.orderedA = 1;
-                doors.seenByA = doors.orderedB;
+                flags.orderedA = 1;
+                flags.seenByA = flags.orderedB;
             }, () -> {
-                doors.orderedB = 1;
-                doors.seenByB = doors.orderedA;
+                flags.orderedB = 1;
+                flags.seenByB = flags.orderedA;
             });
-            assertThat(doors.seenByA + doors.seenByB).isPositive();
+            assertThat(flags.seenByA + flags.seenByB).isPositive();
         });
     }
 
@@ -102,17 +102,17 @@ class StaleReads {
     @Test
     void fencesOrderPlainFields() {
         assertThat(failing(_ -> {
-            var doors = new Doors();
+            var flags = new Flags();
             both(() -> {
-                doors.a = 1;
+                flags.a = 1;
                 VarHandle.fullFence();
-                doors.seenByA = doors.b;
+                flags.seenByA = flags.b;
             }, () -> {
-                doors.b = 1;
+                flags.b = 1;
                 VarHandle.fullFence();
-                doors.seenByB = doors.a;
+                flags.seenByB = flags.a;
             });
-            assertThat(doors.seenByA + doors.seenByB).isPositive();
+            assertThat(flags.seenByA + flags.seenByB).isPositive();
         }, STALE)).isZero();
     }
 

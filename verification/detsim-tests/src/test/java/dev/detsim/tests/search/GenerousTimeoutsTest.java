@@ -6,6 +6,7 @@ import dev.detsim.Delays;
 import dev.detsim.RunResult;
 import dev.detsim.SimBody;
 import dev.detsim.Simulator;
+import dev.detsim.core.trace.CounterNames;
 import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -60,8 +61,21 @@ class GenerousTimeoutsTest {
             var polling = simulator.result(sim -> sim.eventually("the sum", TIMEOUT, increments(sum)::isDone));
 
             assertThat(blocking.nanos()).isBetween(5_000_000L, 6_000_000L);
+            assertThat(blocking.counters()).doesNotContainKey(CounterNames.SPED_UP_MILLIS);
             assertThat(polling.nanos()).isBetween(5_000_000L, 20_000_000L);
         }
+    }
+
+    @Test
+    void aRunCountsTheTimeByWhichItsClockWasSpedUp() {
+        RunResult run = Simulator.seed(0).delays(Delays.NONE).result(_ -> {
+            long end = System.nanoTime() + TIMEOUT.toNanos();
+            while (System.nanoTime() - end < 0) {
+                Thread.onSpinWait();
+            }
+        });
+
+        assertThat(run.counters().get(CounterNames.SPED_UP_MILLIS)).isBetween(450L, 500L);
     }
 
     private static Future<Long> increments(AtomicLong sum) {

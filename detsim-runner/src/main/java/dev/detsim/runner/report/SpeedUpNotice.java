@@ -1,0 +1,25 @@
+package dev.detsim.runner.report;
+
+import dev.detsim.RunResult;
+import dev.detsim.core.trace.CounterNames;
+import dev.detsim.core.trace.Durations;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** The line of a report that says that the clock ran faster than the work of the threads, which can make a generous timeout expire. */
+final class SpeedUpNotice {
+    /** Half of the shortest timeout that a correct program can rely on. */
+    private static final long LEAST_MILLIS = 250;
+
+    private SpeedUpNotice() {
+    }
+
+    /** Returns the line for a failing run; empty if its clock was hardly sped up. */
+    static Optional<String> of(RunResult run) {
+        return Optional.ofNullable(run.counters().get(CounterNames.SPED_UP_MILLIS))
+                .filter(millis -> millis >= LEAST_MILLIS)
+                .map(millis -> ("Clock: sped up by %s, because threads polled or never paused. If their work is finite"
+                        + " and a timeout expired, raise the timeout.")
+                        .formatted(Durations.text(TimeUnit.MILLISECONDS.toNanos(millis))));
+    }
+}
