@@ -41,6 +41,9 @@ public final class DetsimWrites {
 
         /** Receives what {@link DetsimAccessTrace#accessed} describes. */
         void accessed(DetsimContinuation thread, Object result, Object target, Object[] arguments, int site);
+
+        /** An exception is being constructed. Only its class is valid yet. */
+        void throwing(DetsimContinuation thread, Throwable thrown, @Nullable String message);
     }
 
     /** A world that has not begun tells this witness. */

@@ -2,6 +2,8 @@ package dev.detsim.core.node;
 
 import dev.detsim.core.driver.FileTable;
 import dev.detsim.core.driver.Host;
+import dev.detsim.core.plan.PlanSettings;
+import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.process.FileLimit;
 import dev.detsim.core.process.Numbers;
 import dev.detsim.core.process.ProcessId;
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** The factory for the processes of a world. It chooses each process's id and limit of open files from the seed. */
 public final class ProcessFactory {
     private final long key;
+    private final Region region;
     private final StartDate date;
     private final Clock clock;
     private final Threads threads;
@@ -28,9 +31,10 @@ public final class ProcessFactory {
     private final DetsimHolderTable bodyStatics;
 
     /** Creates the factory. All processes share the static fields of {@code testClass}, if it is not null. */
-    public ProcessFactory(long key, StartDate date, Clock clock, Threads threads, Processes processes, EventLog events,
+    public ProcessFactory(RunPlan plan, StartDate date, Clock clock, Threads threads, Processes processes, EventLog events,
             @Nullable String testClass) {
-        this.key = key;
+        key = plan.key();
+        region = plan.settings().get(PlanSettings.Option.LOCALE).isPresent() ? Region.USUAL : Region.drawn(key);
         this.date = date;
         this.clock = clock;
         this.threads = threads;
@@ -41,7 +45,7 @@ public final class ProcessFactory {
 
     /** Creates a machine whose locale and time zone are chosen from the seed. */
     Machine newMachine(Host host) {
-        return new Machine(host, new Settings(host.name(), Region.drawn(key)), new NodeClock());
+        return new Machine(host, new Settings(host.name(), region), new NodeClock());
     }
 
     /** Creates the process of the test body. It has no limit of open files, because it may run the clients of all nodes. */
@@ -50,7 +54,7 @@ public final class ProcessFactory {
                 ProcessId.ofBody(machine.host().number(), incarnation), new FileTable());
         body.logging = new DetsimLogging(bodyStatics, null);
         processes.setBody(body);
-        Region region = machine.settings().region();
+        
         if (!region.equals(Region.USUAL)) {
             events.add(Kind.PROCESS, machine.host().name(), () -> "starts with " + region);
         }

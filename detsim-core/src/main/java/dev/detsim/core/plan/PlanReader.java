@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  * other class depends on the format of a plan.
  */
 final class PlanReader {
-    /** The format that this release writes. */
-    static final int FORMAT = 6;
+    /** The latest format. */
+    static final int FORMAT = 7;
     private static final int FIRST_WITH_FAILURE = 6;
     /** Of seconds. */
     static final String NUMBER = "(\\d{1,20}(?:\\.\\d{1,20})?)";
@@ -44,7 +44,7 @@ final class PlanReader {
     /** What may be said once: of two such lines, one would not count. */
     private static final Pattern ONCE =
             Pattern.compile("(seed|test|date|processors|time-limit|disks|operations|faults|switches|delays|schedule"
-                    + "|failure|format|option \\S+|speed \\S+|delay at \\d+)(?= |$)");
+                    + "|cut|failure|format|option \\S+|speed \\S+|delay at \\d+)(?= |$)");
     private static final Pattern FORMERLY_RANDOM =
             Pattern.compile("^(processors|disks|operations|faults|switches|delays|schedule) drawn$");
     /** Those of all languages and editors, and byte-order marks, which files have within that were put together. */
@@ -60,6 +60,7 @@ final class PlanReader {
     private final Map<String, String> threadNames = new TreeMap<>();
     private boolean isCalm;
     private int variant;
+    private Optional<Cut> cut = Optional.empty();
     private Optional<Delays> often = Optional.empty();
     private Optional<SwitchRates> switches = Optional.empty();
     private RunPlan plan = RunPlan.of(0).onProcessors(RunPlan.USUAL_PROCESSORS);
@@ -148,7 +149,7 @@ final class PlanReader {
         }
         RunPlan read =
                 plan.scheduled(new ThreadPlan(switches, List.copyOf(speeds), often.orElse(Delays.RANDOM), holdUps.get(),
-                        turns.get(), isCalm, variant));
+                        turns.get(), isCalm, variant, cut));
         RunPlan whole = operations.get().map(read::doing).orElse(read);
         return faults.get().map(whole::struck).orElse(whole);
     }
@@ -208,10 +209,11 @@ final class PlanReader {
             case "delays" -> often(line);
             case "delay" -> holdUps.add(DelayReader.read(line));
             case "schedule" -> schedule(line);
+            case "cut" -> cut = Optional.of(Cut.parse(line));
             case "turn" -> turns.add(turn(match(line, TURN, "turn NODE.RUN/THREAD 65ns POINTS")));
             default -> throw new IllegalArgumentException(
                     "expected a line that starts with seed, test, failure, date, processors, time-limit, disks, format, option,"
-                            + " operations, operation, faults, fault, switches, speed, delays, delay, schedule or turn");
+                            + " operations, operation, faults, fault, switches, speed, delays, delay, schedule, cut or turn");
         }
     }
 

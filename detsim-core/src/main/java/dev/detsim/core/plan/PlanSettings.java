@@ -41,6 +41,8 @@ public record PlanSettings(Map<Option, String> options) {
         SAMPLE(Sample.EXPECTED),
         /** The assignment of a jqwik property's fixed inputs to seeds, as an {@link InputOrder}. */
         INPUTS(InputOrder.EXPECTED),
+        /** All nodes have the default locale and time zone, in place of those that the seed chooses. */
+        LOCALE("default"),
         /** The plan does not record its options, so it takes those that it does not list from the JVM that runs it. */
         OTHERS("inherited");
 
@@ -54,7 +56,7 @@ public record PlanSettings(Map<Option, String> options) {
             return switch (this) {
                 case RACES -> RaceRules.parse(value).filter(rules -> rules.mode() == RaceRules.Mode.STALE).isPresent();
                 case MEMORY, SHARE -> !value.contains(" ");
-                case POINTS, STATICS, STRICT, OTHERS -> value.equals(expected);
+                case POINTS, STATICS, STRICT, LOCALE, OTHERS -> value.equals(expected);
                 case FAULTRATE -> isFaultRate(value);
                 case SAMPLE -> Sample.parse(value).isPresent();
                 case INPUTS -> InputOrder.parse(value).isPresent();

@@ -52,7 +52,7 @@ import java.util.stream.Collectors;
  * The second kill strikes when n2 is about to do that for the third time; see {@link Place}.
  * A thread of n1 takes 4 to 8 µs to go on after it has waited. Each delay names a {@link Position}. The second one preempts its thread
  * and runs thread 3. With {@code schedule calm}, threads run until they block, unless they are delayed.
- * {@code schedule random variant 2} has the same workload and faults, but other thread choices and timer jitter.
+ * {@code schedule random variant 2} has the same workload and faults, but other thread choices and timer jitter. {@link Cut} explains the line {@code cut}.
  * {@code random} in place of {@code listed} leaves the faults, the delays or the schedule to the seed; delays may also be
  * {@code none} or {@code always} there. {@code switches accesses 8 starts 4 others 16 with plain memory} has points before accesses to
  * plain memory, too. {@code disks random}, {@code processors random} and {@code switches random} also leave the choice to the seed; see
@@ -95,7 +95,7 @@ public final class PlanText {
 
     /** The text of a plan. */
     public static String of(RunPlan plan) {
-        StringBuilder text = new StringBuilder("format " + PlanReader.FORMAT + "\n" + plan.settings().text());
+        StringBuilder text = new StringBuilder("format " + format(plan) + "\n" + plan.settings().text());
         text.append("seed ").append(plan.seed()).append(plan.test().isEmpty() ? "" : "\ntest " + plan.test())
                 .append(plan.failure().map(shown -> "\nfailure " + shown).orElse(""))
                 .append("\ndate ").append(plan.date()).append("\nprocessors ")
@@ -106,6 +106,12 @@ public final class PlanText {
         plan.faults().ifPresent(all -> all.forEach(e -> text.append(line(e)).append('\n')));
         append(plan.threads(), text);
         return text.toString();
+    }
+
+    /** Returns the earliest format that has all lines of the plan, so that older releases can still read most plans. */
+    private static int format(RunPlan plan) {
+        return plan.threads().cut().isPresent() || plan.settings().get(PlanSettings.Option.LOCALE).isPresent()
+                ? PlanReader.FORMAT : PlanReader.FORMAT - 1;
     }
 
     /** Nothing if there is no list: most tests have none. */
@@ -121,6 +127,7 @@ public final class PlanText {
         threads.holdUps().ifPresent(all -> all.forEach(h -> text.append(h.line()).append('\n')));
         text.append(threads.isCalm() ? CALM : "schedule " + source(threads.turns()))
                 .append(threads.variant() == 0 ? "" : " variant " + threads.variant()).append('\n');
+        threads.cut().ifPresent(cut -> text.append(cut.line()).append('\n'));
         threads.turns().ifPresent(all -> all.forEach(t -> text.append(line(t)).append('\n')));
     }
 
@@ -199,6 +206,6 @@ public final class PlanText {
     }
 
     private static String seconds(long nanos) {
-        return "%d.%09d".formatted(nanos / SECOND, nanos % SECOND).replaceFirst("\\.?0+$", "") + "s";
+        return String.format(Locale.ROOT, "%d.%09d", nanos / SECOND, nanos % SECOND).replaceFirst("\\.?0+$", "") + "s";
     }
 }

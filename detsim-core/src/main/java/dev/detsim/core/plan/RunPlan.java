@@ -71,6 +71,11 @@ public record RunPlan(long seed, String test, Duration timeLimit, Optional<List<
         return test.isEmpty() ? seed : Draws.key(seed, test);
     }
 
+    /** Returns a copy that leaves its schedule at a cut. */
+    public RunPlan cut(Cut cut) {
+        return scheduled(threads.withCut(Optional.of(cut)));
+    }
+
     /** The same with another limit of virtual time. */
     public RunPlan limited(Duration timeLimit) {
         return new RunPlan(seed, test, timeLimit, faults, threads, disks, date, processors, operations, settings,

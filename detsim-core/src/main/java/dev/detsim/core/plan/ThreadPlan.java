@@ -14,12 +14,19 @@ import java.util.Optional;
  * @param turns    who runs when; when these are over, or where the named thread cannot run, the seed draws
  * @param isCalm   whether the seed draws nothing of that: threads go on until they wait, unless they are held up
  * @param variant  selects one of the seed's schedules; 0 for that of a sweep. Shrinking tries others
+ * @param cut      the step from which none of the above applies
  */
 public record ThreadPlan(Optional<SwitchRates> switches, List<NodeSpeed> speeds, Delays often,
-        Optional<List<Delay>> holdUps, Optional<List<Turn>> turns, boolean isCalm, int variant) {
+        Optional<List<Delay>> holdUps, Optional<List<Turn>> turns, boolean isCalm, int variant, Optional<Cut> cut) {
     /** All is drawn. */
     public static final ThreadPlan DRAWN =
             new ThreadPlan(Optional.empty(), List.of(), Delays.RANDOM, Optional.empty(), Optional.empty());
+
+    /** Creates a plan without a cut. */
+    public ThreadPlan(Optional<SwitchRates> switches, List<NodeSpeed> speeds, Delays often,
+            Optional<List<Delay>> holdUps, Optional<List<Turn>> turns, boolean isCalm, int variant) {
+        this(switches, speeds, often, holdUps, turns, isCalm, variant, Optional.empty());
+    }
 
     /** One whose turns are listed, or drawn. */
     public ThreadPlan(Optional<SwitchRates> switches, List<NodeSpeed> speeds, Delays often,
@@ -35,15 +42,20 @@ public record ThreadPlan(Optional<SwitchRates> switches, List<NodeSpeed> speeds,
 
     /** The same with threads that are held up as often as this says. */
     public ThreadPlan heldUp(Delays often) {
-        return new ThreadPlan(switches, speeds, often, holdUps, turns, isCalm, variant);
+        return new ThreadPlan(switches, speeds, often, holdUps, turns, isCalm, variant, cut);
     }
 
     /** Returns a copy with these delays; with none listed, the seed chooses them. */
     public ThreadPlan delayed(Optional<List<Delay>> delays) {
-        return new ThreadPlan(switches, speeds, often, delays, turns, isCalm, variant);
+        return new ThreadPlan(switches, speeds, often, delays, turns, isCalm, variant, cut);
     }
 
-    /** Returns a copy that lists no turns, and leaves them to this variant of the seed's schedule. */
+    /** Returns a copy with this cut, or without one. */
+    public ThreadPlan withCut(Optional<Cut> other) {
+        return new ThreadPlan(switches, speeds, often, holdUps, turns, isCalm, variant, other);
+    }
+
+    /** Returns a copy that has no cut, lists no turns, and leaves them to this variant of the seed's schedule. */
     public ThreadPlan withVariant(int number) {
         return new ThreadPlan(switches, speeds, often, holdUps, Optional.empty(), isCalm, number);
     }

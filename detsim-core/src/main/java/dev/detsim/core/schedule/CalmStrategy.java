@@ -39,6 +39,16 @@ final class CalmStrategy implements Strategy, Pace {
         last = chosen;
     }
 
+    /** Returns the thread that this strategy would run after another strategy has ended the step of {@code previous}. */
+    ThreadState choiceAfter(@Nullable ThreadState previous, ReadySet ready) {
+        return previous != null && ready.contains(previous) && isAtPoint(previous) ? previous : first(ready);
+    }
+
+    /** Returns whether a thread was preempted at a point where it could have kept running. */
+    static boolean isAtPoint(ThreadState thread) {
+        return thread.at != Point.GO_ON && thread.at != Point.YIELD;
+    }
+
     /** The one that has waited the longest for its turn. */
     ThreadState first(ReadySet ready) {
         ThreadState first = ready.get(0);

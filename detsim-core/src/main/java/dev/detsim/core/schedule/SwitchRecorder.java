@@ -2,7 +2,6 @@ package dev.detsim.core.schedule;
 
 import dev.detsim.core.plan.Delay;
 import dev.detsim.core.plan.Hint;
-import dev.detsim.core.trace.Point;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -44,21 +43,14 @@ public final class SwitchRecorder extends WatchedSchedule {
     }
 
     private void note(ReadySet ready, ThreadState next) {
-        ThreadState before = last;
-        ThreadState calmNext =
-                before != null && ready.contains(before) && isAtPoint(before) ? before : calm.first(ready);
+        ThreadState calmNext = calm.choiceAfter(last, ready);
         if (next != calmNext) {
             // The calm run reaches this point earlier than this run does, so its visit number is not known here.
-            var at = new Hint.ThreadPoint(calmNext.id(), calmNext.position() + (isAtPoint(calmNext) ? 0 : 1));
+            var at = new Hint.ThreadPoint(calmNext.id(), calmNext.position() + (CalmStrategy.isAtPoint(calmNext) ? 0 : 1));
             add(() -> Delay.preemption(at, next.id()));
             calm.takes(calmNext);
         }
         calm.takes(next);
         last = next;
-    }
-
-    /** Whether it could simply have gone on; else it goes on to its next point before it can make room again. */
-    private static boolean isAtPoint(ThreadState thread) {
-        return thread.at != Point.GO_ON && thread.at != Point.YIELD;
     }
 }

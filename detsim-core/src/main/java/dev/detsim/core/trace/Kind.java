@@ -41,5 +41,7 @@ public enum Kind {
     /** The network did not answer in time: a call ended without what it had waited for. */
     TIMEOUT,
     /** A module that drives real software has reported an event. */
-    INTEGRATION
+    INTEGRATION,
+    /** A link of a causal chain, such as a wakeup. Only the history of a traced run has these. */
+    LINK
 }

@@ -40,13 +40,44 @@ public sealed interface Payload {
         }
     }
 
-    /** An injected delay of one thread, or of all threads of its process. */
+    /** A thread, a timer or a packet makes the thread {@code woken} runnable. That thread is named as in {@link TraceEvent#place}. */
+    record Wakeup(String woken, Location location) implements Payload {
+        @Override
+        public String text() {
+            return location.after("wakes " + woken);
+        }
+    }
+
+    /** The run fails in the step of this thread, or just after it. */
+    record Failing() implements Payload {
+        @Override
+        public String text() {
+            return "fails";
+        }
+    }
+
+    /** A thread is blocked or polling when the run fails. */
+    record Stuck() implements Payload {
+        @Override
+        public String text() {
+            return "is stuck";
+        }
+    }
+
+    /** A thread creates an exception. The program may catch it. */
+    record Thrown(String exception, Location location) implements Payload {
+        @Override
+        public String text() {
+            return location.after("throws " + exception);
+        }
+    }
+
+    /** An injected delay of one thread, or of all threads of its process. The duration is 0 if other threads determine it. */
     record Delay(long nanos, boolean wholeProcess, Location location) implements Payload {
         @Override
         public String text() {
-            return location.after(
-                    (wholeProcess ? "is delayed with its whole process for " : "is delayed for ")
-                            + Durations.text(nanos));
+            return location.after((wholeProcess ? "is delayed with its whole process" : "is delayed")
+                    + (nanos == 0 ? "" : " for " + Durations.text(nanos)));
         }
     }
 
@@ -198,9 +229,16 @@ public sealed interface Payload {
      * @param source   the variable from which the thread got the accessed object, if that is known
      * @param action   the access with its value, such as {@code reads Account#1.balance = 0}
      * @param frame    the line that made the access
+     * @param name     the variable as the action calls it; for a collection, that is the field that holds it
+     * @param objects  the names of the objects that it stored or returned, such as {@code Lease#2}
      */
     record Access(boolean isWrite, String variable, Optional<String> source, String action,
-            StackTraceElement frame) implements Payload {
+            StackTraceElement frame, String name, List<String> objects) implements Payload {
+        /** Creates an access without objects. Result files of earlier versions are read with this constructor. */
+        public Access(boolean isWrite, String variable, Optional<String> source, String action, StackTraceElement frame) {
+            this(isWrite, variable, source, action, frame, variable, List.of());
+        }
+
         @Override
         public String text() {
             return action + " at " + Location.brief(frame);

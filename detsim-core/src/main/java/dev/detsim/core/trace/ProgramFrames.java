@@ -29,10 +29,15 @@ public final class ProgramFrames {
         return DETSIM.matcher(frame.getClassName()).matches();
     }
 
+    /** Returns whether a frame belongs to the program, and not to detsim, the JDK or a test library. */
+    public static boolean isOfProgram(StackTraceElement frame) {
+        return !isDetsim(frame) && !LIBRARIES.matcher(frame.getClassName()).matches();
+    }
+
     /** Returns the program's frames in an exception, the innermost first. */
     public static Stream<StackTraceElement> of(Throwable thrown) {
         return Arrays.stream(thrown.getStackTrace())
-                .filter(frame -> !isDetsim(frame) && !LIBRARIES.matcher(frame.getClassName()).matches());
+                .filter(ProgramFrames::isOfProgram);
     }
 
     /** Returns the program's frames in an exception, followed by those in its causes. */

@@ -1,7 +1,6 @@
 package dev.detsim.core.trace;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +21,7 @@ public final class Recorder {
     public static final int WRITES = 200;
     private final Map<String, ArrayDeque<Numbered>> kept = new TreeMap<>();
     private final Optional<EventFile> file;
-    private final Optional<FaultContext> context;
+    
     private long count;
 
     /** An event, with the number of events before it. */
@@ -36,7 +35,7 @@ public final class Recorder {
     /** Nothing yet. */
     public Recorder(RecordingPlan plan) {
         file = plan.file().map(EventFile::new);
-        context = plan.watch().traced().map(_ -> new FaultContext());
+        
     }
 
     /** Takes an event. */
@@ -52,7 +51,7 @@ public final class Recorder {
             events.removeFirst();
         }
         events.addLast(new Numbered(count, event.repeated(times)));
-        context.ifPresent(around -> around.add(new Numbered(count, event)));
+        
         count++;
     }
 
@@ -92,15 +91,11 @@ public final class Recorder {
         };
     }
 
-    /** Returns the events that were kept and these accesses, in the order in which they happened. */
-    public List<TraceEvent> events(List<Numbered> accesses) {
-        Map<Long, Numbered> once = new TreeMap<>();
-        kept.values().forEach(events -> events.forEach(event -> once.put(event.number, event)));
-        context.ifPresent(around -> around.events().forEach(event -> once.put(event.number, event)));
-        List<Numbered> all = new ArrayList<>(accesses);
-        all.addAll(once.values());
-        all.sort((one, other) -> Long.compare(one.number, other.number)); // stable, so an access precedes the event with its number
-        return all.stream().map(Numbered::event).toList();
+    /** Returns the events that were kept, in the order in which they happened. */
+    public List<TraceEvent> events() {
+        Map<Long, TraceEvent> ordered = new TreeMap<>();
+        kept.values().forEach(events -> events.forEach(event -> ordered.put(event.number, event.event)));
+        return List.copyOf(ordered.values());
     }
 
     /** The number of events. */

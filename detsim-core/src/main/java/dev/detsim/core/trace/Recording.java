@@ -19,10 +19,11 @@ import java.util.Optional;
  * @param writes  the last writes to the fields whose last ones were to be kept, field by field, the latest first
  * @param input   the generated arguments, if the test is a property
  * @param sites   the code that the run has searched by site
+ * @param evidence what it has recorded for the search for the cause of its failure
  */
 public record Recording(List<TraceEvent> events, long count, Folds folds, List<Printed> printed, List<String> waiting,
         boolean dated, List<Strike> strikes, List<Disturbance> switches, List<FieldWrite> writes,
-        Optional<Input> input, SiteCoverage sites) {
+        Optional<Input> input, SiteCoverage sites, Evidence evidence) {
     /** Nothing. */
     public static final Recording NONE = new Recording(List.of(), 0, Folds.NONE);
 
@@ -63,15 +64,27 @@ public record Recording(List<TraceEvent> events, long count, Folds folds, List<P
         this(events, count, folds, printed, waiting, dated, strikes, switches, writes, input, SiteCoverage.NONE);
     }
 
+    /** Creates a recording without evidence. Result files of earlier versions are read with this constructor. */
+    public Recording(List<TraceEvent> events, long count, Folds folds, List<Printed> printed, List<String> waiting,
+            boolean dated, List<Strike> strikes, List<Disturbance> switches, List<FieldWrite> writes,
+            Optional<Input> input, SiteCoverage sites) {
+        this(events, count, folds, printed, waiting, dated, strikes, switches, writes, input, sites, Evidence.NONE);
+    }
+
+    /** Returns a copy with this evidence. */
+    public Recording with(Evidence found) {
+        return new Recording(events, count, folds, printed, waiting, dated, strikes, switches, writes, input, sites, found);
+    }
+
     /** Returns a copy with these sites. */
     public Recording covering(SiteCoverage searched) {
-        return new Recording(events, count, folds, printed, waiting, dated, strikes, switches, writes, input, searched);
+        return new Recording(events, count, folds, printed, waiting, dated, strikes, switches, writes, input, searched, evidence);
     }
 
     /** Returns a copy with this input. */
     public Recording withInput(Optional<Input> generated) {
         return new Recording(events, count, folds, printed, waiting, dated, strikes, switches, writes, generated,
-                sites);
+                sites, evidence);
     }
 
     /** A record of a run that has printed nothing, or shown it at once. */
@@ -81,44 +94,44 @@ public record Recording(List<TraceEvent> events, long count, Folds folds, List<P
 
     /** The same, with what the nodes have printed. */
     public Recording printed(List<Printed> pieces) {
-        return new Recording(events, count, folds, pieces, waiting, dated, strikes, switches, writes, input, sites);
+        return new Recording(events, count, folds, pieces, waiting, dated, strikes, switches, writes, input, sites, evidence);
     }
 
     /** The same, with who waits. */
     public Recording waiting(List<String> threads) {
-        return new Recording(events, count, folds, printed, threads, dated, strikes, switches, writes, input, sites);
+        return new Recording(events, count, folds, printed, threads, dated, strikes, switches, writes, input, sites, evidence);
     }
 
     /** The same, with faults that have struck. */
     public Recording struck(List<Strike> faults) {
-        return new Recording(events, count, folds, printed, waiting, dated, faults, switches, writes, input, sites);
+        return new Recording(events, count, folds, printed, waiting, dated, faults, switches, writes, input, sites, evidence);
     }
 
     /** The same, with the difference to a calm schedule. */
     public Recording switched(List<Disturbance> holdUps) {
-        return new Recording(events, count, folds, printed, waiting, dated, strikes, holdUps, writes, input, sites);
+        return new Recording(events, count, folds, printed, waiting, dated, strikes, holdUps, writes, input, sites, evidence);
     }
 
     /** The same of a program that has seen the date, or has not. */
     public Recording dated(boolean seen) {
-        return new Recording(events, count, folds, printed, waiting, seen, strikes, switches, writes, input, sites);
+        return new Recording(events, count, folds, printed, waiting, seen, strikes, switches, writes, input, sites, evidence);
     }
 
     /** The same, with the last writes to some fields. */
     public Recording written(List<FieldWrite> last) {
-        return new Recording(events, count, folds, printed, waiting, dated, strikes, switches, last, input, sites);
+        return new Recording(events, count, folds, printed, waiting, dated, strikes, switches, last, input, sites, evidence);
     }
 
     /** Returns a copy whose outline keeps at most {@code most} events. */
     public Recording thinned(int most) {
         var thin = new Folds(folds.count(), folds.marks(), folds.close(), folds.outline().thinned(most));
-        return new Recording(events, count, thin, printed, waiting, dated, strikes, switches, writes, input, sites);
+        return new Recording(events, count, thin, printed, waiting, dated, strikes, switches, writes, input, sites, evidence);
     }
 
     /** The same, up to where a test failed. */
     public Recording until(Moment failed) {
         return new Recording(failed.events(), failed.count(), folds, printed, failed.waiting(), dated, strikes,
-                switches, failed.writes(), input, sites);
+                switches, failed.writes(), input, sites, evidence);
     }
 
     /** Writes the events to a file, as a run of this test and seed that is recorded for it does, and how it failed. */

@@ -14,11 +14,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the accesses from which a failure report selects its interleaving: those around each injected delay or preemption, and the last
- * ones. Memory use is bounded, however long the run is. To be used in real mode.
+ * Keeps the accesses from which a failure report selects its causal chain: those around each disturbance, the last
+ * ones, and the last writes to the variables that these use. Memory use is bounded, however long the run is. To be used in real mode.
  */
 public final class AccessLog {
+    /** Takes the place of a thread number for a fault. */
+    public static final long NO_THREAD = -1;
     private static final int PER_THREAD = 64;
+    private static final int WRITES_PER_SITE = 8;
     private static final int OF_ALL_THREADS = 512;
     private static final int MOST_THREADS = 64;
     private static final int MOST_WINDOWS = 8;
@@ -26,6 +29,9 @@ public final class AccessLog {
     /** By thread number, the least recently active thread first. */
     private final Map<Long, Deque<RawAccess>> threads = new LinkedHashMap<>(16, 0.75f, true);
     private final Deque<Window> windows = new ArrayDeque<>();
+    /** The last writes of each instruction, by its site. */
+    private final Map<Site, Deque<RawAccess>> writes = new LinkedHashMap<>();
+    private List<RawAccess> beforeFailure = List.of();
     private long serial;
 
     /** The accesses of a delayed thread before and after its delay, and the first and last accesses of other threads during it. */
@@ -37,7 +43,7 @@ public final class AccessLog {
 
         Window(long thread) {
             this.thread = thread;
-            kept = new ArrayList<>(of(thread));
+            kept = new ArrayList<>(thread == NO_THREAD ? recent : of(thread));
         }
 
         void add(long by, RawAccess access) {
@@ -65,15 +71,33 @@ public final class AccessLog {
         long number = returns && last.serial() == serial - 1 ? serial - 1 : serial++;
         RawAccess access = new RawAccess(position, number, at, site, operands, origin(own, site, operands));
         append(own, access, PER_THREAD);
+        if (site.isWrite && operands.result() != DetsimAccessTrace.PENDING) {
+            append(writes.computeIfAbsent(site, _ -> new ArrayDeque<>()), access, WRITES_PER_SITE);
+        }
         if (site.kind != Kind.FINAL_FIELD) {
             append(recent, access, OF_ALL_THREADS);
             windows.forEach(window -> window.add(thread, access));
         }
     }
 
-    /** Starts a window for the thread with this number, which is delayed or preempted now. */
-    public void delayed(long thread) {
+    /** Starts a window for a fault, or for the thread with this number, which is delayed or preempted now. */
+    public void disturbed(long thread) {
         append(windows, new Window(thread), MOST_WINDOWS);
+    }
+
+    /** Keeps the accesses that have led to a failure. */
+    public void failing() {
+        beforeFailure = latest();
+    }
+
+    /** Returns the latest accesses, of all threads and of each, with the earlier writes to their objects. */
+    private List<RawAccess> latest() {
+        List<RawAccess> latest = new ArrayList<>(recent);
+        threads.values().forEach(latest::addAll);
+        List<RawAccess> earlier = writes.values().stream().flatMap(Deque::stream)
+                .filter(write -> latest.stream().anyMatch(write::hasSameVariable)).toList();
+        latest.addAll(earlier);
+        return latest;
     }
 
     private Deque<RawAccess> of(long thread) {
@@ -105,9 +129,9 @@ public final class AccessLog {
     /** Returns the accesses that were kept, in their order. */
     public List<Numbered> events(ValueText texts, FieldHandles handles) {
         Map<Long, RawAccess> all = new TreeMap<>();
-        List<RawAccess> kept = new ArrayList<>(recent);
+        List<RawAccess> kept = latest();
         windows.forEach(window -> kept.addAll(window.kept));
-        threads.values().forEach(kept::addAll);
+        kept.addAll(beforeFailure);
         kept.stream().filter(access -> access.site().kind != Kind.FINAL_FIELD)
                 .forEach(access -> all.merge(access.serial(), access,
                         (one, other) -> one.operands().result() == DetsimAccessTrace.PENDING ? other : one));

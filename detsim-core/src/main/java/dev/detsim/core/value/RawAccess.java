@@ -7,6 +7,7 @@ import java.lang.DetsimAccessTrace.Site;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +44,20 @@ public record RawAccess(long position, long serial, Write.At at, Site site, Oper
         };
         var source = Optional.ofNullable(origin).map(from -> from.variable(texts, handles));
         return new TraceEvent(at.step(), at.nanos(), at.node(), at.thread(), Kind.ACCESS,
-                new Payload.Access(site.isWrite, variable, source, action, site.frame), TraceEvent.Reach.NONE);
+                new Payload.Access(site.isWrite, variable, source, action, site.frame, site.kind == DetsimAccessTrace.Kind.CALL ? targetName(texts) : variable, objects(texts)), TraceEvent.Reach.NONE);
+    }
+
+    /** Returns the names of the program's objects that it stored or returned. */
+    private List<String> objects(ValueText texts) {
+        return Stream.concat(Stream.of(Optional.ofNullable(operands.result)), operands.arguments.stream().map(Optional::ofNullable))
+                .flatMap(Optional::stream).filter(value -> value.getClass().getClassLoader() != null && !(value instanceof Enum))
+                .map(texts::name).toList();
+    }
+
+    /** Returns whether another access is to the same field, or to the same object of the JDK. */
+    @SuppressWarnings("ReferenceEquality") // The program's equals methods must not run.
+    boolean hasSameVariable(RawAccess other) {
+        return operands.target == other.operands.target && (!isField() || site.member.equals(other.site.member));
     }
 
     /** Returns a name that is the same for all accesses to the same state. */

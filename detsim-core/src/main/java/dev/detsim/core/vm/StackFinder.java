@@ -2,6 +2,9 @@ package dev.detsim.core.vm;
 
 import dev.detsim.core.trace.Fold;
 import dev.detsim.core.trace.Kind;
+import dev.detsim.core.trace.Location;
+import dev.detsim.core.trace.ProgramFrames;
+import dev.detsim.core.trace.ThreadStack;
 import java.lang.StackWalker.StackFrame;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -79,12 +82,51 @@ public final class StackFinder {
             if (code == Code.PROGRAM || code != Code.OURS && !isInLibrary) {
                 innermost.add(frame);
             }
-            if (code == Code.PROGRAM) {
+            boolean isWrapper = code.compareTo(Code.JDK) > 0 && !isInLibrary && isWrapper(frame.toStackTraceElement(), code);
+            if (code == Code.PROGRAM && !isWrapper) {
                 break;
             }
-            isInLibrary |= code == Code.LIBRARY;
+            isInLibrary |= code == Code.LIBRARY && !isWrapper;
         }
         return innermost.stream().map(StackFrame::toStackTraceElement).toList();
+    }
+
+    private static boolean isWrapper(StackTraceElement frame, Code code) {
+        return Whereabouts.isLockWrapper(frame) || (code == Code.LIBRARY && Whereabouts.isConstructor(frame));
+    }
+
+    /** Returns the frames of a thread outside the JDK, for the decisive moments of a failure. */
+    public ThreadStack stackOf(SimThread t, long step) {
+        DetsimMode.enterReal();
+        try {
+            List<StackTraceElement> stack = Stream.of(frames(t, threads.running())).filter(StackFinder::isUsers).toList();
+            List<StackTraceElement> outside = stack.stream()
+                    .filter(frame -> !Whereabouts.isOfJdk(frame) && ProgramFrames.isOfProgram(frame)
+                            && !frame.getClassName().startsWith("dev.detsim.postgres."))
+                    .dropWhile(Whereabouts::isLockWrapper).limit(FRAMES).toList();
+            return new ThreadStack(t.process.host().name(), t.name(), step,
+                    new Whereabouts(stack, Optional.empty()).location().jdkCall(), outside);
+        } finally {
+            DetsimMode.exitReal();
+        }
+    }
+
+    /** Returns where the running thread creates an exception. To be called in real mode, from the exception's constructor. */
+    public Location creationOfException(SimThread t) {
+        List<StackTraceElement> stack = Stream.of(frames(t, t)).filter(StackFinder::isUsers)
+                .dropWhile(Whereabouts::isConstructor).toList();
+        int line = own.in(stack, t.visible().getContextClassLoader());
+        return new Whereabouts(stack, line < 0 ? Optional.empty() : Optional.of(stack.get(line))).location();
+    }
+
+    /** Returns whether a frame of a thread is in the project's own code. */
+    public boolean isOwn(StackTraceElement frame, SimThread t) {
+        DetsimMode.enterReal();
+        try {
+            return own.has(frame.getClassName(), t.visible().getContextClassLoader());
+        } finally {
+            DetsimMode.exitReal();
+        }
     }
 
     private Code codeOf(StackFrame frame, @Nullable ClassLoader loader) {

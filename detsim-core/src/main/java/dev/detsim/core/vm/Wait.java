@@ -13,9 +13,17 @@ import org.jspecify.annotations.Nullable;
  * @param isIdle whether nothing is wrong with that: a server waits like that for its next client, and a pool for work
  */
 public record Wait(SimThread thread, Optional<SimThread> whom, String what, String place, boolean isIdle) {
+    /** What a polling thread waits for. */
+    static final String POLLED = "a condition that it polls";
+
     /** A wait for another thread. */
     static Wait of(SimThread thread, @Nullable SimThread whom, String what, String place) {
         return new Wait(thread, Optional.ofNullable(whom), what, place, false);
+    }
+
+    /** Returns whether the thread sleeps in a loop that has done nothing else for a long time. */
+    public boolean isPolling() {
+        return what.equals(POLLED);
     }
 
     /** What it waits for and where, in one line. */

@@ -22,6 +22,11 @@ public final class WaitFinder {
     private static final Unsafe U = Unsafe.getUnsafe();
     private static final Pattern IDLE = Pattern.compile(
             "Thread\\.sleep\\w*|TimeUnit\\.sleep|\\w*(Queue|Deque)\\.(take|poll)\\w*|\\w*Selector\\w*\\.select\\w*");
+    private static final Pattern SLEEP = Pattern.compile("Thread\\.sleep\\w*|TimeUnit\\.sleep|LockSupport\\.parkNanos");
+    /** A thread that has slept this many times without progress is polling. */
+    private static final int POLLS = 20;
+    /** A thread that waits within this many frames of its {@code run} method is not running a task. */
+    private static final int RUN_LOOP_FRAMES = 3;
     private static final long RUNNER = U.objectFieldOffset(FutureTask.class, "runner");
     private static final long SYNC_OF_LATCH = U.objectFieldOffset(CountDownLatch.class, "sync");
     private static final Class<?> READ_WRITE = type("java.util.concurrent.locks.ReentrantReadWriteLock$Sync");
@@ -59,9 +64,24 @@ public final class WaitFinder {
         return switch (blocker) {
             case ThreadQueue queue -> ofDevice(t, queue.reason(), place);
             case FutureTask<?> task -> ofTask(t, task, place);
-            case null, default -> ThreadSummary.awaitsTask(stack) ? new Wait(t, Optional.empty(), "", place, true)
-                    : ofThread(t, blocker, place, called);
+            case null, default -> {
+                if (ThreadSummary.awaitsTask(stack)) {
+                    yield new Wait(t, Optional.empty(), "", place, true);
+                }
+                if (SLEEP.matcher(called).matches() && t.state.waitsSinceProgress() >= POLLS) {
+                    yield Wait.of(t, null, Wait.POLLED, place);
+                }
+                Wait wait = ofThread(t, blocker, place, called);
+                yield wait.whom().isEmpty() && isIdleInLibrary(t, seen, stack) ? new Wait(t, Optional.empty(), "", place, true) : wait;
+            }
         };
+    }
+
+    /** Returns whether a thread of a library's own pool or timer waits for work. Such waits have a timeout. */
+    private boolean isIdleInLibrary(SimThread t, Snapshot seen, List<StackTraceElement> stack) {
+        return seen.state() == Thread.State.TIMED_WAITING && !isInOwnCode(t)
+                && stack.stream().filter(frame -> !Whereabouts.isOfJdk(frame)).limit(RUN_LOOP_FRAMES)
+                        .anyMatch(frame -> frame.getMethodName().equals("run"));
     }
 
     /** Returns whether the stack of a thread has a method of the project's own classes. */

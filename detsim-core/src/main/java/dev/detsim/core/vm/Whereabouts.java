@@ -4,6 +4,7 @@ import dev.detsim.core.trace.Location;
 import dev.detsim.core.trace.Payload;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -14,6 +15,9 @@ import java.util.stream.Stream;
  * @param own   the innermost one of the user's own code, if there is one
  */
 public record Whereabouts(List<StackTraceElement> stack, Optional<StackTraceElement> own) {
+    private static final Pattern LOCK_WRAPPER = Pattern.compile(
+            "[\\w$]*(Lock|Mutex|Monitor)[\\w$]*\\.(lock\\w*|unlock|tryLock|close|acquire|release|enter|leave|await\\w*|signal\\w*)");
+
     /** Returns the event of the thread being scheduled at this position. */
     public Payload payload() {
         return stack.isEmpty() ? new Payload.ThreadStarted() : new Payload.ThreadResumed(location());
@@ -31,7 +35,7 @@ public record Whereabouts(List<StackTraceElement> stack, Optional<StackTraceElem
 
     /** Returns the position with a caller, even if all frames outside the JDK are the user's own code. */
     public Location locationWithCaller() {
-        return location(user().or(() -> outside().skip(1).findFirst()));
+        return location(user().or(() -> outside().dropWhile(frame -> !frame().equals(Optional.of(frame))).skip(1).findFirst()));
     }
 
     private Location location(Optional<StackTraceElement> caller) {
@@ -42,12 +46,27 @@ public record Whereabouts(List<StackTraceElement> stack, Optional<StackTraceElem
         Optional<StackTraceElement> called = outside == stack.size()
                 ? stack.stream().filter(f -> !isWaiting(f)).findFirst().or(() -> stack.stream().findFirst())
                 : outside == 0 ? Optional.empty() : Optional.of(stack.get(outside - 1));
-        return new Location(called.map(Whereabouts::method), outside().findFirst(), caller);
+        return new Location(called.map(Whereabouts::method), frame(), caller);
     }
 
     /** The user's own code, if a library is between it and the JDK. */
     private Optional<StackTraceElement> user() {
-        return own.filter(_ -> !outside().findFirst().equals(own));
+        return own.filter(_ -> !frame().equals(own) && outside().takeWhile(frame -> !frame().equals(Optional.of(frame)))
+                .noneMatch(own.get()::equals));
+    }
+
+    /** Returns the innermost frame that says what the thread does: not that of a lock wrapper, or of a library's constructor. */
+    private Optional<StackTraceElement> frame() {
+        return outside().filter(frame -> !isLockWrapper(frame) && (!isConstructor(frame) || own.equals(Optional.of(frame))))
+                .findFirst().or(() -> outside().findFirst());
+    }
+
+    static boolean isLockWrapper(StackTraceElement frame) {
+        return LOCK_WRAPPER.matcher(method(frame)).matches() || frame.getMethodName().startsWith("access$");
+    }
+
+    static boolean isConstructor(StackTraceElement frame) {
+        return frame.getMethodName().equals("<init>");
     }
 
     private Stream<StackTraceElement> outside() {

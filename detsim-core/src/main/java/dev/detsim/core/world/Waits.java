@@ -9,6 +9,7 @@ import dev.detsim.core.vm.Threads;
 import dev.detsim.core.world.diagnostics.EventLog;
 import java.lang.StackWalker.StackFrame;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 
 /** What a world decides about the waits of its threads. */
@@ -24,9 +25,11 @@ final class Waits extends DetsimWaits {
     private final Turns turns;
     private final EventLog events;
     private final WakeUps wakeUps;
+    private final BooleanSupplier isPastCut;
 
-    Waits(Threads threads, Turns turns, EventLog events, WakeUps wakeUps) {
-        super(wakeUps.any());
+    Waits(Threads threads, Turns turns, EventLog events, WakeUps wakeUps, BooleanSupplier isPastCut) {
+ super(wakeUps.any());
+ this.isPastCut = isPastCut;
         this.threads = threads;
         this.turns = turns;
         this.events = events;
@@ -43,7 +46,7 @@ final class Waits extends DetsimWaits {
     @Override
     public boolean endsForNoReason() {
         SimThread t = threads.running();
-        if (t == null || t.dead || !t.makesRoom() || !wakeUps.isDue()) {
+        if (t == null || t.dead || !t.makesRoom() || isPastCut.getAsBoolean() || !wakeUps.isDue()) {
             return false;
         }
         Optional<StackFrame> waiting = waiting();

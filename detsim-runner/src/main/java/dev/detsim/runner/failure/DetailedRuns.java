@@ -8,11 +8,13 @@ import dev.detsim.core.trace.RecordingPlan;
 import dev.detsim.core.trace.Watch;
 import dev.detsim.runner.jvm.RemoteThrowable;
 import dev.detsim.runner.report.Analysis.DetailedRun;
+import dev.detsim.runner.report.Analysis.Twins;
 import dev.detsim.runner.report.Failure;
 import dev.detsim.runner.report.Failure.Again;
 import dev.detsim.runner.report.FailureFiles;
+import dev.detsim.runner.report.NamedValue;
+import dev.detsim.runner.shrink.RacingPair;
 import dev.detsim.runner.shrink.Reduction;
-import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.trial.Trial;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -24,13 +26,15 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * Runs a failure once more to record its reads and writes, and to write its trace viewer page. This comes after replaying and shrinking,
- * because it instruments all of the project's classes.
+ * Runs a failure and its passing twin once more, to record their histories and to write the trace viewer page. This comes after replaying and
+ * shrinking, because it instruments all of the project's classes.
  */
 final class DetailedRuns {
     /** In a longer run, only the last steps get source locations, which take some microseconds each. */
     private static final long LOCATED_STEPS = 20_000;
-    private static final int FAILING_FRAMES = 3;
+    /** The number of innermost frames of a failing or racing thread whose classes are traced. */
+    private static final int SUSPECT_FRAMES = 4;
+
     private final Trial trial;
     private final Reductions.Runner runner;
     private final Watch watch;
@@ -48,32 +52,47 @@ final class DetailedRuns {
     Map<String, DetailedRun> of(RunResult first, Set<String> tests, Map<String, Reduction> reductions) {
         var runs = new HashMap<String, DetailedRun>();
         var options = trial.plan().options(first.seed()).shown(Printing.NOTHING);
-        reductions.forEach((test, minimal) -> run(test, options.planned(PlanText.parse(minimal.plan())), minimal.run())
-                .filter(detailed -> symptom(detailed.run().of(test)).equals(symptom(minimal.run())))
-                .ifPresent(detailed -> runs.put(test, detailed)));
+        reductions.forEach((test, minimal) -> ofMinimal(test, options, minimal).ifPresent(run -> runs.put(test, run)));
         var others = (first.tests().isEmpty() ? Set.of(Again.WHOLE) : tests).stream()
                 .filter(test -> !reductions.containsKey(test)).toList();
         if (!others.isEmpty()) {
-            run(Again.WHOLE, options, first).filter(detailed -> first.isSameAs(detailed.run()))
-                    .ifPresent(detailed -> others.forEach(test -> runs.put(test, detailed)));
+            var page = page(Again.WHOLE, first);
+            run(Again.WHOLE, options.recorded(recording(first, Optional.empty(), page))).filter(first::isSameAs)
+                    .ifPresent(run -> others.forEach(test -> runs.put(test, new DetailedRun(run, page, Optional.empty()))));
         }
         return runs;
     }
 
-    private Optional<DetailedRun> run(String test, RunOptions options, RunResult expected) {
+    private Optional<DetailedRun> ofMinimal(String test, RunOptions options, Reduction minimal) {
+        var pair = minimal.cause().pair();
+        var plan = pair.map(RacingPair::failing).orElseGet(() -> PlanText.parse(minimal.plan()));
+        var page = page(test, minimal.run());
+        return run(test, options.planned(plan).recorded(recording(minimal.run(), pair, page)))
+                .filter(run -> symptom(run.of(test)).equals(symptom(minimal.run())))
+                .map(run -> new DetailedRun(run, page, minimal.cause().passing().flatMap(
+                        twin -> run(test, options.planned(twin).recorded(recording(minimal.run(), pair, Optional.empty())))
+                                .filter(other -> other.of(test).passed())
+                                .map(other -> new Twins(PlanText.of(plan, run), PlanText.of(twin, other), other)))));
+    }
+
+    private Optional<Path> page(String test, RunResult run) {
+        return FailureFiles.of(trial.around().replays(), trial.subject(), run.seed(), test).map(FailureFiles::page);
+    }
+
+    private RecordingPlan recording(RunResult expected, Optional<RacingPair> pair, Optional<Path> page) {
+        return new RecordingPlan(expected.steps() - LOCATED_STEPS, page.map(Path::toString),
+                watch.tracing(suspects(expected, pair))
+                        .following(expected.failure().map(RemoteThrowable::messageOf).flatMap(NamedValue::in)));
+    }
+
+    private Optional<RunResult> run(String test, RunOptions options) {
         // The first run is always made: with a slow framework, shrinking alone uses up the time.
         if (hasRun && isOutOfTime.getAsBoolean()) {
             return Optional.empty();
         }
         hasRun = true;
-        Subject subject = test.equals(Again.WHOLE) ? trial.subject() : trial.subject().endingWith(test);
-        var page = FailureFiles.of(trial.around().replays(), trial.subject(), options.seed(), test)
-                .map(FailureFiles::page);
-        var recording = new RecordingPlan(expected.steps() - LOCATED_STEPS, page.map(Path::toString),
-                watch.tracing(suspects(expected))
-                        .following(expected.failure().map(RemoteThrowable::messageOf).flatMap(NamedValue::in)));
         try {
-            return Optional.of(new DetailedRun(runner.run(subject, options.recorded(recording)), page));
+            return Optional.of(runner.run(test.equals(Again.WHOLE) ? trial.subject() : trial.subject().endingWith(test), options));
         } catch (RuntimeException e) {
             trial.around().console().err().println("detsim: warning: the report of seed " + options.seed()
                     + " has no reads and writes, because recording them failed: " + e);
@@ -81,12 +100,14 @@ final class DetailedRuns {
         }
     }
 
-    /** Returns the classes in which the run was delayed or failed. If they belong to a library, the race may be there. */
-    private static List<String> suspects(RunResult run) {
+    /** Returns the classes in which the run was delayed, raced or failed. If they belong to a library, the bug may be there. */
+    private static List<String> suspects(RunResult run, Optional<RacingPair> pair) {
         var delayed = run.events().stream().flatMap(event -> event.interruption().stream())
                 .flatMap(location -> location.frame().stream());
-        var failed = run.failure().stream().flatMap(thrown -> Failure.places(thrown).stream().limit(FAILING_FRAMES));
-        return Stream.concat(delayed, failed).map(StackTraceElement::getClassName).distinct().toList();
+        var stacks = Stream.concat(run.failure().map(Failure::places).stream(),
+                pair.stream().flatMap(both -> Stream.of(both.first().frames(), both.second().frames())));
+        return Stream.concat(delayed, stacks.flatMap(frames -> frames.stream().limit(SUSPECT_FRAMES)))
+                .map(StackTraceElement::getClassName).distinct().toList();
     }
 
     private static Optional<String> symptom(RunResult run) {

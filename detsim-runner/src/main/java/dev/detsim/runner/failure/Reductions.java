@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
+import java.util.function.DoubleSupplier;
 
 /**
  * Looks for what the failures of a seed take. Each test of a subject that has several is looked at by runs that end with it: what comes
@@ -25,7 +25,7 @@ final class Reductions {
     private final Trial trial;
     private final RunOptions options;
     private final Runner runner;
-    private final BooleanSupplier isOver;
+    private final DoubleSupplier usedTime;
 
     /** Runs a subject in the JVM of the second run. */
     @FunctionalInterface
@@ -33,11 +33,11 @@ final class Reductions {
         RunResult run(Subject subject, RunOptions options);
     }
 
-    Reductions(Trial trial, RunOptions options, Runner runner, BooleanSupplier isOver) {
+    Reductions(Trial trial, RunOptions options, Runner runner, DoubleSupplier usedTime) {
         this.trial = trial;
         this.options = options;
         this.runner = runner;
-        this.isOver = isOver;
+        this.usedTime = usedTime;
     }
 
     /** By the names of the tests, as far as there is something that could be left out. */
@@ -56,13 +56,13 @@ final class Reductions {
 
     /** What it takes to fail as this run did, whose plan is known. */
     Optional<Reduction> of(Subject subject, RunResult failed, String plan) {
-        if (!Reducer.canReduce(plan)) {
+        if (!Reducer.canReduce(failed, plan)) {
             return Optional.empty();
         }
         trial.around().console().err().println(REDUCES.formatted(subject.spoken(), failed.seed()));
         var reducer = new Reducer((less, recording) -> runner.run(subject,
-                recording.map(options::recorded).orElse(options).planned(less)), Failure::symptom, isOver);
-        return new EpisodeSkipper(options, shorter -> runner.run(subject, shorter), isOver).skipEarlier(failed, plan)
+                recording.map(options::recorded).orElse(options).planned(less)), Failure::isSame, usedTime);
+        return new EpisodeSkipper(options, shorter -> runner.run(subject, shorter), () -> usedTime.getAsDouble() >= 1).skipEarlier(failed, plan)
                 .flatMap(shorter -> reducer.of(shorter.run(), shorter.plan())).map(found -> found.shrunkFrom(plan))
                 .or(() -> reducer.of(failed, plan));
     }

@@ -65,7 +65,7 @@ record Shrinker(Trial trial, Budget budget, RunFiles files) {
             time.countRun();
             return Replayer.run(options.recording().isPresent() ? jvm : warm, subject,
                     watching(options, reproduction.watch()));
-        }, time::isOver);
+        }, time::usedShare);
         return !found.run().tests().isEmpty() ? reductions.of(found.tests())
                 : reductions.of(trial.subject(), found.run(), reproduction.plan())
                         .map(reduction -> Map.of(Again.WHOLE, reduction)).orElse(Map.of());

@@ -39,10 +39,11 @@ final class ShrinkingTime {
         }
     }
 
-    /** A user who sets {@code detsim.explain} gets all of that time. */
-    boolean isOver() {
-        return budget.isSpent() || !trial.settings().execution().isExplainSet()
-                && spent().compareTo(runs < RUNS ? MOST : LEAST) > 0;
+    /** Returns the share of the time that is used, from 0 to 1. A user who sets {@code detsim.explain} gets all of that time. */
+    double usedShare() {
+        double spent = spent().toNanos();
+        double own = Math.max(spent / MOST.toNanos(), Math.min(spent / LEAST.toNanos(), (double) runs / RUNS));
+        return Math.max(budget.usedShare(), trial.settings().execution().isExplainSet() ? 0 : own);
     }
 
     private Duration spent() {

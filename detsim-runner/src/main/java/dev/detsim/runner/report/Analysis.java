@@ -36,13 +36,21 @@ public record Analysis(Shrinking shrinking, Map<String, DetailedRun> runs) {
      *
      * @param page the trace viewer with all of its events
      */
-    public record DetailedRun(RunResult run, Optional<Path> page) {
+    public record DetailedRun(RunResult run, Optional<Path> page, Optional<Twins> twins) {
+    }
+
+    /**
+     * A failing run and the nearest passing run.
+     *
+     * @param passing the passing run, with its reads and writes
+     */
+    public record Twins(String failingPlan, String passingPlan, RunResult passing) {
     }
 
     /** Returns the analysis for one test of the subject. */
     Analysis of(String test) {
         return new Analysis(shrinking, Optional.ofNullable(runs.get(test))
-                .map(own -> Map.of(Failure.Again.WHOLE, new DetailedRun(own.run.of(test), own.page))).orElse(Map.of()));
+                .map(own -> Map.of(Failure.Again.WHOLE, new DetailedRun(own.run.of(test), own.page, own.twins))).orElse(Map.of()));
     }
 
     /** Returns the detailed run of the failure that is reported. */

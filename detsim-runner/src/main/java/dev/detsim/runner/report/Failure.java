@@ -1,13 +1,11 @@
 package dev.detsim.runner.report;
 
 import dev.detsim.RunResult;
+import dev.detsim.core.plan.StatedFailure;
 import dev.detsim.core.trace.CounterNames;
-import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Recording;
-import dev.detsim.core.trace.TraceEvent;
 import dev.detsim.runner.compare.Divergence;
 import dev.detsim.runner.shrink.Reduction;
-import dev.detsim.runner.sweep.FailureKind;
 import dev.detsim.runner.sweep.LostSeed;
 import dev.detsim.runner.sweep.Subject;
 import java.time.Instant;
@@ -15,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -121,23 +118,6 @@ public record Failure(Subject test, RunResult first, Again again, List<RunResult
         return toldRun().recording();
     }
 
-    /** Returns the recorded events of that run, but of its reads and writes only those that explain the failure. */
-    List<TraceEvent> events() {
-        var all = told().events();
-        var accesses = Interleaving.select(all, toldRun().failure().map(Failure::places).orElse(List.of()),
-                !told().waiting().isEmpty());
-        return IntStream.range(0, all.size()).filter(i -> all.get(i).kind() != Kind.ACCESS || accesses.contains(i))
-                .mapToObj(all::get).toList();
-    }
-
-    /** Returns the most important of these events. An uncaught exception is not repeated as output and as the end of its process. */
-    List<TraceEvent> keyEvents(int most) {
-        var run = toldRun();
-        return KeyEvents.select(events().stream().filter(event -> !FailureKind.UNCAUGHT.ended(run)
-                || event.step() < run.steps() || event.kind() != Kind.PROCESS && event.kind() != Kind.OUTPUT).toList(),
-                most);
-    }
-
     boolean isLost() {
         return LostSeed.is(first);
     }
@@ -169,6 +149,11 @@ public record Failure(Subject test, RunResult first, Again again, List<RunResult
         var first = lines(thrown.toString()).findFirst().orElse("");
         return Frames.origin(thrown).map(frame -> first.replaceFirst(":.*", "") + " at " + frame)
                 .orElseGet(() -> first.replaceAll("\\d+", "#"));
+    }
+
+    /** Returns whether another exception is the same failure: it has the same symptom, and the same message apart from values. */
+    public static boolean isSame(Throwable original, Throwable other) {
+        return symptom(original).equals(symptom(other)) && StatedFailure.of(original).matches(other);
     }
 
     /** Where the user's code failed, the innermost frame first. */

@@ -30,6 +30,11 @@ public record FailureFiles(Path report, Path page, Path output) {
                 Path.of(base + part + ".html"), Path.of(base + ".log")));
     }
 
+    /** Returns the file for the plan of one of the twin runs. */
+    Path plan(String twin) {
+        return Path.of(report.toString().replaceFirst("\\.txt$", "") + "-" + twin + ".plan");
+    }
+
     /** Saves what the nodes printed, and returns whether that succeeded. */
     public boolean saveOutput(List<Printed> printed) {
         try (var out = new BufferedOutputStream(Files.newOutputStream(output))) {

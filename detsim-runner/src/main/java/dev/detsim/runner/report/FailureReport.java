@@ -79,7 +79,13 @@ public final class FailureReport {
             if (!failure.first().recording().printed().isEmpty() && Files.exists(files.output())) {
                 lines.add("Node output: " + files.output());
             }
-            ViewerPage.write(failure, files.page(), options).ifPresent(page -> lines.add("Trace viewer: " + page));
+            var twins = text.story().twins();
+            if (twins.isPresent()) {
+                Files.writeString(files.plan("failing"), twins.get().failingPlan());
+                Files.writeString(files.plan("passing"), twins.get().passingPlan());
+                lines.add("Twin plans: " + files.plan("failing") + " and " + files.plan("passing").getFileName());
+            }
+            ViewerPage.write(failure, text.story(), files.page(), options).ifPresent(page -> lines.add("Trace viewer: " + page));
             Files.writeString(files.report(), Plain.text(text.full(lines)) + "\n");
             lines.add("Full report: " + files.report());
             return Optional.of(text.console(lines));

@@ -39,7 +39,7 @@ final class MinimalTrigger {
     }
 
     private static String summary(Reduction minimal) {
-        var needed = counts(minimal.faults().size(), minimal.needed() - minimal.faults().size(), preemptions(minimal),
+        var injected = counts(minimal.faults().size(), minimal.needed() - minimal.faults().size(), preemptions(minimal),
                 minimal.operations().size());
         var original = Stream
                 .of(minimal.all() == 0 ? ""
@@ -49,7 +49,9 @@ final class MinimalTrigger {
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining(", "));
         boolean isShrunk = minimal.needed() < minimal.all() || minimal.operations().size() < minimal.allOperations();
-        return (needed.isEmpty() ? "no injected fault or delay; the seed also fails without them"
+        var environment = minimal.cause().environment().isEmpty() ? "" : "the locale or date";
+        var needed = Stream.of(injected, environment).filter(text -> !text.isEmpty()).collect(Collectors.joining(", "));
+        return (needed.isEmpty() ? minimal.cause().pair().isPresent() ? "no injected fault or delay, but the seed's preemptions" : "no injected fault or delay; the seed also fails without them"
                 : needed + (isShrunk && minimal.all() + minimal.allOperations() > 1 ? " (shrunk from " + original + ")"
                         : ""))
                 + (minimal.isDone() ? ""
@@ -76,16 +78,15 @@ final class MinimalTrigger {
         var operations = minimal.operations().isEmpty() ? Stream.<String>empty()
                 : Stream.of((minimal.operations().size() == 1 ? "operation " : "operations ")
                         + Plain.line(String.join(", ", minimal.operations())));
-        List<String> all = Stream.of(minimal.faults().stream().map(MinimalTrigger::fault), delays, operations)
-                .flatMap(items -> items).toList();
+        List<String> all = Stream.of(minimal.faults().stream().map(MinimalTrigger::fault), delays, operations, minimal.cause().environment().stream())
+.flatMap(items -> items).toList();
         return Plain.first(all, most).stream().map(item -> "\n  " + item).collect(Collectors.joining());
     }
 
     /** One line of a plan can delay every visit to a site. */
     private static String delay(TraceEvent event) {
         return "thread " + Plain.name(event.place()) + " " + event.payload().text()
-                + (event.times() > 1 && event.payload() instanceof Payload.Delay
-                        ? " (%s times)".formatted(Figures.count(event.times())) : "");
+                + (event.times() > 1 && event.payload() instanceof Payload.Delay delay ? " (%s times, %s in total)".formatted(Figures.count(event.times()), Durations.text(event.times() * delay.nanos())) : "");
     }
 
     private static String fault(NeededFault fault) {

@@ -3,6 +3,7 @@ package dev.detsim.runner.report;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.LastValues;
 import dev.detsim.core.trace.TraceEvent;
+import dev.detsim.runner.cause.CausalChain.Row;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.sweep.LostSeed;
 import java.util.ArrayList;
@@ -20,17 +21,24 @@ final class ReportText {
     private static final int FIRST_SCREEN = 25;
     private static final int MOST_ITEMS = 4;
     private static final int MOST_FRAMES = 3;
+    private static final int RACING_FRAMES = 5;
     private final Failure failure;
+    private final Story story;
     private final FailureMessage message;
     private final String command;
     private final Settings options;
 
     ReportText(Failure failure, String command, Settings options) {
         this.failure = failure;
+ this.story = new Story(failure);
         this.message = new FailureMessage(failure.shown());
         this.command = command;
         this.options = options;
     }
+
+    Story story() {
+ return story;
+ }
 
     /** Returns what build tools repeat in their summaries. */
     String summary() {
@@ -43,7 +51,7 @@ final class ReportText {
         head.addAll(message.brief());
         head.addAll(cause(MOST_ITEMS, MOST_FRAMES));
         var tail = new ArrayList<String>();
-        if (failure.events().stream().noneMatch(event -> event.kind() == Kind.ACCESS || event.kind() == Kind.DISK)) {
+        if (story.events().stream().noneMatch(event -> event.kind() == Kind.ACCESS || event.kind() == Kind.DISK)) {
             LastValues.of(failure.told().writes(), 2).ifPresent(tail::add);
         }
         if (!message.listsThreads()) {
@@ -58,7 +66,7 @@ final class ReportText {
         tail.addAll(footer);
         // The first screen also holds the heading, the row of the failure, and the first blocked thread or a fault's second line.
         long room = Math.min(FIRST_SCREEN - 4, CONSOLE_LINES - lineCount(tail)) - lineCount(head);
-        keyEvents(Math.clamp(room, FEWEST_EVENTS, MOST_EVENTS)).ifPresent(head::add);
+        chain(Math.clamp(room, FEWEST_EVENTS, MOST_EVENTS)).ifPresent(head::add);
         return String.join("\n", head) + "\n" + String.join("\n", tail);
     }
 
@@ -67,7 +75,7 @@ final class ReportText {
         var text = new ArrayList<>(List.of(headline()));
         text.addAll(message.brief());
         text.addAll(cause(Integer.MAX_VALUE, Integer.MAX_VALUE));
-        keyEvents(MOST_EVENTS).ifPresent(text::add);
+        chain(Story.LINES_IN_FILES).ifPresent(text::add);
         LastValues.of(failure.told().writes(), Integer.MAX_VALUE).ifPresent(text::add);
         section("Blocked threads:", failure.told().waiting()).ifPresent(text::add);
         SpeedUpNotice.of(failure.first()).ifPresent(text::add);
@@ -78,9 +86,9 @@ final class ReportText {
         text.addAll(footer);
         text.add("Options: " + options.given().spoken());
         failure.shown().failure().ifPresent(thrown -> text.add("Exception:\n" + Frames.stackTrace(thrown)));
-        if (!failure.events().isEmpty()) {
+        if (!story.events().isEmpty()) {
             text.add("Recorded events%s (all faults and process changes, and some of the other events):\n%s"
-                    .formatted(whichRun(), Timeline.full(failure.events())));
+                    .formatted(whichRun(), Timeline.full(story.events())));
         }
         return String.join("\n", text);
     }
@@ -98,27 +106,28 @@ final class ReportText {
                 .map(generated -> "Input: " + Plain.line(generated.text()));
         return Stream.of(input, Optional.of("reproduce: " + command), ReplayStatus.divergence(failure, frames),
                 MissingServers.of(failure), OldTools.of(failure.shown().failure()),
-                Optional.of(MinimalTrigger.of(failure, items)), WriteNotice.missing(failure.told(), options.output()))
+                story.decisiveMoments(Math.max(frames, RACING_FRAMES)), Optional.of(MinimalTrigger.of(failure, items)), WriteNotice.missing(failure.told(), options.output()))
                 .flatMap(Optional::stream).toList();
     }
 
-    private Optional<String> keyEvents(int most) {
-        var events = new ArrayList<>(failure.keyEvents(most));
-        if (events.isEmpty()) {
+    private Optional<String> chain(int lines) {
+        var rows = new ArrayList<>(story.chain(lines));
+        if (rows.isEmpty()) {
             return Optional.empty();
         }
-        var label = events.stream().allMatch(ReportText::isOfThreads) ? "Interleaving" : "Timeline";
+        var label = rows.stream().map(Row::event).allMatch(ReportText::isOfThreads) ? "Interleaving" : "Timeline";
         var run = failure.toldRun();
         var headline = Failure.headline(run);
-        events.add(new TraceEvent(run.steps(), run.nanos(), "", "",
-                Kind.PROCESS,
-                "the test fails" + (headline.equals(message.headline()) ? "" : ", in this run with: " + headline)));
-        return Optional.of(label + whichRun() + " (key events, in virtual time):\n" + Timeline.brief(events));
+        rows.add(new Row(new TraceEvent(run.steps(), run.nanos(), "", "", Kind.PROCESS,
+                "the test fails" + (headline.equals(message.headline()) ? "" : ", in this run with: " + headline)),
+                false, Optional.empty()));
+        var gaps = rows.stream().anyMatch(Row::followsGap) ? "; " + Timeline.GAP + " marks omitted events" : "";
+        return Optional.of(label + whichRun() + " (causal chain, in virtual time" + gaps + "):\n" + Timeline.brief(rows));
     }
 
     static boolean isOfThreads(TraceEvent event) {
         return switch (event.kind()) {
-            case STEP, ACCESS, HOLD_UP, WAKE_UP, WRITE, OUTPUT -> true;
+            case STEP, ACCESS, LINK, HOLD_UP, WAKE_UP, WRITE, OUTPUT -> true;
             default -> false;
         };
     }

@@ -117,11 +117,12 @@ public record SeedReport(long seed, String headline, String command, Optional<St
     static SeedReport of(Failure failure, String command, Optional<String> script, String report) {
         var shown = failure.shown();
         var again = failure.again();
+ var story = new Story(failure);
         return new SeedReport(failure.first().seed(), Plain.text(Failure.headline(shown)), command, script,
                 again.run().map(_ -> failure.isDeterministic()), again.remark(), Cause.of(shown.failure()),
                 seconds(shown.nanos()), shown.steps(), Figures.hash(shown.hash()), failure.date().map(Object::toString),
                 again.reduction().map(Needs::of), failure.told().waiting(), failure.first().races(),
-                Event.of(failure.events()), Steps.of(failure), Optional.of(Plain.text(report)),
+                Event.of(story.events()), Steps.of(failure, story), Optional.of(Plain.text(report)),
                 StatedFailure.of(shown));
     }
 

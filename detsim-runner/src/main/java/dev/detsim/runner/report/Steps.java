@@ -4,6 +4,7 @@ import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Location;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.TraceEvent;
+import dev.detsim.runner.cause.CausalChain;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,9 +30,9 @@ final class Steps {
     }
 
     /** The steps of a failure, the last of which is that the test fails. */
-    static List<String> of(Failure failure) {
-        var steps = new Steps(failure.events().stream().allMatch(ReportText::isOfThreads) ? failure.events()
-                : failure.keyEvents(MOST_EVENTS));
+    static List<String> of(Failure failure, Story story) {
+        var steps = new Steps(story.events().stream().allMatch(ReportText::isOfThreads) ? story.events()
+                : story.chain(MOST_EVENTS).stream().map(CausalChain.Row::event).toList());
         steps.addAll();
         var place = failure.shown().failure().flatMap(Frames::origin).map(frame -> " at " + frame).orElse("");
         steps.steps.add(plain("The test fails%s: %s".formatted(place, literal(Failure.headline(failure.shown())))));
@@ -71,7 +72,7 @@ final class Steps {
 
     private static String other(TraceEvent event) {
         return switch (event.kind()) {
-            case HOLD_UP, ACCESS, PROCESS, TIMEOUT, WAKE_UP -> name(event) + " " + first(event.detail());
+            case HOLD_UP, ACCESS, LINK, PROCESS, TIMEOUT, WAKE_UP -> name(event) + " " + first(event.detail());
             case OUTPUT -> "%s prints: %s".formatted(name(event), first(event.detail()));
             case FAULT ->
                 (event.place().isEmpty() ? "" : name(event) + ": ") + first(event.detail().replace('\n', ' '));

@@ -1,16 +1,21 @@
 package dev.detsim.runner.report;
 
 import dev.detsim.core.trace.Kind;
+import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.TraceEvent;
+import dev.detsim.runner.cause.CausalChain.Row;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Formats events as a table with virtual time, thread and description. */
 final class Timeline {
+    /** Marks a row before which events are left out. */
+    static final String GAP = "⋮";
     /** The node that runs the test method. */
     private static final String TEST = "test";
     /** Nodes start in the JVM's working directory, so this prefix adds nothing to a path. */
@@ -34,22 +39,44 @@ final class Timeline {
                 .collect(Collectors.joining("\n"));
     }
 
-    /** Returns rows for a console. They omit the node if only the test's node takes part. */
-    static String brief(List<TraceEvent> events) {
+    /** Returns the rows of a causal chain for a console. They omit the node if only the test's node takes part. */
+    static String brief(List<Row> rows) {
+        var events = rows.stream().map(Row::event).toList();
         long end = events.stream().mapToLong(TraceEvent::nanos).max().orElse(0);
         boolean hasOneNode = events.stream().allMatch(event -> event.node().equals(TEST) || event.place().isEmpty());
         var time = column(events, event -> time(event.nanos(), end), "");
         var place = column(events,
                 event -> hasOneNode && !event.thread().isEmpty() ? Plain.name(event.thread()) : place(event), "-");
-        return events.stream().map(event -> row("  %s  %s  ".formatted(time.apply(event), place.apply(event)),
-                description(event, mostLines(event, MOST_LINES + 1, 1),
-                        line -> shortened(event,
-                                line.replace(WORKING_DIRECTORY + "/", "").replace(WORKING_DIRECTORY + " ", ". ")))))
-                .collect(Collectors.joining("\n"));
+        var margin = rows.stream().anyMatch(Row::followsGap) ? "  " : "";
+        return rows.stream().map(row -> row("  %s%s  %s  ".formatted(row.followsGap() ? GAP + " " : margin,
+                time.apply(row.event()), place.apply(row.event())), briefLines(row))).collect(Collectors.joining("\n"));
+    }
+
+    /** Returns the rows of a causal chain for the trace viewer, which turns their step numbers into links. */
+    static String linkable(List<Row> rows) {
+        var events = rows.stream().map(Row::event).toList();
+        var step = column(events, event -> "step " + Figures.count(event.step()), "");
+        var place = column(events, Timeline::place, "-");
+        return rows.stream().map(row -> row("%s %s  %s  ".formatted(row.followsGap() ? GAP : " ", step.apply(row.event()),
+                place.apply(row.event())), briefLines(row))).collect(Collectors.joining("\n"));
+    }
+
+    /** Returns the number of lines that a row takes on a console. */
+    static int height(Row row) {
+        return briefLines(row).size();
+    }
+
+    private static List<String> briefLines(Row row) {
+        var event = row.event();
+        var lines = new ArrayList<>(description(event, mostLines(event, MOST_LINES + 1, 1), line -> shortened(event,
+                line.replace(WORKING_DIRECTORY + "/", "").replace(WORKING_DIRECTORY + " ", ". "))));
+        row.instead().ifPresent(other -> lines.add("^ first difference; the passing run has: "
+                + description(other, 1, line -> shortened(other, line)).stream().findFirst().orElse("")));
+        return lines;
     }
 
     private static int mostLines(TraceEvent event, int ofFault, int ofOthers) {
-        return KeyEvents.isHighlighted(event) ? MOST_HIGHLIGHTED_LINES
+        return event.payload() instanceof Payload.Custom custom && custom.isHighlighted() ? MOST_HIGHLIGHTED_LINES
                 : event.kind() == Kind.FAULT ? ofFault : ofOthers;
     }
 

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Completes the trace viewer pages of a failure, so that they open at the minimal trigger. */
+/** Completes the trace viewer pages of a failure, so that they tell its story and open at the minimal trigger. */
 final class ViewerPage {
     private ViewerPage() {
     }
@@ -21,9 +21,9 @@ final class ViewerPage {
      * Returns what the report says about the page; empty if the run recorded no events. If no detailed run has written a page, the recorded
      * events are written to {@code fallback}.
      */
-    static Optional<String> write(Failure failure, Path fallback, Settings options) throws IOException {
+    static Optional<String> write(Failure failure, Story story, Path fallback, Settings options) throws IOException {
         var complete = failure.again().analysis().run().flatMap(Analysis.DetailedRun::page);
-        var events = failure.events();
+        var events = story.events();
         if (complete.isEmpty() && events.isEmpty()) {
             return Optional.empty();
         }
@@ -32,7 +32,9 @@ final class ViewerPage {
             new Recording(events, events.size(), Folds.NONE).writeTo(fallback.toString(), failure.test().qualified(),
                     run.seed(), run.failure().map(thrown -> new Ending.Failed(run.steps(), thrown.toString())));
         }
-        if (failure.reduction().isPresent()) {
+        TraceViewer.addStory(complete.orElse(fallback), story.decisiveMoments(Integer.MAX_VALUE).map(text -> text + "\n\n").orElse("")
+ + Timeline.linkable(story.chain(Story.LINES_IN_FILES)));
+ if (failure.reduction().isPresent()) {
             List<TraceEvent> trigger = events.stream().filter(TraceEvent::isDisturbance).toList();
             TraceViewer.markTrigger(complete.orElse(fallback), trigger);
             var requested = options.files().events().map(Path::toString)

@@ -6,66 +6,120 @@ import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.trace.Recording;
 import dev.detsim.core.trace.RecordingPlan;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
-import java.util.function.Function;
+import java.util.Set;
+import java.util.function.DoubleSupplier;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Runs candidates, and tells whether they fail like the original run. Once the time is over, it runs none and answers no.
- *
- * @param failedAfter the virtual time of the original run
+ * Runs candidates, and tells whether they fail like the original run. Time is measured as a share of the budget, from 0 to 1. A run that would
+ * probably end after the current deadline is not started, and counts as not failing.
  */
-record Attempts(Reducer.Runner runner, Predicate<RunResult> isAlike, Duration failedAfter, BooleanSupplier isOver) {
-    private static final int PATIENCE = 10;
+final class Attempts {
+    /** The number of alternatives that a search tries: schedules, code sites, visits or times. */
+    static final int TRIES = 16;
+    /** A candidate is cut off after this many times the virtual duration of the original run, because one that hangs would use up the budget. */
+    private static final int TIMEOUT_FACTOR = 10;
 
-    boolean fails(Trigger trigger) {
-        return fails(trigger.toPlan());
+    private final Reducer.Runner runner;
+    private final Predicate<RunResult> isAlike;
+    private final Duration timeout;
+    private final DoubleSupplier usedTime;
+    /** The hash codes of the plans that did not fail. A collision only loses a candidate. */
+    private final Set<Integer> rejected = new HashSet<>();
+    private double deadline = 1;
+    private double lastCost;
+    private long refusals;
+
+    Attempts(Reducer.Runner runner, Predicate<RunResult> isAlike, Duration failedAfter, DoubleSupplier usedTime) {
+        this.runner = runner;
+        this.isAlike = isAlike;
+        this.usedTime = usedTime;
+        timeout = failedAfter.plusSeconds(1).multipliedBy(TIMEOUT_FACTOR);
     }
 
-    /** A candidate that hangs would use up the CPU time, so it is cut off long before the test's own time limit. */
+    /** Runs a search that may use this share of the time that is left. */
+    <T> T within(double share, Supplier<T> search) {
+        double outer = deadline;
+        double used = usedTime.getAsDouble();
+        deadline = Math.min(outer, used + (outer - used) * share);
+        try {
+            return search.get();
+        } finally {
+            deadline = outer;
+        }
+    }
+
+    /** Returns whether there is no time for another run. Each such answer counts as a refusal. */
+    boolean isOver() {
+        boolean isOver = usedTime.getAsDouble() + lastCost >= deadline;
+        refusals += isOver ? 1 : 0;
+        return isOver;
+    }
+
+    /** Returns how often a run was refused for lack of time. A search during which this grows is incomplete. */
+    long refusals() {
+        return refusals;
+    }
+
+    boolean fails(Trigger trigger) {
+        return !isOver() && fails(trigger.toPlan());
+    }
+
     boolean fails(RunPlan plan) {
-        var limit = failedAfter.plusSeconds(1).multipliedBy(PATIENCE);
-        if (isOver.getAsBoolean()) {
+        if (rejected.contains(plan.hashCode()) || isOver()) {
             return false;
         }
-        boolean isCut = limit.compareTo(plan.timeLimit()) < 0;
-        var run = runner.run(isCut ? plan.limited(limit) : plan, Optional.empty());
+        double before = usedTime.getAsDouble();
+        boolean fails = isAlike(run(plan, Optional.empty()), plan);
+        lastCost = usedTime.getAsDouble() - before;
+if (Boolean.getBoolean("dbg")) System.err.printf("DBG %.2f %s f%d d%d %s v%d %s %s%n", before, fails, plan.faults().map(List::size).orElse(-1), plan.threads().holdUps().map(List::size).orElse(-1), plan.threads().isCalm() ? "calm" : "rnd", plan.threads().variant(), plan.threads().cut().map(c -> c.line()).orElse(""), StackWalker.getInstance().walk(s -> s.map(f -> f.getClassName().replaceAll(".*\\.", "") + "." + f.getMethodName()).filter(n -> n.matches("(Passes|Delay|Fault|Delta|Preem|Cause).*") && !n.contains("shrink")).reduce((a, b) -> b).orElse("")));
+        if (!fails) {
+            rejected.add(plan.hashCode());
+        }
+        return fails;
+    }
+
+    /** Returns the recording of a plan's run, with its delays but without source locations; empty if the run does not fail. */
+    Optional<Recording> recording(RunPlan plan) {
+        return isOver() ? Optional.empty()
+                : Optional.of(run(plan, Optional.of(new RecordingPlan(Long.MAX_VALUE, Optional.empty()).withSwitches())))
+                        .filter(run -> isAlike(run, plan)).map(RunResult::recording);
+    }
+
+    /** Returns the run of a plan, whether it fails or not; empty if there is no time. */
+    Optional<RunResult> result(RunPlan plan) {
+        return isOver() ? Optional.empty() : Optional.of(run(plan, Optional.empty()));
+    }
+
+    /** Returns whether the run of a plan has the original failure. */
+    boolean isAlike(RunResult run, RunPlan plan) {
         // At its time limit a run looks for deadlocks, and may find one that the whole run would not report.
-        return isAlike.test(run) && !(isCut && run.nanos() > limit.toNanos());
+        return isAlike.test(run) && !(isShortened(plan) && run.nanos() > timeout.toNanos());
+    }
+
+    private RunResult run(RunPlan plan, Optional<RecordingPlan> recording) {
+        return runner.run(isShortened(plan) ? plan.limited(timeout) : plan, recording);
+    }
+
+    private boolean isShortened(RunPlan plan) {
+        return timeout.compareTo(plan.timeLimit()) < 0;
+    }
+
+    /** Returns the first of these candidates that fails. */
+    Optional<Trigger> firstFailing(Stream<Trigger> candidates) {
+        return candidates.takeWhile(_ -> !isOver()).filter(this::fails).findFirst();
     }
 
     /** Returns the trigger under the first of so many schedules that makes it fail, beginning with its own. */
     Optional<Trigger> failingVariant(Trigger trigger, int schedules) {
-        int own = trigger.plan().threads().variant();
-        return IntStream.range(own, own + schedules).mapToObj(trigger::variant).filter(this::fails).findFirst();
-    }
-
-    /** Returns the shortest beginning of a list that still fails. Removing the end is safe, because it has not changed anything before it. */
-    <T> List<T> shortestPrefix(List<T> all, Function<List<T>, Trigger> triggerWith) {
-        int tooFew = -1;
-        int enough = all.size();
-        while (enough - tooFew > 1) {
-            int middle = (tooFew + enough) / 2;
-            if (fails(triggerWith.apply(all.subList(0, middle)))) {
-                enough = middle;
-            } else {
-                tooFew = middle;
-            }
-        }
-        return all.subList(0, enough);
-    }
-
-    /** Returns the recording of a plan's run, without source locations; empty if the run does not fail. */
-    Optional<Recording> recording(RunPlan plan) {
-        return isOver.getAsBoolean() ? Optional.empty()
-                : Optional
-                        .of(runner.run(plan,
-                                Optional.of(new RecordingPlan(Long.MAX_VALUE, Optional.empty()).withSwitches())))
-                        .filter(isAlike).map(RunResult::recording);
+        return firstFailing(IntStream.range(0, schedules).mapToObj(trigger::withLaterVariant));
     }
 
     /** Returns the delays of a plan's run, each named by one visit. The list is empty if the run does not fail. */
@@ -74,5 +128,20 @@ record Attempts(Reducer.Runner runner, Predicate<RunResult> isAlike, Duration fa
                 .flatMap(each -> each instanceof Delay delay && delay.position().isPresent() ? Stream.of(delay)
                         : Stream.empty())
                 .toList();
+    }
+
+    /** Returns a value in (low, high] for which the test holds, while it does not for the value before. The two ends are not tested. */
+    static long bisect(long low, long high, LongPredicate holds) {
+        long without = low;
+        long with = high;
+        while (with - without > 1) {
+            long middle = without + (with - without) / 2;
+            if (holds.test(middle)) {
+                with = middle;
+            } else {
+                without = middle;
+            }
+        }
+        return with;
     }
 }

@@ -2,8 +2,12 @@ package dev.detsim.runner.shrink;
 
 import dev.detsim.core.plan.Delay;
 import dev.detsim.core.plan.FaultEvent;
+import dev.detsim.core.plan.Position;
 import dev.detsim.core.plan.RunPlan;
+import dev.detsim.core.plan.SwitchRates;
+import dev.detsim.core.plan.ThreadPlan;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -13,6 +17,9 @@ import java.util.stream.Stream;
  * @param parts the operations, faults and delays that take the place of the plan's own
  */
 record Trigger(RunPlan plan, List<Part> parts) {
+    /** A trigger with more delays and preemptions than this does not point at a bug. */
+    static final int FEW = 5;
+
     /** Returns the plan that runs this trigger. */
     RunPlan toPlan() {
         return Part.planWith(plan, parts);
@@ -30,29 +37,54 @@ record Trigger(RunPlan plan, List<Part> parts) {
         return Part.injected(parts, FaultEvent.class).toList();
     }
 
-    boolean hasFaults() {
-        return !faults().isEmpty();
-    }
-
     /** Returns a copy with the same operations and delays, and these faults. */
-    Trigger struckBy(List<FaultEvent> faults) {
+    Trigger withFaults(List<FaultEvent> faults) {
         return with(Stream.concat(parts.stream().filter(part -> !(part instanceof Part.Injected(FaultEvent _))),
                 faults.stream().map(Part.Injected::new)).toList());
     }
 
     /** Returns a copy with the same operations and faults, and these delays. */
-    Trigger delayedBy(List<Delay> delays) {
+    Trigger withDelays(List<Delay> delays) {
         return with(Stream.concat(parts.stream().filter(part -> !(part instanceof Part.Injected(Delay _))),
                 delays.stream().map(Part.Injected::new)).toList());
     }
 
-    /** Returns a copy under another variant of the seed's schedule. */
-    Trigger variant(int number) {
-        return new Trigger(plan.scheduled(plan.threads().withVariant(number)), parts);
+    /** Returns a copy under another variant of the seed's schedule, so many after its own. */
+    Trigger withLaterVariant(int distance) {
+        return new Trigger(plan.scheduled(plan.threads().withVariant(plan.threads().variant() + distance)), parts);
     }
 
-    /** Returns a copy in which threads are never preempted, so that only its delays make them interleave. */
-    Trigger calm() {
-        return new Trigger(CalmPlan.of(plan), parts);
+    /**
+     * Returns a copy in which threads run until they block, so that only its delays make them interleave. Every access becomes a scheduling
+     * point, so that the number of a point does not depend on the seed.
+     */
+    Trigger nonPreemptive() {
+        var threads = plan.threads();
+        return new Trigger(plan.scheduled(new ThreadPlan(
+                threads.switches().map(rates -> new SwitchRates(0, 0, 0, rates.plain(), rates.libraries())),
+                threads.speeds(), threads.often(), threads.holdUps(), Optional.empty(), true, threads.variant())), parts);
+    }
+
+    /** Returns the plan with its operations and faults, in which the seed chooses the delays. */
+    RunPlan withRandomDelays() {
+        var listed = toPlan();
+        return listed.scheduled(listed.threads().delayed(Optional.empty()));
+    }
+
+    /** Returns whether a few delays, or nothing but faults and operations, account for how the threads interleave. */
+    boolean explainsInterleaving() {
+        return plan.threads().isCalm() ? delays().size() <= FEW : !faults().isEmpty() && delays().isEmpty();
+    }
+
+    /**
+     * Returns how much a reader has to understand. Random preemptions that the failure may need count as more than a few parts, and a delay at
+     * every visit as two. Of two triggers that are otherwise equal, the non-preemptive one is smaller.
+     */
+    int size() {
+        boolean isRandom = !plan.threads().isCalm();
+        long repeating = delays().stream().flatMap(delay -> delay.position().stream())
+                .filter(at -> at.visit() == Position.EVERY).count();
+        long weight = parts.stream().distinct().count() + repeating + (isRandom && !explainsInterleaving() ? FEW : 0);
+        return (int) (2 * weight + (isRandom ? 1 : 0));
     }
 }

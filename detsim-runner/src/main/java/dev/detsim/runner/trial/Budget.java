@@ -31,6 +31,11 @@ public final class Budget implements SeedProcesses {
         return spent.get() >= whole;
     }
 
+    /** Returns the share of the budget that is used; 1 or more if none is left. */
+    public double usedShare() {
+        return whole == 0 ? 1 : (double) spent.get() / whole;
+    }
+
     @Override
     public SeedProcess start(Class<?> test, Conditions conditions) {
         return count(() -> jvms.start(test, conditions));

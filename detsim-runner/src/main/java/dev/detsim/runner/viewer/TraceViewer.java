@@ -36,18 +36,31 @@ public final class TraceViewer {
      * @throws IOException if the page cannot be updated, or is not a complete page
      */
     public static void markTrigger(Path page, List<TraceEvent> trigger) throws IOException {
+        append(page, "trigger", trigger.stream().map(TriggerEvent::of).toList());
+    }
+
+    /**
+     * Adds the decisive moments and the causal chain of a failure to a page, as text. A later call replaces them.
+     *
+     * @throws IOException if the page cannot be updated, or is not a complete page
+     */
+    public static void addStory(Path page, String text) throws IOException {
+        append(page, "story", text.lines().toList());
+    }
+
+    private static void append(Path page, String name, List<?> data) throws IOException {
         byte[] end = EventPicture.END.getBytes(UTF_8);
         long position = Math.max(0, Files.size(page) - end.length);
         try (var file = new RandomAccessFile(page.toFile(), "rw")) {
             byte[] found = new byte[end.length];
             file.seek(position);
             if (file.read(found) != end.length || !Arrays.equals(found, end)) {
-                throw new IOException("cannot mark the minimal trigger in [" + page
+                throw new IOException("cannot add the " + name + " to [" + page
                         + "]: expected a complete trace viewer page. Replay the seed to write the page again.");
             }
-            String json = JsonWriter.writeForScript(trigger.stream().map(TriggerEvent::of).toList());
+            String json = JsonWriter.writeForScript(data);
             file.seek(position);
-            file.write(("</script><script class=\"trigger\" type=\"application/json\">" + json + EventPicture.END)
+            file.write(("</script><script class=\"" + name + "\" type=\"application/json\">" + json + EventPicture.END)
                     .getBytes(UTF_8));
         }
     }

@@ -37,7 +37,15 @@ function goToTrigger(at) {
 
 const nextTrigger = () => goToTrigger(run.trigger.find(at => at > chosen) ?? run.trigger[0])
 
+/** Shows the decisive moments and the causal chain. Their steps link to the events. */
+function tellStory() {
+  const lines = JSON.parse([...document.querySelectorAll('script.story')].at(-1)?.textContent ?? '[]')
+  byId('story-text').replaceChildren(...linked(visible(lines.join('\n'), /\n/)))
+  byId('story').hidden = !lines.length
+}
+
 function tellTrigger() {
+  tellStory()
   const links = run.trigger.map(at => {
     const place = placeOf(run, at).name, item = html('li', '')
     const link = item.appendChild(html('a', '', `${seconds(run, at)} s  ${visible(`${place} ${textOf(run, at).split('\n', 2).join(' ')}`.trim())}`))

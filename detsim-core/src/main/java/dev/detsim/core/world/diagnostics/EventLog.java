@@ -4,6 +4,7 @@ import dev.detsim.core.time.Clock;
 import dev.detsim.core.trace.Ending;
 import dev.detsim.core.trace.FieldWrite;
 import dev.detsim.core.trace.Folds;
+import dev.detsim.core.trace.History;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.LastEvents;
 import dev.detsim.core.trace.Payload;
@@ -26,6 +27,8 @@ public final class EventLog {
     private final Threads threads;
     private final @Nullable Recorder recorder;
     private final LastEvents latest = new LastEvents();
+    private final @Nullable History history;
+    private @Nullable TraceEvent lastSwitch;
     private @Nullable Writes writes;
     private boolean closed;
 
@@ -34,17 +37,49 @@ public final class EventLog {
         this.clock = clock;
         this.threads = threads;
         recorder = plan.map(Recorder::new).orElse(null);
+        history = plan.flatMap(recording -> recording.watch().traced()).map(_ -> new History()).orElse(null);
     }
 
     /** Starts to record the watched fields and accesses, and returns the listener that the hooks must report them to. */
-    DetsimWrites.Witness watch(Watch watch) {
-        writes = new Writes(clock, this, watch);
+    DetsimWrites.Witness watch(Watch watch, CausalLinks links) {
+ writes = new Writes(clock, this, watch, links);
         return writes;
     }
 
     /** Returns whether the run is recorded and has not ended. */
     public boolean isRecording() {
         return recorder != null && !closed;
+    }
+
+    /** Returns whether the run keeps a history for a causal chain, and has not ended. */
+    boolean isTraced() {
+        return history != null && !closed;
+    }
+
+    /** Adds an event that only the causal chain needs. */
+    void addLink(String node, @Nullable SimThread thread, Payload payload) {
+        addToHistory(new TraceEvent(clock.steps(), clock.now(), node, thread == null ? "" : thread.name(), Kind.LINK, payload, Reach.NONE));
+    }
+
+    private void addToHistory(TraceEvent event) {
+        if (history != null && !closed) {
+            DetsimMode.enterReal();
+            try {
+                history.add(event);
+            } finally {
+                DetsimMode.exitReal();
+            }
+        }
+    }
+
+    /** Marks a failure in the history, and keeps what led to it. It belongs to the thread that ran last, even if an invariant fails. */
+    void failing() {
+        TraceEvent last = lastSwitch;
+        if (last != null && writes != null && isTraced()) {
+            addToHistory(new TraceEvent(clock.steps(), clock.now(), last.node(), last.thread(), Kind.LINK,
+                    new Payload.Failing(), Reach.NONE));
+            writes.failing();
+        }
     }
 
     /** Adds an event of the calling thread whose text no code interprets. */
@@ -71,23 +106,33 @@ public final class EventLog {
         DetsimMode.enterReal();
         try {
             recorder.add(event);
-            if (kind == Kind.HOLD_UP && writes != null && thread != null) {
-                writes.delayed(thread);
+            if (kind == Kind.STEP) {
+                lastSwitch = event;
+            } else {
+                addToHistory(event);
+            }
+            if (writes != null && event.isDisturbance()) {
+ writes.disturbed(kind == Kind.HOLD_UP ? thread : null);
             }
         } finally {
             DetsimMode.exitReal();
         }
     }
 
-    /** Returns the number of events that were recorded so far. */
+    /** Returns the number of events in the history so far. */
     long count() {
-        return recorder == null ? 0 : recorder.count();
+        return history == null ? 0 : history.count();
+    }
+
+    /** Returns the events and accesses for a causal chain; empty unless the run is traced. */
+    public List<TraceEvent> history() {
+        return history == null ? List.of() : history.events(writes == null ? List.of() : writes.accesses());
     }
 
     /** Returns the events that were kept. A passing run that was not recorded has none. */
     Recording recording(boolean failed, Folds folds) {
         if (recorder != null) {
-            return new Recording(recorder.events(writes == null ? List.of() : writes.accesses()), recorder.count(),
+            return new Recording(recorder.events(), recorder.count(),
                     folds)
                     .written(lastWrites());
         }

@@ -23,12 +23,12 @@ public final class MemoryDiagnostics {
     }
 
     /** Instruments the fields and classes that the options watch, and records their accesses. */
-    public static void watchFields(RunOptions options, DetsimWorld world, EventLog events) {
+    public static void watchFields(RunOptions options, DetsimWorld world, EventLog events, CausalLinks links) {
         Watch watch = options.recording().map(RecordingPlan::watch).orElse(Watch.NONE);
         if (!watch.all().isEmpty() || watch.traced().isPresent()) {
             DetsimWrites.watch.accept(watch.all());
             watch.traced().ifPresent(DetsimAccessTrace.instrument);
-            DetsimWrites.begin(world, events.watch(watch));
+            DetsimWrites.begin(world, events.watch(watch, links));
         }
     }
 }

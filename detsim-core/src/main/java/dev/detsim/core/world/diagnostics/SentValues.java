@@ -8,6 +8,7 @@ import dev.detsim.core.vm.StackFinder;
 import dev.detsim.core.vm.Threads;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -39,7 +40,7 @@ public final class SentValues {
         }
         String text = new String(bytes, offset, length, StandardCharsets.ISO_8859_1);
         if (encodings.stream().anyMatch(encoded -> contains(text, encoded))) {
-            stacks.ownFrame(thread).ifPresent(frame -> events.add(Kind.NETWORK, thread.process.host().name(), thread,
+            stacks.ownFrame(thread).or(() -> Optional.ofNullable(thread.requestedAt)).ifPresent(frame -> events.add(Kind.NETWORK, thread.process.host().name(), thread,
                     () -> new Payload.ValueSent(value, peer.get(), frame)));
         }
     }

@@ -1,6 +1,7 @@
 package dev.detsim.core.world.diagnostics;
 
 import dev.detsim.core.driver.InstalledDrivers;
+import dev.detsim.core.trace.Payload;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.ThreadReport;
 import dev.detsim.core.vm.Threads;
@@ -47,7 +48,9 @@ public final class Waiting {
         }
         DetsimMode.enterReal();
         try {
-            return lines(isTooLate(failure));
+            List<String> lines = lines(isTooLate(failure));
+            events.failing();
+            return lines;
         } finally {
             DetsimMode.exitReal();
         }
@@ -74,6 +77,8 @@ public final class Waiting {
                 .sorted((one, other) -> Boolean.compare(one.isIdle(), other.isIdle())).toList();
         List<Wait> pooled =
                 others.stream().filter(wait -> wait.isIdle() && !finder.isInOwnCode(wait.thread())).toList();
+        Stream.concat(chained.stream(), others.stream().filter(wait -> !wait.isIdle())).map(Wait::thread).forEach(
+                stuck -> events.addLink( stuck.process.host().name(), stuck, new Payload.Stuck()));
         List<String> lines = new ArrayList<>(circles(waits));
         lines.addAll(folded(
                 Stream.concat(chained.stream(), others.stream().filter(wait -> !pooled.contains(wait))).toList()));
@@ -151,6 +156,10 @@ public final class Waiting {
 
     private static String line(List<Wait> alike) {
         Wait first = alike.getFirst();
+        if (first.isPolling()) {
+            return ThreadReport.name(first.thread()) + (alike.size() == 1 ? " polls" : " and " + (alike.size() - 1) + " more poll")
+                    + " without progress " + first.place();
+        }
         return "%s%s since %.6f s %s".formatted(ThreadReport.name(first.thread()),
                 alike.size() == 1 ? " waits" : " and %d more wait".formatted(alike.size() - 1),
                 first.thread().lastRan() / 1e9, first.words());

@@ -29,6 +29,7 @@ final class Writes implements DetsimWrites.Witness {
     private static final int MOST_ACCESSES_IN_STEP = 20_000;
     private final Clock clock;
     private final EventLog events;
+    private final CausalLinks links;
     private final Set<String> told;
     private final Set<String> watched;
     private final FieldHandles handles = new FieldHandles();
@@ -40,7 +41,8 @@ final class Writes implements DetsimWrites.Witness {
     private long step;
     private int accessesInStep;
 
-    Writes(Clock clock, EventLog events, Watch watch) {
+    Writes(Clock clock, EventLog events, Watch watch, CausalLinks links) {
+ this.links = links;
         this.clock = clock;
         this.events = events;
         told = Set.copyOf(watch.told());
@@ -101,9 +103,31 @@ final class Writes implements DetsimWrites.Witness {
         }
     }
 
-    /** Keeps the accesses around a delay or preemption of this thread, which begins now. To be called in real mode. */
-    void delayed(SimThread t) {
-        accesses.delayed(t.number);
+    @Override
+    public void throwing(DetsimContinuation thread, Throwable thrown, @Nullable String message) {
+        if (isTraced && isSeen(thread)) {
+            DetsimMode.enterReal();
+            try {
+                links.throwing((SimThread) thread, thrown, message);
+            } finally {
+                DetsimMode.exitReal();
+            }
+        }
+    }
+
+    /** Keeps the accesses around a fault, or around a delay or preemption of a thread, which begins now. To be called in real mode. */
+    void disturbed(@Nullable SimThread delayed) {
+        accesses.disturbed(delayed == null ? AccessLog.NO_THREAD : delayed.number);
+    }
+
+    /** Keeps the accesses that lead to a failure, which the teardown would push out. */
+    void failing() {
+        DetsimMode.enterReal();
+        try {
+            accesses.failing();
+        } finally {
+            DetsimMode.exitReal();
+        }
     }
 
     /** Returns the accesses that were kept for a report. */

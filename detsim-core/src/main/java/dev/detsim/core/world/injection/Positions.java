@@ -82,6 +82,12 @@ final class Positions {
         return () -> delay.movedTo(position(visit, allowsContext(delay)));
     }
 
+    /** Returns the position of a visit at which no listed delay happens. Ask for it after the run. */
+    Supplier<Position> name(Visit visit) {
+        want(visit);
+        return () -> position(visit, needsContext(visit, false));
+    }
+
     private void want(Visit visit) {
         names.want(visit.site());
         names.want(visit.previous());

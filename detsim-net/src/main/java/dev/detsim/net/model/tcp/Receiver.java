@@ -1,7 +1,6 @@
 package dev.detsim.net.model.tcp;
 
 import dev.detsim.net.model.Pollable;
-import java.util.function.Supplier;
 
 /** The receiving end of a {@link Flow}: the receive buffer, the window, and when to acknowledge. */
 final class Receiver {
@@ -51,12 +50,7 @@ final class Receiver {
         flow.network.tap().arrived(flow.from.id, now, length);
         long undecoded = flow.messages.delivered(data) ? 0 : length;
         if (undecoded > 0 || end > data) {
-            Supplier<String> detail = () -> arrival(undecoded, end > data);
-            if (undecoded == 0) {
-                flow.back.noteRoutine(detail);
-            } else {
-                flow.back.note(detail);
-            }
+            flow.back.noteRoutine(() -> arrival(undecoded, end > data));
         }
         flow.bytes.show(flow.network.tap(), delivered, data);
         delivered = data;

@@ -1,4 +1,4 @@
-package dev.detsim.runner.failure;
+package dev.detsim.runner.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.detsim.runner.failure;
+package dev.detsim.runner.report;
 
 import java.util.Comparator;
 import java.util.Optional;
@@ -6,7 +6,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Finds the value that a failure is about, such as the key of a lost order, so that the report can show where it was sent. */
-final class NamedValue {
+public final class NamedValue {
     private static final Pattern QUOTED = Pattern.compile("\"([^\"\\s]{3,64})\"");
     private static final Pattern LIST = Pattern.compile("\\[\"[^\\[\\]]*]");
 
@@ -14,7 +14,7 @@ final class NamedValue {
     }
 
     /** Returns the first quoted word of a message. If it has lists, the shortest one counts, as it names the elements that differ. */
-    static Optional<String> in(String message) {
+    public static Optional<String> in(String message) {
         var place = LIST.matcher(message).results().map(MatchResult::group).min(Comparator.comparingInt(String::length))
                 .orElse(message);
         return QUOTED.matcher(place).results().map(quoted -> quoted.group(1)).findFirst();

@@ -1,0 +1,153 @@
+package dev.detsim.runner.cause;
+
+import dev.detsim.core.trace.Kind;
+import dev.detsim.core.trace.TraceEvent;
+import dev.detsim.runner.cause.Dependences.Edge;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.TreeSet;
+import java.util.function.IntFunction;
+import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The events that explain a failure, ordered by one rule: the shorter an event's path of {@link Dependences} to a root, the sooner it is shown.
+ *
+ * <p>The roots are what the failing check read, the last events of the failing and the stuck threads, the events with a value that the failure
+ * quotes, the injected faults and delays, the racing accesses, and the first difference from the passing run. Paths lead to causes. From an
+ * injected event they also lead to its effects, as far as those are causes of the failure. An event counts as farther away if the passing run
+ * has it too, and again for each time that a nearer one is the same.
+ */
+public final class CausalChain {
+    // The lengths of a path's steps, by the event that they lead to.
+    private static final int INVISIBLE = 1;
+    private static final int DEPENDENCE = 10;
+    private static final int PROGRAM_ORDER = 20;
+    private static final int USUAL = 30;
+    private static final int REPEATED = 10;
+    /** Events that are farther away than this have no part in the failure. */
+    private static final int FARTHEST = 100;
+
+    private final List<TraceEvent> events;
+    private final Dependences dependences;
+    private final Visibility visibility;
+    private final Comparison comparison;
+    private final Optional<Conflict> conflict;
+    private final Optional<Comparison.Difference> difference;
+    private final int[] distances;
+    private final BitSet roots = new BitSet();
+    private final BitSet ancestors = new BitSet();
+    private final List<Integer> ranked;
+
+    /**
+     * An event of the chain.
+     *
+     * @param followsGap whether events of the chain between the previous row and this one are left out
+     * @param instead    present for the first difference from the passing run: what that run has in its place
+     */
+    public record Row(TraceEvent event, boolean followsGap, Optional<TraceEvent> instead) {
+    }
+
+    private record Reached(int event, int distance) {
+    }
+
+    /** Finds the chain in the events of a run, which end with its failure. */
+    public CausalChain(List<TraceEvent> events, Clues clues) {
+        this.events = events;
+        dependences = new Dependences(events);
+        visibility = new Visibility(events);
+        comparison = new Comparison(clues.passing());
+        conflict = clues.pair().flatMap(pair -> Conflict.of(events, clues.passing(), pair));
+        difference = clues.pair().flatMap(pair -> comparison.firstDifference(events, pair.first().step(), visibility::isVisible));
+        distances = new int[events.size()];
+        Arrays.fill(distances, Integer.MAX_VALUE);
+        var start = new Roots(events, clues);
+ var symptoms = start.symptoms();
+ var injected = start.injected();
+        Stream.of(symptoms.stream(), injected.stream(), difference.map(Comparison.Difference::index).stream(),
+                IntStream.range(0, events.size()).filter(i -> racingAccesses().stream().anyMatch(access -> access == events.get(i))).boxed()).flatMap(all -> all).forEach(roots::set);
+        spread(roots.stream().boxed().toList(), dependences::causesOf);
+        IntStream.range(0, events.size()).filter(i -> distances[i] < Integer.MAX_VALUE).forEach(ancestors::set);
+        spread(injected, effects()::get);
+        ranked = rank();
+    }
+
+    /** Returns for each event its direct effects that have led to a root. */
+    private List<List<Edge>> effects() {
+        List<List<Edge>> effects = Stream.<List<Edge>>generate(ArrayList::new).limit(events.size()).toList();
+        ancestors.stream().forEach(effect -> dependences.causesOf(effect)
+                .forEach(edge -> effects.get(edge.event()).add(new Edge(effect, edge.isProgramOrder()))));
+        return effects;
+    }
+
+    /** Dijkstra's algorithm. */
+    private void spread(List<Integer> from, IntFunction<List<Edge>> edges) {
+        var queue = new PriorityQueue<>(Comparator.comparingInt(Reached::distance).thenComparingInt(Reached::event));
+        var done = new BitSet();
+        from.forEach(root -> queue.add(new Reached(root, 0)));
+        for (var next = queue.poll(); next != null; next = queue.poll()) {
+            if (!done.get(next.event)) {
+                done.set(next.event);
+                distances[next.event] = Math.min(distances[next.event], next.distance);
+                for (var edge : edges.apply(next.event)) {
+                    queue.add(new Reached(edge.event(), next.distance + length(edge)));
+                }
+            }
+        }
+    }
+
+    private int length(Edge edge) {
+        if (!isVisible(edge.event())) {
+            return edge.isProgramOrder() && events.get(edge.event()).kind() == Kind.ACCESS ? 0 : INVISIBLE;
+        }
+        return edge.isProgramOrder() ? PROGRAM_ORDER : DEPENDENCE;
+    }
+
+    private boolean isVisible(int index) {
+        return visibility.isVisible(index) || (roots.get(index) && events.get(index).kind() == Kind.ACCESS);
+    }
+
+    private List<Integer> rank() {
+        Comparator<Integer> nearestFirst = Comparator.<Integer>comparingInt(i -> distances[i]).thenComparing(Comparator.reverseOrder());
+        var visible = ancestors.stream().filter(this::isVisible).boxed().sorted(nearestFirst).toList();
+        var seen = new HashMap<String, Integer>();
+        for (int index : visible) {
+            var event = events.get(index);
+            int repeats = seen.merge(Comparison.shape(event), 1, Integer::sum) - 1;
+            distances[index] += REPEATED * repeats + (!roots.get(index) && comparison.isUsual(event) ? USUAL : 0);
+        }
+        return visible.stream().filter(index -> distances[index] <= FARTHEST).sorted(nearestFirst).toList();
+    }
+
+    /** Returns the racing accesses, the earlier one first; empty if they were not recorded. */
+    public List<TraceEvent> racingAccesses() {
+        return conflict.map(both -> List.of(both.first(), both.second())).orElse(List.of());
+    }
+
+    /** Returns the nearest events that fit into so many lines, in the order of the run. */
+    public List<Row> rows(int lines, ToIntFunction<Row> height) {
+        var shown = new TreeSet<Integer>();
+        int left = lines;
+        for (int index : ranked) {
+            int needed = height.applyAsInt(row(index, false));
+            if (left > 0 && (needed <= left || roots.get(index))) {
+                shown.add(index);
+                left -= needed;
+            }
+        }
+        return shown.stream().map(index -> row(index, shown.lower(index) instanceof Integer previous
+                && IntStream.range(previous + 1, index).anyMatch(i -> ancestors.get(i) && isVisible(i)))).toList();
+    }
+
+    private Row row(int index, boolean followsGap) {
+        return new Row(events.get(index), followsGap,
+                difference.filter(first -> first.index() == index).map(Comparison.Difference::instead));
+    }
+}

@@ -1,0 +1,18 @@
+package dev.detsim.runner.cause;
+
+import dev.detsim.core.trace.TraceEvent;
+import dev.detsim.runner.shrink.RacingPair;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What is known about a failure apart from its history.
+ *
+ * @param frames  the program's frames in the exception, the innermost first
+ * @param value   a text that the failure's message quotes
+ * @param pair    the racing accesses of this run
+ * @param passing the history of the nearest passing run; empty if there is none
+ */
+public record Clues(List<StackTraceElement> frames, Optional<String> value, Optional<RacingPair> pair,
+        List<TraceEvent> passing) {
+}

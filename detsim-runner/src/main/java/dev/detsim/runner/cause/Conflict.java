@@ -1,0 +1,51 @@
+package dev.detsim.runner.cause;
+
+import dev.detsim.core.trace.Kind;
+import dev.detsim.core.trace.Payload;
+import dev.detsim.core.trace.ThreadStack;
+import dev.detsim.core.trace.TraceEvent;
+import dev.detsim.runner.shrink.RacingPair;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/**
+ * The accesses to one variable that make two threads race.
+ *
+ * @param first  the access that comes first in the failing run
+ * @param second the access of the stopped thread; it is that of the passing run if the failing run ends before it
+ */
+record Conflict(TraceEvent first, TraceEvent second) {
+    /** Only this many accesses of each thread, counted from its decisive moment, are considered. */
+    private static final int NEAR = 48;
+
+    /**
+     * Returns the conflicting accesses that are nearest to the moment at which the stopped thread resumes. That moment may precede a lock, or an
+     * access in code that is not traced, so the two accesses themselves need not be recorded.
+     */
+    static Optional<Conflict> of(List<TraceEvent> failing, List<TraceEvent> passing, RacingPair pair) {
+        Predicate<TraceEvent> isResumed = event -> event.step() > pair.second().step() && isAccessOf(pair.second(), event);
+        var before = failing.stream().takeWhile(isResumed.negate())
+                .filter(event -> event.step() >= pair.second().step() && isAccessOf(pair.first(), event)).toList()
+                .reversed().stream().limit(NEAR).toList();
+        return nearest(before, failing.stream().filter(isResumed).limit(NEAR).toList())
+                .or(() -> nearest(before, passing.stream().filter(isResumed).limit(NEAR).toList()));
+    }
+
+    private static Optional<Conflict> nearest(List<TraceEvent> before, List<TraceEvent> after) {
+        return IntStream.range(0, before.size() + after.size()).boxed()
+                .flatMap(sum -> IntStream.rangeClosed(0, sum).filter(i -> i < before.size() && sum - i < after.size())
+                        .mapToObj(i -> new Conflict(before.get(i), after.get(sum - i))))
+                .filter(Conflict::conflicts).findFirst();
+    }
+
+    private static boolean isAccessOf(ThreadStack thread, TraceEvent event) {
+        return event.kind() == Kind.ACCESS && event.place().equals(thread.place());
+    }
+
+    private boolean conflicts() {
+        return first.payload() instanceof Payload.Access one && second.payload() instanceof Payload.Access other
+                && one.variable().equals(other.variable()) && (one.isWrite() || other.isWrite());
+    }
+}

@@ -1,0 +1,65 @@
+package dev.detsim.runner.cause;
+
+import dev.detsim.core.trace.Kind;
+import dev.detsim.core.trace.Payload;
+import dev.detsim.core.trace.TraceEvent;
+import java.util.HashSet;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Finds the events from which a {@link CausalChain} starts. Events are identified by their index. */
+record Roots(List<TraceEvent> events, Clues clues) {
+    /** Of each kind of root, only the last few count. */
+    private static final int MOST = 4;
+
+    /** Returns the events that show the failure. */
+    List<Integer> symptoms() {
+        var ends = last(event -> event.payload() instanceof Payload.Failing, 1);
+        long step = ends.stream().mapToLong(end -> events.get(end).step()).findFirst().orElse(Long.MAX_VALUE);
+        return Stream.of(ends.isEmpty() ? lastOfEachThread() : ends,
+                last(event -> event.payload() instanceof Payload.Stuck && event.step() >= step, MOST),
+                ends.stream().flatMap(end -> readByCheck(events.get(end))).toList(),
+                last(this::hasQuotedValue, 2 * MOST),
+                last(event -> event.kind() == Kind.WRITE, MOST),
+                last(event -> event.payload() instanceof Payload.Custom custom && custom.isHighlighted(), 1))
+                .flatMap(List::stream).toList();
+    }
+
+    /** Returns the injected events. In a run that could not be shrunk, hundreds of delays must not push out the faults. */
+    List<Integer> injected() {
+        return Stream.concat(last(event -> event.isDisturbance() && event.kind() != Kind.HOLD_UP, MOST).stream(),
+                last(event -> event.kind() == Kind.HOLD_UP, MOST / 2).stream()).toList();
+    }
+
+    /** A run that was not traced does not say which thread has failed. */
+    private List<Integer> lastOfEachThread() {
+        var seen = new HashSet<String>();
+        return last(event -> event.kind() != Kind.STEP && seen.add(event.place()), MOST);
+    }
+
+    /** Returns the last reads on the lines of the failing stack. */
+    private Stream<Integer> readByCheck(TraceEvent failure) {
+        var seen = new HashSet<String>();
+        var lines = clues.frames().stream().limit(MOST).map(Roots::line).toList();
+        return last(event -> event.place().equals(failure.place()) && event.payload() instanceof Payload.Access access
+                && lines.contains(line(access.frame())) && seen.add(access.variable()), MOST / 2).stream();
+    }
+
+    private static String line(StackTraceElement frame) {
+        return frame.getClassName() + ":" + frame.getLineNumber();
+    }
+
+    private boolean hasQuotedValue(TraceEvent event) {
+        return !(event.payload() instanceof Payload.Access access && !access.isWrite()) && event.kind() != Kind.LINK
+                && clues.value().filter(value -> event.payload().text().contains('"' + value + '"')
+                        || event.payload().text().contains('\'' + value + '\'')).isPresent();
+    }
+
+    /** Returns the last matching events, the latest first. */
+    private List<Integer> last(Predicate<TraceEvent> which, int most) {
+        return IntStream.iterate(events.size() - 1, i -> i >= 0, i -> i - 1).filter(i -> which.test(events.get(i)))
+                .limit(most).boxed().toList();
+    }
+}

@@ -1,0 +1,57 @@
+package dev.detsim.runner.cause;
+
+import dev.detsim.core.trace.Kind;
+import dev.detsim.core.trace.Payload;
+import dev.detsim.core.trace.TraceEvent;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Tells which events of a history mean something to a reader. The others only connect them. */
+final class Visibility {
+    /** A line of ASCII art or a rule, as frameworks print when they start. */
+    private static final Pattern BANNER = Pattern.compile("^[^\\p{L}\\p{N}]*$|^\\s*:: .* ::");
+
+    private final Set<String> shared = new HashSet<>();
+    private final Set<Integer> firstStarts = new HashSet<>();
+    private final List<TraceEvent> events;
+
+    Visibility(List<TraceEvent> events) {
+        this.events = events;
+        var users = new HashMap<String, String>();
+        var contended = new HashSet<String>();
+        var started = new HashSet<String>();
+        for (int index = 0; index < events.size(); index++) {
+            var event = events.get(index);
+            if (event.payload() instanceof Payload.Access access) {
+                if (!users.computeIfAbsent(access.variable(), _ -> event.place()).equals(event.place())) {
+                    contended.add(access.variable());
+                }
+                if (access.isWrite() && !access.frame().getMethodName().endsWith("init>")) {
+                    shared.add(access.variable());
+                }
+            } else if (event.payload() instanceof Payload.ProcessChange change
+                    && change.transition() == Payload.ProcessChange.Transition.STARTED && started.add(event.node())) {
+                firstStarts.add(index);
+            }
+        }
+        shared.retainAll(contended);
+    }
+
+    /** An access counts if its variable changes after construction, and several threads use it. */
+    boolean isVisible(int index) {
+        var event = events.get(index);
+        return switch (event.payload()) {
+            case Payload.Access access -> shared.contains(access.variable());
+            case Payload.Wakeup wakeup -> wakeup.location().frame().isPresent() && wakeup.location().caller().isEmpty()
+                    && wakeup.location().jdkCall().filter(call -> call.endsWith(".unlock")).isEmpty();
+            case Payload.DiskCall call -> call.effect() != Payload.DiskCall.Effect.DIRECTORY;
+            case Payload.Routine _, Payload.Packet _, Payload.Failing _, Payload.Stuck _ -> false;
+            case Payload.Text text when event.kind() == Kind.OUTPUT ->
+                !BANNER.matcher(text.text().lines().findFirst().orElse("")).find();
+            default -> event.kind() != Kind.STEP && !firstStarts.contains(index);
+        };
+    }
+}

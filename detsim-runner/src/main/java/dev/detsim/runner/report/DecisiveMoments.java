@@ -1,0 +1,69 @@
+package dev.detsim.runner.report;
+
+import dev.detsim.core.trace.Location;
+import dev.detsim.core.trace.Payload;
+import dev.detsim.core.trace.ThreadStack;
+import dev.detsim.core.trace.TraceEvent;
+import dev.detsim.runner.shrink.Cause;
+import dev.detsim.runner.shrink.RacingPair;
+import dev.detsim.runner.shrink.Rise;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The section of a failure report that shows the two racing accesses. */
+final class DecisiveMoments {
+    private static final int MOST_LETTERS = 180;
+
+    private DecisiveMoments() {
+    }
+
+    /**
+     * Returns the section of a cause that has a pair.
+     *
+     * @param accesses   the pair's two accesses; empty if they were not recorded
+     * @param twinPasses whether the run is known to pass with the other order
+     */
+    static String of(Cause cause, List<TraceEvent> accesses, boolean twinPasses, int frames) {
+        var pair = cause.pair().orElseThrow();
+        var access = accesses.stream().map(event -> (Payload.Access) event.payload()).toList();
+        var lines = new ArrayList<String>();
+        lines.add("Decisive moments: " + access.stream().findFirst().map(first -> "a race on " + first.name()).orElse("two threads race")
+                + " (the last decision that the failure needs; the other order " + (twinPasses ? "passes)" : "avoids this failure)"));
+        lines.addAll(moment("first", pair.first(), access.stream().findFirst(), frames));
+        lines.addAll(moment("then ", pair.second(), access.stream().skip(1).findFirst(), frames));
+        cause.rise().map(DecisiveMoments::rise).ifPresent(lines::add);
+        others(pair, cause.otherPairs()).ifPresent(lines::add);
+        return String.join("\n  ", lines);
+    }
+
+    private static List<String> moment(String order, ThreadStack stack, Optional<Payload.Access> access, int frames) {
+        var action = access.map(Payload.Access::text).or(() -> stack.jdkCall().map("calls "::concat))
+                .orElse(stack.frames().isEmpty() ? "starts" : "continues");
+        var head = order + " " + Plain.name(stack.place()) + " " + Plain.shortened(Plain.line(action), MOST_LETTERS);
+        var callers = stack.frames().stream().filter(frame -> access.map(Payload.Access::frame).filter(own -> isSameLine(own, frame)).isEmpty())
+                .limit(frames).map(Location::brief).collect(Collectors.joining(" < "));
+        return callers.isEmpty() ? List.of(head) : List.of(head, "        in " + callers);
+    }
+
+    private static boolean isSameLine(StackTraceElement one, StackTraceElement other) {
+        return one.getClassName().equals(other.getClassName()) && one.getLineNumber() == other.getLineNumber();
+    }
+
+    private static String rise(Rise rise) {
+        return "The bug may lie earlier: once %s is held back at %s in step %s, %s of %s random schedules fail, instead of %s."
+                .formatted(Plain.name(rise.stopped().place()), Location.brief(rise.stopped().frames().getFirst()),
+                        Figures.count(rise.stopped().step()), Figures.count(rise.after()), Figures.count(rise.samples()),
+                        Figures.count(rise.before()));
+    }
+
+    private static Optional<String> others(RacingPair pair, List<RacingPair> others) {
+        var different = others.stream().map(RacingPair::methods).filter(methods -> !methods.equals(pair.methods()))
+                .distinct().map(methods -> String.join(" and ", methods)).toList();
+        return others.isEmpty() ? Optional.empty()
+                : Optional.of(different.isEmpty()
+                        ? Figures.count(others.size(), "other failing schedule") + (others.size() == 1 ? " races" : " race") + " in the same methods."
+                        : "Other failing schedules race in " + String.join("; ", different) + ".");
+    }
+}

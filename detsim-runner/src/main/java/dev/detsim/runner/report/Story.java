@@ -1,0 +1,81 @@
+package dev.detsim.runner.report;
+
+import dev.detsim.RunResult;
+import dev.detsim.core.trace.Kind;
+import dev.detsim.core.trace.Payload;
+import dev.detsim.core.trace.TraceEvent;
+import dev.detsim.runner.cause.CausalChain;
+import dev.detsim.runner.cause.CausalChain.Row;
+import dev.detsim.runner.cause.Clues;
+import dev.detsim.runner.jvm.RemoteThrowable;
+import dev.detsim.runner.shrink.Cause;
+import dev.detsim.runner.shrink.RacingPair;
+import dev.detsim.runner.shrink.Reduction;
+import dev.detsim.runner.sweep.FailureKind;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** What a report tells about the run that it shows: the decisive moments, the causal chain, and the other recorded events. */
+final class Story {
+    /** The number of lines of the chain in files, which have more room than the console. */
+    static final int LINES_IN_FILES = 48;
+
+    private final Failure failure;
+    private final Optional<RacingPair> pair;
+    private final CausalChain chain;
+
+    Story(Failure failure) {
+        this.failure = failure;
+        var run = failure.toldRun();
+        // Without a detailed run, the report shows the minimal run and not the pair's.
+        pair = cause().pair().filter(_ -> failure.again().analysis().run().isPresent());
+        var passing = twins().map(twins -> twins.passing().recording().evidence().history()).orElse(List.of());
+        chain = new CausalChain(untilFailure(run), new Clues(run.failure().map(Failure::places).orElse(List.of()),
+                run.failure().map(RemoteThrowable::messageOf).flatMap(NamedValue::in), pair, passing));
+    }
+
+    /** Returns the history up to the failure. An uncaught exception is not repeated as output and as the end of its process. */
+    private static List<TraceEvent> untilFailure(RunResult run) {
+        var history = run.recording().evidence().history();
+        int end = IntStream.range(0, history.size())
+                .filter(i -> history.get(i).payload() instanceof Payload.Failing && history.get(i).step() <= run.steps())
+                .max().orElse(history.size() - 1);
+        return (history.isEmpty() ? run.events() : history.subList(0, end + 1)).stream()
+                .filter(event -> !FailureKind.UNCAUGHT.ended(run) || event.step() < run.steps()
+                        || (event.kind() != Kind.PROCESS && event.kind() != Kind.OUTPUT))
+                .toList();
+    }
+
+    private Cause cause() {
+        return failure.reduction().map(Reduction::cause).orElse(Cause.UNKNOWN);
+    }
+
+    Optional<Analysis.Twins> twins() {
+        return failure.again().analysis().run().flatMap(Analysis.DetailedRun::twins);
+    }
+
+    /** Returns the section on the two racing accesses, with at most so many frames of each stack. */
+    Optional<String> decisiveMoments(int frames) {
+        return cause().pair().map(_ -> DecisiveMoments.of(cause(), chain.racingAccesses(), twins().isPresent(), frames));
+    }
+
+    /** Returns the part of the chain that fits into so many lines of a console. */
+    List<Row> chain(int lines) {
+        return chain.rows(lines, Timeline::height);
+    }
+
+    /** Returns the recorded events, and the reads, writes and other events of the chain that a recording does not keep. */
+    List<TraceEvent> events() {
+        var recorded = failure.told().events();
+        var onChain = chain(LINES_IN_FILES).stream().map(Row::event).filter(event -> event.kind() != Kind.LINK).toList();
+        var known = onChain.stream().collect(Collectors.toSet());
+        var others = recorded.stream().filter(event -> !known.contains(event.repeated(1)) && !known.contains(event));
+        // The sort is stable. A step begins with the switch to its thread, and the chain knows the order within it best.
+        return Stream.concat(onChain.stream(), others).sorted(Comparator.comparingLong(TraceEvent::step)
+                .thenComparing(event -> event.kind() != Kind.STEP).thenComparingLong(TraceEvent::nanos)).toList();
+    }
+}

@@ -1,0 +1,74 @@
+package dev.detsim.runner.shrink;
+
+import dev.detsim.RunResult;
+import dev.detsim.core.plan.PlanSettings;
+import dev.detsim.core.plan.RunPlan;
+import dev.detsim.core.process.Region;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Experiments with a minimal trigger. The most useful ones come first, because the time may run out. */
+record CauseSearch(Trigger original, Trigger minimal, Attempts attempts) {
+    /** {@code isDated} tells whether the program has seen the date. */
+    Cause run(boolean isDated) {
+        var plan = minimal.toPlan();
+        var environment = Stream.concat(neededLocale(plan).stream(), isDated ? neededDate(plan).stream() : Stream.empty())
+                .toList();
+        var pair = pairOf(plan);
+        var passing = pair.map(RacingPair::passing).or(this::withoutLastDisturbance);
+        var rise = pair.flatMap(found -> attempts.within(0.5, () -> riseBefore(plan, found)));
+        return new Cause(environment, pair, passing, rise, pair.isEmpty() ? List.of() : otherPairs());
+    }
+
+    /** Beside a fault, a stop that lets another node get ahead only shifts the moment that the fault hits. */
+    private Optional<RacingPair> pairOf(RunPlan plan) {
+        return new RaceBisection(plan, attempts).pair()
+                .filter(pair -> minimal.faults().isEmpty() || pair.first().node().equals(pair.second().node()));
+    }
+
+    private Optional<RunPlan> withoutLastDisturbance() {
+        var faults = minimal.faults();
+        var delays = minimal.delays();
+        return !faults.isEmpty() ? Optional.of(minimal.withFaults(faults.subList(0, faults.size() - 1)).toPlan())
+                : delays.isEmpty() ? Optional.empty()
+                        : Optional.of(minimal.withDelays(delays.subList(0, delays.size() - 1)).toPlan());
+    }
+
+    /** A trigger with one delay has no earlier decision. */
+    private Optional<Rise> riseBefore(RunPlan plan, RacingPair pair) {
+        return plan.threads().isCalm() && minimal.delays().size() <= 1 ? Optional.empty()
+                : new RaceBisection(plan, attempts).earlierRise(pair.failing().threads().cut().orElseThrow().step())
+                        .filter(rise -> !rise.stopped().frames().equals(pair.second().frames()));
+    }
+
+    /** Lets the seed choose other schedules and delays for the same workload and faults, and analyzes the first two that fail. */
+    private List<RacingPair> otherPairs() {
+        var faults = original.with(minimal.parts());
+        return IntStream.rangeClosed(1, Trigger.FEW * Attempts.TRIES).takeWhile(_ -> !attempts.isOver())
+                .mapToObj(faults::withLaterVariant).map(Trigger::withRandomDelays).filter(attempts::fails).limit(2)
+                .flatMap(other -> pairOf(other).stream()).toList();
+    }
+
+    private Optional<String> neededLocale(RunPlan plan) {
+        var region = Region.drawn(plan.key());
+        var usual = plan.with(plan.settings().with(PlanSettings.Option.LOCALE, "default"));
+        return region.equals(Region.USUAL) || usual.equals(plan) || !passes(usual) ? Optional.empty()
+                : Optional.of(region + "; the run passes with " + Region.USUAL);
+    }
+
+    /** Tries noon of two ordinary days, which differ in year, month, day of the month and day of the week. */
+    private Optional<String> neededDate(RunPlan plan) {
+        var ordinary = Stream.of("2025-01-15T12:00:00Z", "2026-06-09T12:00:00Z").map(Instant::parse).toList();
+        return ordinary.stream().filter(date -> passes(plan.dated(date))).findFirst()
+                .map(date -> "start date " + plan.date() + "; the run passes from " + date);
+    }
+
+    /** Another environment may shift the schedule, so a few schedules have to pass. */
+    private boolean passes(RunPlan plan) {
+ return IntStream.range(0, Trigger.FEW).mapToObj(new Trigger(plan, minimal.parts())::withLaterVariant)
+                .allMatch(other -> attempts.result(other.toPlan()).filter(RunResult::passed).isPresent());
+    }
+}

@@ -1,0 +1,72 @@
+package dev.detsim.runner.shrink;
+
+import dev.detsim.Delays;
+import dev.detsim.core.plan.Delay;
+import dev.detsim.core.plan.Position;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The passes that find the one delay that causes a race condition. Removing delays one by one rarely works in a long run: each of them shifts
+ * the time, so the race needs them all. Instead, a suspect is tried alone and without any preemption. If the run still fails, nothing else can
+ * have made the threads interleave.
+ */
+final class DelayIsolation {
+    /** A suspect is also tried with this duration in nanoseconds, which sweeps inject anywhere, or with a fraction of it. */
+    private static final long LONG = 8_000_000;
+
+    private DelayIsolation() {
+    }
+
+    /** Tries the stop that bisection shows to be decisive. */
+    static Optional<Trigger> decisiveStop(Trigger failing, Attempts attempts) {
+        return !needsIsolation(failing) ? Optional.empty()
+                : new RaceBisection(failing.toPlan(), attempts).latestStop().flatMap(attempts::recording)
+                        .flatMap(run -> run.evidence().cut().stopAsDelay()).map(Delay.class::cast)
+                        .flatMap(stop -> attempts.firstFailing(Stream.of(alone(failing, stop)))
+                                .or(() -> amplified(failing, stop, attempts)));
+    }
+
+    /** Tries the sites of the last delays. */
+    static Optional<Trigger> lastSites(Trigger failing, Attempts attempts) {
+        var suspects = new LinkedHashMap<Delay, Delay>();
+        for (var delay : needsIsolation(failing) ? failing.delays().reversed() : List.<Delay>of()) {
+            delay.position().ifPresent(_ -> suspects.putIfAbsent(atEveryVisit(delay, 0), delay));
+        }
+        return suspects.values().stream().limit(Attempts.TRIES)
+                .flatMap(suspect -> amplified(failing, suspect, attempts).stream()).findFirst();
+    }
+
+    private static boolean needsIsolation(Trigger failing) {
+        return (!failing.explainsInterleaving() || failing.delays().size() > 1) && failing.faults().size() <= Trigger.FEW;
+    }
+
+    private static Trigger alone(Trigger failing, Delay delay) {
+        return failing.nonPreemptive().withDelays(List.of(delay));
+    }
+
+    /** Tries a delay at every visit to its site, for its own duration and for a much longer or shorter one. */
+    private static Optional<Trigger> amplified(Trigger failing, Delay suspect, Attempts attempts) {
+        if (failing.plan().threads().often() == Delays.NONE) {
+            return Optional.empty();
+        }
+        long brief = LONG / Attempts.TRIES / 2;
+        var durations = suspect.nanos() == 0 ? Stream.of(brief, LONG)
+                : Stream.of(suspect.nanos(), suspect.nanos() < LONG / Trigger.FEW ? LONG : brief);
+        return attempts.firstFailing(durations.map(nanos -> alone(failing, atEveryVisit(suspect, nanos))))
+                .map(every -> atOneVisit(every, attempts).orElse(every));
+    }
+
+    static Delay atEveryVisit(Delay delay, long nanos) {
+        return new Delay(delay.position().orElseThrow().atVisit(Position.EVERY), nanos, delay.withProcess(),
+                Optional.empty());
+    }
+
+    /** One visit makes a shorter timeline than all of them. */
+    private static Optional<Trigger> atOneVisit(Trigger every, Attempts attempts) {
+        var visits = Passes.shortestPrefix(attempts.delaysOf(every.toPlan()), every::withDelays, attempts).delays();
+        return attempts.firstFailing(visits.reversed().stream().limit(Attempts.TRIES).map(visit -> alone(every, visit)));
+    }
+}

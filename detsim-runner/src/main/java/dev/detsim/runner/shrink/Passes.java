@@ -1,0 +1,84 @@
+package dev.detsim.runner.shrink;
+
+import dev.detsim.Delays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/** Shrinks a trigger by a list of passes under one budget. */
+final class Passes {
+    private Passes() {
+    }
+
+    /** Returns the passes, those first that can remove the most with the fewest runs. */
+    static List<Pass> all() {
+        return List.of(Passes::removeAllDelays, Passes::cutTail, FaultIsolation::lastFaults, DelayIsolation::decisiveStop,
+                DelayIsolation::lastSites, Passes::restart, DeltaDebugger.underSchedules(1), FaultIsolation::earlier,
+                PreemptionListing::apply, DelayMerger::apply, DeltaDebugger.underSchedules(Attempts.TRIES));
+    }
+
+    /**
+     * Repeats the passes until none finds a smaller trigger. Each pass may use half of the time that is left, so that an expensive one
+     * cannot starve the others. The number of rounds is logarithmic in the number of parts, and no pass takes more than linearly many runs.
+     *
+     * @return the smallest trigger, and whether the last round had the time that it needed
+     */
+    static Shrunk shrink(Trigger failing, List<Pass> passes, Attempts attempts) {
+        var smallest = failing;
+        int rounds = Trigger.FEW + Integer.SIZE - Integer.numberOfLeadingZeros(failing.parts().size());
+        for (int round = 0; round < rounds && !attempts.isOver(); round++) {
+            var before = smallest;
+            long refusals = attempts.refusals();
+            for (var pass : passes) {
+                var current = smallest;
+                smallest = attempts.within(0.5, () -> pass.apply(current, attempts))
+                        .filter(found -> found.size() < current.size()).orElse(current);
+            }
+            if (smallest.equals(before) && attempts.refusals() == refusals) {
+                return new Shrunk(smallest, true);
+            }
+        }
+        return new Shrunk(smallest, smallest.parts().size() <= 1 && smallest.explainsInterleaving());
+    }
+
+    /** A failing trigger, and whether the passes can remove no more. */
+    record Shrunk(Trigger trigger, boolean isMinimal) {
+    }
+
+    /** Delays shift the time of everything after them, so faults may need another schedule to cause the failure alone. */
+    private static Optional<Trigger> removeAllDelays(Trigger failing, Attempts attempts) {
+        var without = failing.withDelays(List.of());
+        boolean needsLuck = !failing.faults().isEmpty() && failing.delays().size() > Trigger.FEW;
+        return attempts.failingVariant(without.nonPreemptive(), 1).or(() -> failing.delays().isEmpty() ? Optional.empty()
+                : attempts.failingVariant(without, needsLuck ? Attempts.TRIES : 1));
+    }
+
+    /** Removes the faults and delays after the cause. That is safe, because they have not changed anything before them. */
+    private static Optional<Trigger> cutTail(Trigger failing, Attempts attempts) {
+        var early = shortestPrefix(failing.faults(), failing::withFaults, attempts);
+        return Optional.of(shortestPrefix(early.delays(), early::withDelays, attempts));
+    }
+
+    static <T> Trigger shortestPrefix(List<T> all, Function<List<T>, Trigger> triggerWith, Attempts attempts) {
+        long length = Attempts.bisect(-1, all.size(), n -> attempts.fails(triggerWith.apply(all.subList(0, (int) n))));
+        return triggerWith.apply(all.subList(0, (int) length));
+    }
+
+    /**
+     * Searches for the same failure with new delays and without preemptions. The delays of a late failure all shift each other's timing, so
+     * that hardly any can be removed, and a failure that preemptions have caused has no delay that points at it.
+     */
+    private static Optional<Trigger> restart(Trigger failing, Attempts attempts) {
+        if ((failing.explainsInterleaving() && failing.delays().size() <= 2) || failing.faults().size() > Trigger.FEW
+                || failing.plan().threads().often() == Delays.NONE) {
+            return Optional.empty();
+        }
+        return IntStream.rangeClosed(1, Attempts.TRIES * Attempts.TRIES).takeWhile(_ -> !attempts.isOver())
+                .mapToObj(failing.nonPreemptive()::withLaterVariant).filter(other -> attempts.fails(other.withRandomDelays()))
+                .limit(Trigger.FEW).map(other -> other.withDelays(attempts.delaysOf(other.withRandomDelays())))
+                .filter(attempts::fails).map(other -> shortestPrefix(other.delays(), other::withDelays, attempts))
+                .map(other -> DelayIsolation.decisiveStop(other, attempts).orElse(other))
+                .filter(other -> other.size() < failing.size()).findFirst();
+    }
+}

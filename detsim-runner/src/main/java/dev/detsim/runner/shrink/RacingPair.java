@@ -1,0 +1,23 @@
+package dev.detsim.runner.shrink;
+
+import dev.detsim.core.plan.RunPlan;
+import dev.detsim.core.trace.Location;
+import dev.detsim.core.trace.ThreadStack;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Two accesses whose order decides whether a run fails.
+ *
+ * @param first   the thread that makes its access first in the failing run
+ * @param second  the thread that is stopped before its access until then
+ * @param failing the plan of that run
+ * @param passing the same plan, in which the second thread resumes just before the first one's access
+ */
+public record RacingPair(ThreadStack first, ThreadStack second, RunPlan failing, RunPlan passing) {
+    /** Returns the methods in which the two threads are, in a fixed order. */
+    public List<String> methods() {
+        return Stream.of(first, second).flatMap(stack -> stack.frames().stream().limit(1))
+                .map(frame -> Location.brief(frame).replaceFirst("\\(.*", "")).distinct().sorted().toList();
+    }
+}
