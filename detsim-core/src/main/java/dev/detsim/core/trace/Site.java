@@ -54,6 +54,11 @@ public record Site(String operation, int index, String method) {
         return NOT_IN_NAME.matcher(method).replaceAll("");
     }
 
+    /** Returns the name of the method's class; empty inside the JDK. */
+    public String className() {
+        return method.substring(0, Math.max(0, method.lastIndexOf('.', method.indexOf('('))));
+    }
+
     /** Returns its form in plans. */
     @Override
     public String toString() {

@@ -24,7 +24,8 @@ public final class AccessLog {
     private static final int WRITES_PER_SITE = 8;
     private static final int OF_ALL_THREADS = 512;
     private static final int MOST_THREADS = 64;
-    private static final int MOST_WINDOWS = 8;
+    private static final int AFTER_RESUMING = 2_048;
+ private static final int MOST_WINDOWS = 4;
     private final Deque<RawAccess> recent = new ArrayDeque<>();
     /** By thread number, the least recently active thread first. */
     private final Map<Long, Deque<RawAccess>> threads = new LinkedHashMap<>(16, 0.75f, true);
@@ -34,12 +35,13 @@ public final class AccessLog {
     private List<RawAccess> beforeFailure = List.of();
     private long serial;
 
-    /** The accesses of a delayed thread before and after its delay, and the first and last accesses of other threads during it. */
+    /** The accesses of a delayed thread before and after its delay, the first and last accesses of other threads during it, and those that follow. */
     private final class Window {
         private final long thread;
         private final List<RawAccess> kept;
         private int during;
         private int after;
+ private int sinceResuming;
 
         Window(long thread) {
             this.thread = thread;
@@ -50,8 +52,10 @@ public final class AccessLog {
             if (by == thread && after == 0) {
                 kept.addAll(recent);
             }
-            if (by == thread ? after < PER_THREAD : after == 0 && during < OF_ALL_THREADS) {
-                kept.add(access);
+            boolean isSoonAfter = after > 0 && sinceResuming < AFTER_RESUMING;
+ if (isSoonAfter || (by == thread ? after < PER_THREAD : after == 0 && during < OF_ALL_THREADS)) {
+ kept.add(access);
+ sinceResuming += isSoonAfter ? 1 : 0;
                 after += by == thread ? 1 : 0;
                 during += by == thread ? 0 : 1;
             }

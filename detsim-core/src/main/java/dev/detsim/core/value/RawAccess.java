@@ -44,7 +44,7 @@ public record RawAccess(long position, long serial, Write.At at, Site site, Oper
         };
         var source = Optional.ofNullable(origin).map(from -> from.variable(texts, handles));
         return new TraceEvent(at.step(), at.nanos(), at.node(), at.thread(), Kind.ACCESS,
-                new Payload.Access(site.isWrite, variable, source, action, site.frame, site.kind == DetsimAccessTrace.Kind.CALL ? targetName(texts) : variable, objects(texts)), TraceEvent.Reach.NONE);
+                new Payload.Access(site.isWrite, operands.target instanceof DetsimHolder ? at.node() + ":" + variable : variable, source, action, site.frame, site.kind == DetsimAccessTrace.Kind.CALL ? targetName(texts) : variable, objects(texts)), TraceEvent.Reach.NONE);
     }
 
     /** Returns the names of the program's objects that it stored or returned. */

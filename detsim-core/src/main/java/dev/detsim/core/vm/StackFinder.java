@@ -63,8 +63,7 @@ public final class StackFinder {
             ClassLoader loader = t.visible().getContextClassLoader();
             List<StackTraceElement> stack = isSuspended ? t.stackWalker().walk(frames -> innermost(frames, loader))
                     : Stream.of(frames(t, threads.running())).filter(StackFinder::isUsers).toList();
-            int line = own.in(stack, loader);
-            return new Whereabouts(stack, line < 0 ? Optional.empty() : Optional.of(stack.get(line)));
+            return whereabouts(stack, loader);
         } finally {
             DetsimMode.exitReal();
         }
@@ -82,17 +81,12 @@ public final class StackFinder {
             if (code == Code.PROGRAM || code != Code.OURS && !isInLibrary) {
                 innermost.add(frame);
             }
-            boolean isWrapper = code.compareTo(Code.JDK) > 0 && !isInLibrary && isWrapper(frame.toStackTraceElement(), code);
-            if (code == Code.PROGRAM && !isWrapper) {
+            if (code == Code.PROGRAM) {
                 break;
             }
-            isInLibrary |= code == Code.LIBRARY && !isWrapper;
+            isInLibrary = isInLibrary || (code == Code.LIBRARY && !Whereabouts.isWrapper(frame.toStackTraceElement()));
         }
         return innermost.stream().map(StackFrame::toStackTraceElement).toList();
-    }
-
-    private static boolean isWrapper(StackTraceElement frame, Code code) {
-        return Whereabouts.isLockWrapper(frame) || (code == Code.LIBRARY && Whereabouts.isConstructor(frame));
     }
 
     /** Returns the frames of a thread outside the JDK, for the decisive moments of a failure. */
@@ -103,9 +97,9 @@ public final class StackFinder {
             List<StackTraceElement> outside = stack.stream()
                     .filter(frame -> !Whereabouts.isOfJdk(frame) && ProgramFrames.isOfProgram(frame)
                             && !frame.getClassName().startsWith("dev.detsim.postgres."))
-                    .dropWhile(Whereabouts::isLockWrapper).limit(FRAMES).toList();
+                    .dropWhile(frame -> Whereabouts.isWrapper(frame) && !own.has(frame.getClassName(), t.visible().getContextClassLoader())).filter(frame -> !frame.getMethodName().startsWith("access$")).limit(3 * FRAMES).toList();
             return new ThreadStack(t.process.host().name(), t.name(), step,
-                    new Whereabouts(stack, Optional.empty()).location().jdkCall(), outside);
+                    new Whereabouts(stack, Optional.empty()).location().jdkCall().map("call "::concat), outside);
         } finally {
             DetsimMode.exitReal();
         }
@@ -115,18 +109,11 @@ public final class StackFinder {
     public Location creationOfException(SimThread t) {
         List<StackTraceElement> stack = Stream.of(frames(t, t)).filter(StackFinder::isUsers)
                 .dropWhile(Whereabouts::isConstructor).toList();
-        int line = own.in(stack, t.visible().getContextClassLoader());
-        return new Whereabouts(stack, line < 0 ? Optional.empty() : Optional.of(stack.get(line))).location();
+        return whereabouts(stack, t.visible().getContextClassLoader()).location();
     }
 
-    /** Returns whether a frame of a thread is in the project's own code. */
-    public boolean isOwn(StackTraceElement frame, SimThread t) {
-        DetsimMode.enterReal();
-        try {
-            return own.has(frame.getClassName(), t.visible().getContextClassLoader());
-        } finally {
-            DetsimMode.exitReal();
-        }
+    private Whereabouts whereabouts(List<StackTraceElement> stack, @Nullable ClassLoader loader) {
+        return new Whereabouts(stack, stack.stream().filter(frame -> !Whereabouts.isOfJdk(frame) && own.has(frame.getClassName(), loader)).findFirst());
     }
 
     private Code codeOf(StackFrame frame, @Nullable ClassLoader loader) {

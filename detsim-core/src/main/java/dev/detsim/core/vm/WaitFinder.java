@@ -62,7 +62,7 @@ public final class WaitFinder {
         }
         Object blocker = seen.waitsFor();
         return switch (blocker) {
-            case ThreadQueue queue -> ofDevice(t, queue.reason(), place);
+            case ThreadQueue queue -> ofDevice(t, queue.reason(), place, isInRunLoop(t, stack));
             case FutureTask<?> task -> ofTask(t, task, place);
             case null, default -> {
                 if (ThreadSummary.awaitsTask(stack)) {
@@ -72,14 +72,14 @@ public final class WaitFinder {
                     yield Wait.of(t, null, Wait.POLLED, place);
                 }
                 Wait wait = ofThread(t, blocker, place, called);
-                yield wait.whom().isEmpty() && isIdleInLibrary(t, seen, stack) ? new Wait(t, Optional.empty(), "", place, true) : wait;
+                yield wait.whom().isEmpty() && seen.state() == Thread.State.TIMED_WAITING && isInRunLoop(t, stack) ? new Wait(t, Optional.empty(), "", place, true) : wait;
             }
         };
     }
 
-    /** Returns whether a thread of a library's own pool or timer waits for work. Such waits have a timeout. */
-    private boolean isIdleInLibrary(SimThread t, Snapshot seen, List<StackTraceElement> stack) {
-        return seen.state() == Thread.State.TIMED_WAITING && !isInOwnCode(t)
+    /** Returns whether a library's thread is between two tasks. There, a wait for I/O or with a timeout is a wait for work. */
+ private boolean isInRunLoop(SimThread t, List<StackTraceElement> stack) {
+ return !isInOwnCode(t)
                 && stack.stream().filter(frame -> !Whereabouts.isOfJdk(frame)).limit(RUN_LOOP_FRAMES)
                         .anyMatch(frame -> frame.getMethodName().equals("run"));
     }
@@ -103,8 +103,8 @@ public final class WaitFinder {
                         : "a virtual-thread carrier (all " + carriers.size() + " are busy)";
     }
 
-    private static Wait ofDevice(SimThread t, Reason reason, String place) {
-        return new Wait(t, Optional.empty(), reason.words(), place, reason.isIdle() || place.isEmpty());
+    private static Wait ofDevice(SimThread t, Reason reason, String place, boolean isInRunLoop) {
+ return new Wait(t, Optional.empty(), reason.words(), place, reason.isIdle() || place.isEmpty() || isInRunLoop);
     }
 
     private Wait ofTask(SimThread t, FutureTask<?> task, String place) {

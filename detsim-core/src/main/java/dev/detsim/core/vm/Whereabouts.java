@@ -15,8 +15,7 @@ import java.util.stream.Stream;
  * @param own   the innermost one of the user's own code, if there is one
  */
 public record Whereabouts(List<StackTraceElement> stack, Optional<StackTraceElement> own) {
-    private static final Pattern LOCK_WRAPPER = Pattern.compile(
-            "[\\w$]*(Lock|Mutex|Monitor)[\\w$]*\\.(lock\\w*|unlock|tryLock|close|acquire|release|enter|leave|await\\w*|signal\\w*)");
+    private static final Pattern WRAPPER = Pattern.compile("(\\w*(Lock|Mutex|Monitor)|Atomic\\w+)(\\$\\w+)*\\.\\w+|.*\\.(access\\$\\d+|<init>)");
 
     /** Returns the event of the thread being scheduled at this position. */
     public Payload payload() {
@@ -51,18 +50,21 @@ public record Whereabouts(List<StackTraceElement> stack, Optional<StackTraceElem
 
     /** The user's own code, if a library is between it and the JDK. */
     private Optional<StackTraceElement> user() {
-        return own.filter(_ -> !frame().equals(own) && outside().takeWhile(frame -> !frame().equals(Optional.of(frame)))
-                .noneMatch(own.get()::equals));
+        return own.filter(_ -> !frame().equals(own));
     }
 
-    /** Returns the innermost frame that says what the thread does: not that of a lock wrapper, or of a library's constructor. */
+    /** Returns the innermost frame that says what the thread does. The user's own code always does. */
     private Optional<StackTraceElement> frame() {
-        return outside().filter(frame -> !isLockWrapper(frame) && (!isConstructor(frame) || own.equals(Optional.of(frame))))
-                .findFirst().or(() -> outside().findFirst());
+        return outside().filter(frame -> !isWrapper(frame) || own.equals(Optional.of(frame))).findFirst()
+                .or(() -> outside().findFirst());
     }
 
-    static boolean isLockWrapper(StackTraceElement frame) {
-        return LOCK_WRAPPER.matcher(method(frame)).matches() || frame.getMethodName().startsWith("access$");
+    /**
+     * Returns whether a library's frame says nothing: it wraps a lock or an atomic variable, is a constructor or an accessor, or is at a point
+     * before the first line of its method.
+     */
+    static boolean isWrapper(StackTraceElement frame) {
+        return WRAPPER.matcher(method(frame)).matches() || (frame.getLineNumber() == -1 && frame.getFileName() != null);
     }
 
     static boolean isConstructor(StackTraceElement frame) {

@@ -1,13 +1,16 @@
 package dev.detsim.runner.cause;
 
 import dev.detsim.core.trace.Kind;
+import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.TraceEvent;
+import dev.detsim.runner.cause.Comparison.Difference;
 import dev.detsim.runner.cause.Dependences.Edge;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
@@ -21,26 +24,26 @@ import java.util.stream.Stream;
  * The events that explain a failure, ordered by one rule: the shorter an event's path of {@link Dependences} to a root, the sooner it is shown.
  *
  * <p>The roots are what the failing check read, the last events of the failing and the stuck threads, the events with a value that the failure
- * quotes, the injected faults and delays, the racing accesses, and the first difference from the passing run. Paths lead to causes. From an
+ * quotes, the injected faults and delays, the racing accesses, and the first differences from the passing run. Paths lead to causes. From an
  * injected event they also lead to its effects, as far as those are causes of the failure. An event counts as farther away if the passing run
- * has it too, and again for each time that a nearer one is the same.
+ * has it too, unless an unusual event depends on it directly, and again for each time that a nearer one is the same.
  */
 public final class CausalChain {
     // The lengths of a path's steps, by the event that they lead to.
     private static final int INVISIBLE = 1;
-    private static final int DEPENDENCE = 10;
+    private static final int DEPENDENCE = 8;
     private static final int PROGRAM_ORDER = 20;
-    private static final int USUAL = 30;
+    private static final int USUAL = 45;
     private static final int REPEATED = 10;
     /** Events that are farther away than this have no part in the failure. */
-    private static final int FARTHEST = 100;
+    private static final int FARTHEST = 70;
 
     private final List<TraceEvent> events;
     private final Dependences dependences;
     private final Visibility visibility;
     private final Comparison comparison;
     private final Optional<Conflict> conflict;
-    private final Optional<Comparison.Difference> difference;
+    private final List<Difference> differences;
     private final int[] distances;
     private final BitSet roots = new BitSet();
     private final BitSet ancestors = new BitSet();
@@ -64,19 +67,38 @@ public final class CausalChain {
         dependences = new Dependences(events);
         visibility = new Visibility(events);
         comparison = new Comparison(clues.passing());
-        conflict = clues.pair().flatMap(pair -> Conflict.of(events, clues.passing(), pair));
-        difference = clues.pair().flatMap(pair -> comparison.firstDifference(events, pair.first().step(), visibility::isVisible));
+        conflict = clues.pair().flatMap(pair -> Conflict.of(events, clues.isTwin() ? clues.passing() : List.of(), pair));
+        differences = clues.pair().filter(_ -> clues.isTwin()).map(pair -> telling(comparison.differences(events, pair.second().step(), visibility::isVisible))).orElse(List.of());
         distances = new int[events.size()];
         Arrays.fill(distances, Integer.MAX_VALUE);
         var start = new Roots(events, clues);
- var symptoms = start.symptoms();
- var injected = start.injected();
-        Stream.of(symptoms.stream(), injected.stream(), difference.map(Comparison.Difference::index).stream(),
-                IntStream.range(0, events.size()).filter(i -> racingAccesses().stream().anyMatch(access -> access == events.get(i))).boxed()).flatMap(all -> all).forEach(roots::set);
-        spread(roots.stream().boxed().toList(), dependences::causesOf);
+        var injected = start.injected();
+        var decisive = Stream.of(start.symptoms().stream(), differences.stream().flatMap(this::withWriteThatItRead),
+                IntStream.range(0, events.size()).filter(this::isRacing).boxed()).flatMap(all -> all).toList();
+        Stream.concat(decisive.stream(), injected.stream()).forEach(roots::set);
+        spread(decisive, 0, dependences::causesOf);
+        spread(injected, INVISIBLE, dependences::causesOf);
         IntStream.range(0, events.size()).filter(i -> distances[i] < Integer.MAX_VALUE).forEach(ancestors::set);
-        spread(injected, effects()::get);
+        spread(injected, INVISIBLE, effects()::get);
         ranked = rank();
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Equal events can occur twice in one step.
+    private boolean isRacing(int index) {
+        return conflict.filter(both -> both.first() == events.get(index) || both.second() == events.get(index)).isPresent();
+    }
+
+    private Stream<Integer> withWriteThatItRead(Difference difference) {
+        int index = difference.index();
+        return Stream.concat(Stream.of(index), dependences.lastForeignWrite(index).stream());
+    }
+
+    /** Returns the first difference, and the first few on other variables whose outcome the passing run never has. */
+    private List<Difference> telling(List<Difference> all) {
+        var variables = new HashSet<String>();
+        return Stream.concat(all.stream().limit(1), all.stream().filter(one -> !comparison.isUsual(events.get(one.index()))))
+                .filter(one -> variables.add(events.get(one.index()).payload() instanceof Payload.Access access ? access.variable() : ""))
+                .limit(Roots.MOST).toList();
     }
 
     /** Returns for each event its direct effects that have led to a root. */
@@ -88,10 +110,10 @@ public final class CausalChain {
     }
 
     /** Dijkstra's algorithm. */
-    private void spread(List<Integer> from, IntFunction<List<Edge>> edges) {
+    private void spread(List<Integer> from, int distance, IntFunction<List<Edge>> edges) {
         var queue = new PriorityQueue<>(Comparator.comparingInt(Reached::distance).thenComparingInt(Reached::event));
         var done = new BitSet();
-        from.forEach(root -> queue.add(new Reached(root, 0)));
+        from.forEach(root -> queue.add(new Reached(root, distance)));
         for (var next = queue.poll(); next != null; next = queue.poll()) {
             if (!done.get(next.event)) {
                 done.set(next.event);
@@ -107,21 +129,30 @@ public final class CausalChain {
         if (!isVisible(edge.event())) {
             return edge.isProgramOrder() && events.get(edge.event()).kind() == Kind.ACCESS ? 0 : INVISIBLE;
         }
-        return edge.isProgramOrder() ? PROGRAM_ORDER : DEPENDENCE;
+        // Routine work between two unusual events does not make them less related.
+ int length = edge.isProgramOrder() ? PROGRAM_ORDER : DEPENDENCE;
+ return comparison.isUsual(events.get(edge.event())) ? length / 4 : length;
     }
 
     private boolean isVisible(int index) {
-        return visibility.isVisible(index) || (roots.get(index) && events.get(index).kind() == Kind.ACCESS);
+        return switch (events.get(index).kind()) {
+            case ACCESS -> roots.get(index) || visibility.isVisible(index);
+            case HOLD_UP -> roots.get(index);
+            default -> visibility.isVisible(index);
+        };
     }
 
     private List<Integer> rank() {
         Comparator<Integer> nearestFirst = Comparator.<Integer>comparingInt(i -> distances[i]).thenComparing(Comparator.reverseOrder());
         var visible = ancestors.stream().filter(this::isVisible).boxed().sorted(nearestFirst).toList();
+        var exempt = (BitSet) roots.clone();
+        visible.stream().filter(index -> !comparison.isUsual(events.get(index))).flatMap(index -> dependences.causesOf(index).stream())
+                .filter(edge -> !edge.isProgramOrder()).forEach(edge -> exempt.set(edge.event()));
         var seen = new HashMap<String, Integer>();
         for (int index : visible) {
             var event = events.get(index);
             int repeats = seen.merge(Comparison.shape(event), 1, Integer::sum) - 1;
-            distances[index] += REPEATED * repeats + (!roots.get(index) && comparison.isUsual(event) ? USUAL : 0);
+            distances[index] += REPEATED * repeats + (!exempt.get(index) && comparison.isUsual(event) ? USUAL : 0);
         }
         return visible.stream().filter(index -> distances[index] <= FARTHEST).sorted(nearestFirst).toList();
     }
@@ -148,6 +179,6 @@ public final class CausalChain {
 
     private Row row(int index, boolean followsGap) {
         return new Row(events.get(index), followsGap,
-                difference.filter(first -> first.index() == index).map(Comparison.Difference::instead));
+                differences.stream().limit(1).filter(first -> first.index() == index).map(Difference::instead).findFirst());
     }
 }

@@ -12,7 +12,8 @@ import java.util.Optional;
  * @param value   a text that the failure's message quotes
  * @param pair    the racing accesses of this run
  * @param passing the history of the nearest passing run; empty if there is none
+ * @param isTwin  whether that run differs only in the order of the racing accesses
  */
 public record Clues(List<StackTraceElement> frames, Optional<String> value, Optional<RacingPair> pair,
-        List<TraceEvent> passing) {
+        List<TraceEvent> passing, boolean isTwin) {
 }

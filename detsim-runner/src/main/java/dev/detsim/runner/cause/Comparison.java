@@ -4,10 +4,10 @@ import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.TraceEvent;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
@@ -16,11 +16,19 @@ import java.util.stream.Collectors;
 /** Compares the history of a failing run with that of the nearest passing run. */
 final class Comparison {
     private static final Pattern NUMBERS = Pattern.compile("\\d+");
-    /** Objects are numbered in the order in which a report names them, which differs between two runs. */
-    private static final Pattern OBJECT_NUMBERS = Pattern.compile("#\\d+");
+    /** Objects are numbered in the order in which a report names them, which differs between two runs. Long numbers are mostly times. */
+    private static final Pattern OBJECT_NUMBERS = Pattern.compile("#\\d+|\\d{7,}");
 
     private final List<TraceEvent> passing;
     private final Set<String> usual;
+
+    /**
+     * An event of the failing run that the passing run does not have.
+     *
+     * @param instead what the same thread does in the passing run
+     */
+    record Difference(int index, TraceEvent instead) {
+    }
 
     /** {@code passing} is empty if there is no such run. */
     Comparison(List<TraceEvent> passing) {
@@ -40,37 +48,36 @@ final class Comparison {
     }
 
     /**
-     * The first event in which a thread of the failing run differs from the same thread of the passing run.
-     *
-     * @param instead what that thread does in the passing run
+     * Returns the differences from this step on, before which the two runs are the same. A difference is an access or a statement that has
+     * another value in the passing run, where its thread executes the same instruction for the same time.
      */
-    record Difference(int index, TraceEvent instead) {
-    }
-
-    /** Returns the first visible difference from this step on, before which the two runs are the same. */
-    Optional<Difference> firstDifference(List<TraceEvent> failing, long step, IntPredicate isVisible) {
-        var expected = new HashMap<String, Deque<TraceEvent>>();
-        passing.stream().filter(event -> isCompared(event, step))
-                .forEach(event -> expected.computeIfAbsent(event.place(), _ -> new ArrayDeque<>()).add(event));
+    List<Difference> differences(List<TraceEvent> failing, long step, IntPredicate isVisible) {
+        var expected = new HashMap<List<Object>, Deque<TraceEvent>>();
+        passing.stream().filter(event -> event.step() >= step)
+                .forEach(event -> expected.computeIfAbsent(key(event), _ -> new ArrayDeque<>()).add(event));
+        var found = new ArrayList<Difference>();
         for (int index = 0; index < failing.size(); index++) {
             var event = failing.get(index);
-            var rest = isCompared(event, step) ? expected.get(event.place()) : null;
+            var rest = event.step() >= step && isCompared(event) ? expected.get(key(event)) : null;
             var instead = rest == null ? null : rest.poll();
-            if (instead != null && isVisible.test(index) && !withoutObjectNumbers(event).equals(withoutObjectNumbers(instead))) {
-                return Optional.of(new Difference(index, instead));
+            if (instead != null && isVisible.test(index) && !text(event).equals(text(instead))) {
+                found.add(new Difference(index, instead));
             }
         }
-        return Optional.empty();
+        return found;
     }
 
-    /** A call that is interrupted by a switch is recorded twice, so only its return is compared. */
-    private static boolean isCompared(TraceEvent event, long step) {
-        return event.step() >= step && !event.thread().isEmpty() && !event.isDisturbance() && event.kind() != Kind.PACKET
-                && (event.kind() != Kind.LINK || event.payload() instanceof Payload.Thrown)
-                && !(event.payload() instanceof Payload.Access access && access.action().startsWith("calls "));
+    private static boolean isCompared(TraceEvent event) {
+        return event.kind() == Kind.ACCESS || event.kind() == Kind.INTEGRATION;
     }
 
-    private static String withoutObjectNumbers(TraceEvent event) {
+    /** Returns the thread and the instruction of an access, or the thread and the kind of another event. */
+    private static List<Object> key(TraceEvent event) {
+        return !(event.payload() instanceof Payload.Access access) ? List.of(event.place(), event.kind())
+                : List.of(event.place(), access.frame(), OBJECT_NUMBERS.matcher(access.action()).replaceAll("").replaceFirst("[(=].*", ""));
+    }
+
+    private static String text(TraceEvent event) {
         return OBJECT_NUMBERS.matcher(event.payload().text()).replaceAll("");
     }
 }

@@ -7,6 +7,7 @@ import dev.detsim.core.trace.TraceEvent;
 import dev.detsim.runner.shrink.RacingPair;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -29,23 +30,31 @@ record Conflict(TraceEvent first, TraceEvent second) {
         var before = failing.stream().takeWhile(isResumed.negate())
                 .filter(event -> event.step() >= pair.second().step() && isAccessOf(pair.first(), event)).toList()
                 .reversed().stream().limit(NEAR).toList();
-        return nearest(before, failing.stream().filter(isResumed).limit(NEAR).toList())
-                .or(() -> nearest(before, passing.stream().filter(isResumed).limit(NEAR).toList()));
+        var after = firstSteps(failing, isResumed, 2);
+        // The two runs number their objects differently, so only the names of the variables can be compared.
+        return !after.isEmpty() ? nearest(before, after, Payload.Access::variable)
+                : nearest(before, firstSteps(passing, isResumed, 1), access -> access.name().replaceAll("#\\d+", ""));
     }
 
-    private static Optional<Conflict> nearest(List<TraceEvent> before, List<TraceEvent> after) {
+    private static List<TraceEvent> firstSteps(List<TraceEvent> events, Predicate<TraceEvent> which, int steps) {
+        var accesses = events.stream().filter(which).limit(NEAR).toList();
+        var first = accesses.stream().map(TraceEvent::step).distinct().limit(steps).toList();
+        return accesses.stream().filter(access -> first.contains(access.step())).toList();
+    }
+
+    private static Optional<Conflict> nearest(List<TraceEvent> before, List<TraceEvent> after, Function<Payload.Access, String> variable) {
         return IntStream.range(0, before.size() + after.size()).boxed()
                 .flatMap(sum -> IntStream.rangeClosed(0, sum).filter(i -> i < before.size() && sum - i < after.size())
                         .mapToObj(i -> new Conflict(before.get(i), after.get(sum - i))))
-                .filter(Conflict::conflicts).findFirst();
+                .filter(both -> both.conflicts(variable)).findFirst();
     }
 
     private static boolean isAccessOf(ThreadStack thread, TraceEvent event) {
         return event.kind() == Kind.ACCESS && event.place().equals(thread.place());
     }
 
-    private boolean conflicts() {
+    private boolean conflicts(Function<Payload.Access, String> variable) {
         return first.payload() instanceof Payload.Access one && second.payload() instanceof Payload.Access other
-                && one.variable().equals(other.variable()) && (one.isWrite() || other.isWrite());
+                && variable.apply(one).equals(variable.apply(other)) && (one.isWrite() || other.isWrite());
     }
 }

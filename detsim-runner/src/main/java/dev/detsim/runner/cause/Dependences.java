@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <tr><td>an access<td>the last write to its variable, the read by which its thread got the object, and the write that stored an object that it returns
  * <tr><td>a write<td>also the last read of its variable by another thread
  * <tr><td>a received message<td>its sending
- * <tr><td>a disk call, statement or process change<td>the previous one on its node
+ * <tr><td>a disk call, statement or process change<td>the previous one on its node, and for a statement its last execution
  * <tr><td>a failed call, a lost packet or the end of a fault<td>the last fault
  * </table>
  */
@@ -38,7 +39,7 @@ final class Dependences {
     /**
      * A dependence on another event.
      *
-     * @param isProgramOrder whether the two events merely follow each other in one thread
+     * @param isProgramOrder whether the two events merely follow each other, in one thread or on one variable
      */
     record Edge(int event, boolean isProgramOrder) {
     }
@@ -53,6 +54,15 @@ final class Dependences {
 
     List<Edge> causesOf(int event) {
         return causes.get(event);
+    }
+
+    /** Returns the last write by another thread to the variable of an access. */
+    Optional<Integer> lastForeignWrite(int access) {
+        return !(events.get(access).payload() instanceof Payload.Access own) ? Optional.empty()
+                : IntStream.iterate(access - 1, i -> i >= 0, i -> i - 1)
+                        .filter(i -> events.get(i).payload() instanceof Payload.Access other && other.isWrite()
+                                && other.variable().equals(own.variable()) && !events.get(i).place().equals(events.get(access).place()))
+                        .boxed().findFirst();
     }
 
     private void add(int index, TraceEvent event) {
@@ -71,7 +81,10 @@ final class Dependences {
     }
 
     private void addAccess(int index, Payload.Access access) {
-        link(index, latest.get(List.of("write", access.variable())));
+        // A write that does not use the old value only follows the previous one.
+        boolean isBlind = access.isWrite() && (access.action().startsWith("writes ") || access.action().contains(".add("));
+        Optional.ofNullable(latest.get(List.of("write", access.variable())))
+                .ifPresent(write -> causes.get(index).add(new Edge(write, isBlind)));
         var read = latest.get(List.of("read", access.variable()));
         if (access.isWrite() && read != null && !events.get(read).place().equals(events.get(index).place())) {
             link(index, read);
@@ -120,6 +133,9 @@ final class Dependences {
         boolean changesNode = event.payload() instanceof Payload.ProcessChange || event.payload() instanceof Payload.DataLoss;
         if (changesNode || event.kind() == Kind.DISK || event.kind() == Kind.INTEGRATION) {
             link(index, latest.put(List.of("state", event.node()), index));
+        }
+        if (event.payload() instanceof Payload.Custom statement) {
+            link(index, latest.put(List.of("statement", event.node(), statement.text().split(" -> ", 2)[0]), index));
         }
         if (event.isFailedCall() || event.payload() instanceof Payload.PacketLoss
                 || (event.payload() instanceof Payload.FaultChange change && !change.begins())) {

@@ -6,19 +6,20 @@ import dev.detsim.core.trace.TraceEvent;
 import java.util.HashSet;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds the events from which a {@link CausalChain} starts. Events are identified by their index. */
 record Roots(List<TraceEvent> events, Clues clues) {
     /** Of each kind of root, only the last few count. */
-    private static final int MOST = 4;
+    static final int MOST = 4;
 
     /** Returns the events that show the failure. */
     List<Integer> symptoms() {
         var ends = last(event -> event.payload() instanceof Payload.Failing, 1);
         long step = ends.stream().mapToLong(end -> events.get(end).step()).findFirst().orElse(Long.MAX_VALUE);
-        return Stream.of(ends.isEmpty() ? lastOfEachThread() : ends,
+        return Stream.of(ends.isEmpty() ? lastOfEachThread() : List.of(thrownBefore(ends.getFirst())),
                 last(event -> event.payload() instanceof Payload.Stuck && event.step() >= step, MOST),
                 ends.stream().flatMap(end -> readByCheck(events.get(end))).toList(),
                 last(this::hasQuotedValue, 2 * MOST),
@@ -29,8 +30,16 @@ record Roots(List<TraceEvent> events, Clues clues) {
 
     /** Returns the injected events. In a run that could not be shrunk, hundreds of delays must not push out the faults. */
     List<Integer> injected() {
-        return Stream.concat(last(event -> event.isDisturbance() && event.kind() != Kind.HOLD_UP, MOST).stream(),
+        return Stream.concat(last(event -> event.isDisturbance() && event.kind() != Kind.HOLD_UP && !(event.payload() instanceof Payload.DataLoss loss && loss.files().isEmpty()), MOST).stream(),
                 last(event -> event.kind() == Kind.HOLD_UP, MOST / 2).stream()).toList();
+    }
+
+    /** Returns the creation of the failure's exception if it was recorded, because what a thread does while it unwinds is no cause. */
+    private int thrownBefore(int failure) {
+ var lines = clues.frames().stream().map(Roots::line).collect(Collectors.toSet());
+        return last(event -> event.place().equals(events.get(failure).place()) && event.payload() instanceof Payload.Thrown thrown
+                && thrown.location().frame().map(Roots::line).filter(lines::contains).isPresent(), 1)
+                .stream().findFirst().orElse(failure);
     }
 
     /** A run that was not traced does not say which thread has failed. */

@@ -44,7 +44,8 @@ final class Visibility {
     boolean isVisible(int index) {
         var event = events.get(index);
         return switch (event.payload()) {
-            case Payload.Access access -> shared.contains(access.variable());
+            case Payload.Access access -> shared.contains(access.variable()) && !returnsAtOnce(index, access);
+case Payload.Thrown thrown -> thrown.location().frame().filter(frame -> frame.getMethodName().equals("<clinit>")).isEmpty();
             case Payload.Wakeup wakeup -> wakeup.location().frame().isPresent() && wakeup.location().caller().isEmpty()
                     && wakeup.location().jdkCall().filter(call -> call.endsWith(".unlock")).isEmpty();
             case Payload.DiskCall call -> call.effect() != Payload.DiskCall.Effect.DIRECTORY;
@@ -53,5 +54,13 @@ final class Visibility {
                 !BANNER.matcher(text.text().lines().findFirst().orElse("")).find();
             default -> event.kind() != Kind.STEP && !firstStarts.contains(index);
         };
+    }
+
+    /** Returns whether an event is the start of a call whose return is recorded in the same step. */
+    private boolean returnsAtOnce(int index, Payload.Access call) {
+        return call.action().startsWith("calls ") && events.subList(index + 1, events.size()).stream()
+                .takeWhile(later -> later.step() == events.get(index).step())
+                .anyMatch(later -> later.payload() instanceof Payload.Access access
+                        && access.action().startsWith(call.action().substring("calls ".length()) + " returns "));
     }
 }

@@ -106,8 +106,8 @@ final class DetailedRuns {
                 .flatMap(location -> location.frame().stream());
         var stacks = Stream.concat(run.failure().map(Failure::places).stream(),
                 pair.stream().flatMap(both -> Stream.of(both.first().frames(), both.second().frames())));
-        return Stream.concat(delayed, stacks.flatMap(frames -> frames.stream().limit(SUSPECT_FRAMES)))
-                .map(StackTraceElement::getClassName).distinct().toList();
+        var frames = Stream.concat(delayed, stacks.flatMap(stack -> stack.stream().limit(SUSPECT_FRAMES)));
+        return Stream.concat(frames.map(StackTraceElement::getClassName), pair.stream().flatMap(both -> both.classes().stream())).distinct().toList();
     }
 
     private static Optional<String> symptom(RunResult run) {

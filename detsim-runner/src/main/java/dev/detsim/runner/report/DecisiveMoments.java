@@ -11,10 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The section of a failure report that shows the two racing accesses. */
 final class DecisiveMoments {
-    private static final int MOST_LETTERS = 180;
+    
 
     private DecisiveMoments() {
     }
@@ -23,14 +24,14 @@ final class DecisiveMoments {
      * Returns the section of a cause that has a pair.
      *
      * @param accesses   the pair's two accesses; empty if they were not recorded
-     * @param twinPasses whether the run is known to pass with the other order
+     
      */
-    static String of(Cause cause, List<TraceEvent> accesses, boolean twinPasses, int frames) {
+    static String of(Cause cause, List<TraceEvent> accesses,  int frames) {
         var pair = cause.pair().orElseThrow();
         var access = accesses.stream().map(event -> (Payload.Access) event.payload()).toList();
         var lines = new ArrayList<String>();
         lines.add("Decisive moments: " + access.stream().findFirst().map(first -> "a race on " + first.name()).orElse("two threads race")
-                + " (the last decision that the failure needs; the other order " + (twinPasses ? "passes)" : "avoids this failure)"));
+                + " (the last decision that the failure needs; the other order " + (cause.isDecidedByPair() ? "passes)" : "avoids this failure)"));
         lines.addAll(moment("first", pair.first(), access.stream().findFirst(), frames));
         lines.addAll(moment("then ", pair.second(), access.stream().skip(1).findFirst(), frames));
         cause.rise().map(DecisiveMoments::rise).ifPresent(lines::add);
@@ -38,12 +39,15 @@ final class DecisiveMoments {
         return String.join("\n  ", lines);
     }
 
-    private static List<String> moment(String order, ThreadStack stack, Optional<Payload.Access> access, int frames) {
-        var action = access.map(Payload.Access::text).or(() -> stack.jdkCall().map("calls "::concat))
+    private static List<String> moment(String order, ThreadStack stack, Optional<Payload.Access> access, int most) {
+        var action = access.map(Timeline::brief).or(() -> stack.action().map("is about to "::concat))
                 .orElse(stack.frames().isEmpty() ? "starts" : "continues");
-        var head = order + " " + Plain.name(stack.place()) + " " + Plain.shortened(Plain.line(action), MOST_LETTERS);
-        var callers = stack.frames().stream().filter(frame -> access.map(Payload.Access::frame).filter(own -> isSameLine(own, frame)).isEmpty())
-                .limit(frames).map(Location::brief).collect(Collectors.joining(" < "));
+        var head = order + " " + Plain.name(stack.place()) + " " + action;
+        var frames = stack.telling().stream().filter(frame -> access.map(Payload.Access::frame).filter(own -> isSameLine(own, frame)).isEmpty())
+                .limit(most).toList();
+        var callers = IntStream.range(0, frames.size()).mapToObj(i -> i > 0 && frames.get(i).getClassName().equals(frames.get(i - 1).getClassName())
+                ? frames.get(i).getMethodName() + ":" + frames.get(i).getLineNumber() : Location.brief(frames.get(i)))
+                .collect(Collectors.joining(" < "));
         return callers.isEmpty() ? List.of(head) : List.of(head, "        in " + callers);
     }
 

@@ -22,6 +22,7 @@ final class ReportText {
     private static final int MOST_ITEMS = 4;
     private static final int MOST_FRAMES = 3;
     private static final int RACING_FRAMES = 5;
+ private static final int MOST_RACING_FRAMES = 16;
     private final Failure failure;
     private final Story story;
     private final FailureMessage message;
@@ -49,7 +50,7 @@ final class ReportText {
     String console(List<String> footer) {
         var head = new ArrayList<>(List.of(headline()));
         head.addAll(message.brief());
-        head.addAll(cause(MOST_ITEMS, MOST_FRAMES));
+        head.addAll(cause(story.hasRace() ? MOST_ITEMS / 2 : MOST_ITEMS, MOST_FRAMES));
         var tail = new ArrayList<String>();
         if (story.events().stream().noneMatch(event -> event.kind() == Kind.ACCESS || event.kind() == Kind.DISK)) {
             LastValues.of(failure.told().writes(), 2).ifPresent(tail::add);
@@ -106,7 +107,7 @@ final class ReportText {
                 .map(generated -> "Input: " + Plain.line(generated.text()));
         return Stream.of(input, Optional.of("reproduce: " + command), ReplayStatus.divergence(failure, frames),
                 MissingServers.of(failure), OldTools.of(failure.shown().failure()),
-                story.decisiveMoments(Math.max(frames, RACING_FRAMES)), Optional.of(MinimalTrigger.of(failure, items)), WriteNotice.missing(failure.told(), options.output()))
+                story.decisiveMoments(Math.clamp(frames, RACING_FRAMES, MOST_RACING_FRAMES)), Optional.of(MinimalTrigger.of(failure, items)), WriteNotice.missing(failure.told(), options.output()))
                 .flatMap(Optional::stream).toList();
     }
 

@@ -35,7 +35,7 @@ final class Story {
         pair = cause().pair().filter(_ -> failure.again().analysis().run().isPresent());
         var passing = twins().map(twins -> twins.passing().recording().evidence().history()).orElse(List.of());
         chain = new CausalChain(untilFailure(run), new Clues(run.failure().map(Failure::places).orElse(List.of()),
-                run.failure().map(RemoteThrowable::messageOf).flatMap(NamedValue::in), pair, passing));
+                run.failure().map(RemoteThrowable::messageOf).flatMap(NamedValue::in), pair, passing, cause().isDecidedByPair()));
     }
 
     /** Returns the history up to the failure. An uncaught exception is not repeated as output and as the end of its process. */
@@ -54,13 +54,17 @@ final class Story {
         return failure.reduction().map(Reduction::cause).orElse(Cause.UNKNOWN);
     }
 
-    Optional<Analysis.Twins> twins() {
+    boolean hasRace() {
+ return cause().pair().isPresent();
+ }
+
+ Optional<Analysis.Twins> twins() {
         return failure.again().analysis().run().flatMap(Analysis.DetailedRun::twins);
     }
 
     /** Returns the section on the two racing accesses, with at most so many frames of each stack. */
     Optional<String> decisiveMoments(int frames) {
-        return cause().pair().map(_ -> DecisiveMoments.of(cause(), chain.racingAccesses(), twins().isPresent(), frames));
+        return cause().pair().map(_ -> DecisiveMoments.of(cause(), chain.racingAccesses(), frames));
     }
 
     /** Returns the part of the chain that fits into so many lines of a console. */

@@ -1,6 +1,7 @@
 package dev.detsim.runner.report;
 
 import dev.detsim.core.trace.Kind;
+import dev.detsim.core.trace.Location;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.TraceEvent;
 import dev.detsim.runner.cause.CausalChain.Row;
@@ -25,7 +26,9 @@ final class Timeline {
     private static final int MOST_HIGHLIGHTED_LINES = 10;
     private static final int MOST_BRIEF_LETTERS = 180;
 
-    private Timeline() {
+    private static final int MOST_NAME_LETTERS = 44;
+
+private Timeline() {
     }
 
     /** Returns rows for a file: exact times, step numbers, and long texts. */
@@ -46,7 +49,7 @@ final class Timeline {
         boolean hasOneNode = events.stream().allMatch(event -> event.node().equals(TEST) || event.place().isEmpty());
         var time = column(events, event -> time(event.nanos(), end), "");
         var place = column(events,
-                event -> hasOneNode && !event.thread().isEmpty() ? Plain.name(event.thread()) : place(event), "-");
+                event -> Plain.shortened(hasOneNode && !event.thread().isEmpty() ? Plain.name(event.thread()) : place(event), MOST_NAME_LETTERS), "-");
         var margin = rows.stream().anyMatch(Row::followsGap) ? "  " : "";
         return rows.stream().map(row -> row("  %s%s  %s  ".formatted(row.followsGap() ? GAP + " " : margin,
                 time.apply(row.event()), place.apply(row.event())), briefLines(row))).collect(Collectors.joining("\n"));
@@ -68,11 +71,26 @@ final class Timeline {
 
     private static List<String> briefLines(Row row) {
         var event = row.event();
-        var lines = new ArrayList<>(description(event, mostLines(event, MOST_LINES + 1, 1), line -> shortened(event,
-                line.replace(WORKING_DIRECTORY + "/", "").replace(WORKING_DIRECTORY + " ", ". "))));
+        var lines = new ArrayList<>(briefLines(event));
         row.instead().ifPresent(other -> lines.add("^ first difference; the passing run has: "
-                + description(other, 1, line -> shortened(other, line)).stream().findFirst().orElse("")));
+                + (event.payload() instanceof Payload.Access own && other.payload() instanceof Payload.Access access
+                        && own.frame().equals(access.frame()) ? action(access) : briefLines(other).stream().findFirst().orElse(""))));
         return lines;
+    }
+
+    private static List<String> briefLines(TraceEvent event) {
+        return event.payload() instanceof Payload.Access access ? List.of(brief(access))
+                : description(event, mostLines(event, MOST_LINES + 1, 1), line -> shortened(event,
+                        line.replace(WORKING_DIRECTORY + "/", "").replace(WORKING_DIRECTORY + " ", ". ")));
+    }
+
+    /** Returns an access in one line. Long values are cut, but its source location is not. */
+    static String brief(Payload.Access access) {
+        return action(access) + " at " + Location.brief(access.frame());
+    }
+
+    private static String action(Payload.Access access) {
+        return Plain.shortened(Plain.line(access.action()), MOST_BRIEF_LETTERS * 3 / 4);
     }
 
     private static int mostLines(TraceEvent event, int ofFault, int ofOthers) {

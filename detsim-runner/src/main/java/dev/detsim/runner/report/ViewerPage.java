@@ -14,7 +14,9 @@ import java.util.Optional;
 
 /** Completes the trace viewer pages of a failure, so that they tell its story and open at the minimal trigger. */
 final class ViewerPage {
-    private ViewerPage() {
+    private static final int FRAMES = 8;
+
+ private ViewerPage() {
     }
 
     /**
@@ -32,7 +34,7 @@ final class ViewerPage {
             new Recording(events, events.size(), Folds.NONE).writeTo(fallback.toString(), failure.test().qualified(),
                     run.seed(), run.failure().map(thrown -> new Ending.Failed(run.steps(), thrown.toString())));
         }
-        TraceViewer.addStory(complete.orElse(fallback), story.decisiveMoments(Integer.MAX_VALUE).map(text -> text + "\n\n").orElse("")
+        TraceViewer.addStory(complete.orElse(fallback), story.decisiveMoments(FRAMES).map(text -> text + "\n\n").orElse("")
  + Timeline.linkable(story.chain(Story.LINES_IN_FILES)));
  if (failure.reduction().isPresent()) {
             List<TraceEvent> trigger = events.stream().filter(TraceEvent::isDisturbance).toList();

@@ -79,7 +79,7 @@ final class Attempts {
         double before = usedTime.getAsDouble();
         boolean fails = isAlike(run(plan, Optional.empty()), plan);
         lastCost = usedTime.getAsDouble() - before;
-if (Boolean.getBoolean("dbg")) System.err.printf("DBG %.2f %s f%d d%d %s v%d %s %s%n", before, fails, plan.faults().map(List::size).orElse(-1), plan.threads().holdUps().map(List::size).orElse(-1), plan.threads().isCalm() ? "calm" : "rnd", plan.threads().variant(), plan.threads().cut().map(c -> c.line()).orElse(""), StackWalker.getInstance().walk(s -> s.map(f -> f.getClassName().replaceAll(".*\\.", "") + "." + f.getMethodName()).filter(n -> n.matches("(Passes|Delay|Fault|Delta|Preem|Cause).*") && !n.contains("shrink")).reduce((a, b) -> b).orElse("")));
+
         if (!fails) {
             rejected.add(plan.hashCode());
         }

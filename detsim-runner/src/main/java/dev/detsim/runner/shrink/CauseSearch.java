@@ -18,23 +18,26 @@ record CauseSearch(Trigger original, Trigger minimal, Attempts attempts) {
         var environment = Stream.concat(neededLocale(plan).stream(), isDated ? neededDate(plan).stream() : Stream.empty())
                 .toList();
         var pair = pairOf(plan);
-        var passing = pair.map(RacingPair::passing).or(this::withoutLastDisturbance);
+        var passing = nearestPassing(pair);
         var rise = pair.flatMap(found -> attempts.within(0.5, () -> riseBefore(plan, found)));
         return new Cause(environment, pair, passing, rise, pair.isEmpty() ? List.of() : otherPairs());
     }
 
-    /** Beside a fault, a stop that lets another node get ahead only shifts the moment that the fault hits. */
+    /** A stop that lets another node get ahead may only shift the moment that a fault hits, or turn one failure into another. */
     private Optional<RacingPair> pairOf(RunPlan plan) {
         return new RaceBisection(plan, attempts).pair()
-                .filter(pair -> minimal.faults().isEmpty() || pair.first().node().equals(pair.second().node()));
+                .filter(pair -> pair.first().node().equals(pair.second().node()) || (minimal.faults().isEmpty() && attempts.result(pair.passing()).filter(RunResult::passed).isPresent()));
     }
 
-    private Optional<RunPlan> withoutLastDisturbance() {
+    /** Returns the first plan that passes: the pair's twin, the trigger without its last fault or delay, or without all of them. */
+    private Optional<RunPlan> nearestPassing(Optional<RacingPair> pair) {
         var faults = minimal.faults();
         var delays = minimal.delays();
-        return !faults.isEmpty() ? Optional.of(minimal.withFaults(faults.subList(0, faults.size() - 1)).toPlan())
-                : delays.isEmpty() ? Optional.empty()
-                        : Optional.of(minimal.withDelays(delays.subList(0, delays.size() - 1)).toPlan());
+        var fewer = Stream.of(minimal.withFaults(faults.subList(0, Math.max(0, faults.size() - 1))),
+                minimal.withDelays(delays.subList(0, Math.max(0, delays.size() - 1))),
+                minimal.withFaults(List.of()).withDelays(List.of())).filter(other -> other.parts().size() < minimal.parts().size());
+        return Stream.concat(pair.map(RacingPair::passing).stream(), fewer.map(Trigger::toPlan)).distinct()
+                .filter(plan -> attempts.result(plan).filter(RunResult::passed).isPresent()).findFirst();
     }
 
     /** A trigger with one delay has no earlier decision. */

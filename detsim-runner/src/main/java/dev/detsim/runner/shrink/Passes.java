@@ -21,29 +21,29 @@ final class Passes {
     /**
      * Repeats the passes until none finds a smaller trigger. Each pass may use half of the time that is left, so that an expensive one
      * cannot starve the others. The number of rounds is logarithmic in the number of parts, and no pass takes more than linearly many runs.
-     *
-     * @return the smallest trigger, and whether the last round had the time that it needed
      */
-    static Shrunk shrink(Trigger failing, List<Pass> passes, Attempts attempts) {
+    static Trigger shrink(Trigger failing, List<Pass> passes, Attempts attempts) {
         var smallest = failing;
         int rounds = Trigger.FEW + Integer.SIZE - Integer.numberOfLeadingZeros(failing.parts().size());
         for (int round = 0; round < rounds && !attempts.isOver(); round++) {
             var before = smallest;
-            long refusals = attempts.refusals();
             for (var pass : passes) {
                 var current = smallest;
                 smallest = attempts.within(0.5, () -> pass.apply(current, attempts))
                         .filter(found -> found.size() < current.size()).orElse(current);
             }
-            if (smallest.equals(before) && attempts.refusals() == refusals) {
-                return new Shrunk(smallest, true);
+            if (smallest.equals(before) && isMinimal(smallest, attempts)) {
+                break;
             }
         }
-        return new Shrunk(smallest, smallest.parts().size() <= 1 && smallest.explainsInterleaving());
+        return smallest;
     }
 
-    /** A failing trigger, and whether the passes can remove no more. */
-    record Shrunk(Trigger trigger, boolean isMinimal) {
+    /** Returns whether there was time to show that no part can be removed. Candidates that have passed before take no time. */
+    static boolean isMinimal(Trigger failing, Attempts attempts) {
+        long refusals = attempts.refusals();
+        return DeltaDebugger.underSchedules(1).apply(failing, attempts).filter(failing::equals).isPresent()
+                && attempts.refusals() == refusals;
     }
 
     /** Delays shift the time of everything after them, so faults may need another schedule to cause the failure alone. */
@@ -77,7 +77,7 @@ final class Passes {
         return IntStream.rangeClosed(1, Attempts.TRIES * Attempts.TRIES).takeWhile(_ -> !attempts.isOver())
                 .mapToObj(failing.nonPreemptive()::withLaterVariant).filter(other -> attempts.fails(other.withRandomDelays()))
                 .limit(Trigger.FEW).map(other -> other.withDelays(attempts.delaysOf(other.withRandomDelays())))
-                .filter(attempts::fails).map(other -> shortestPrefix(other.delays(), other::withDelays, attempts))
+                .filter(attempts::fails).flatMap(other -> cutTail(other, attempts).stream())
                 .map(other -> DelayIsolation.decisiveStop(other, attempts).orElse(other))
                 .filter(other -> other.size() < failing.size()).findFirst();
     }

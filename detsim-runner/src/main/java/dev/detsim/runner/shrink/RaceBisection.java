@@ -66,7 +66,7 @@ record RaceBisection(RunPlan plan, Attempts attempts) {
                     failing.threads().holdUps().map(listed -> listed.stream().filter(happened::contains).toList())));
             var cut = run.evidence().cut();
             return cut.stopped().flatMap(late -> cut.overtaking().map(
-                    early -> new RacingPair(early, late, trimmed, trimmed.cut(passing))));
+                    early -> new RacingPair(early, late, trimmed, trimmed.cut(passing), cut.classes())));
         });
     }
 
@@ -86,7 +86,7 @@ record RaceBisection(RunPlan plan, Attempts attempts) {
         
         return after - before < half || attempts.refusals() > refusals ? Optional.empty()
                 : variants(step).filter(this::fails).findFirst().flatMap(cut -> attempts.recording(plan.cut(cut)))
-                        .flatMap(run -> run.evidence().cut().stopped()).filter(stack -> !stack.frames().isEmpty())
+                        .flatMap(run -> run.evidence().cut().stopped())
                         .map(stack -> new Rise(stack, before, after, Attempts.TRIES));
     }
 

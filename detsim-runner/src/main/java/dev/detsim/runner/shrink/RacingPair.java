@@ -12,12 +12,13 @@ import java.util.stream.Stream;
  * @param first   the thread that makes its access first in the failing run
  * @param second  the thread that is stopped before its access until then
  * @param failing the plan of that run
- * @param passing the same plan, in which the second thread resumes just before the first one's access
+ * @param passing the same plan, in which the second thread resumes just before the first one's access; it does not have the failure
+ * @param classes the classes that run around the two accesses
  */
-public record RacingPair(ThreadStack first, ThreadStack second, RunPlan failing, RunPlan passing) {
+public record RacingPair(ThreadStack first, ThreadStack second, RunPlan failing, RunPlan passing, List<String> classes) {
     /** Returns the methods in which the two threads are, in a fixed order. */
     public List<String> methods() {
-        return Stream.of(first, second).flatMap(stack -> stack.frames().stream().limit(1))
+        return Stream.of(first, second).flatMap(stack -> stack.telling().stream().limit(1))
                 .map(frame -> Location.brief(frame).replaceFirst("\\(.*", "")).distinct().sorted().toList();
     }
 }

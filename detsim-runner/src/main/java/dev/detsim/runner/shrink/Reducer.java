@@ -66,20 +66,21 @@ public final class Reducer {
             return Optional.empty();
         }
         var attempts = new Attempts(runner, isAlike, Duration.ofNanos(failed.nanos()), usedTime);
-        var shrunk = attempts.within(SHARE_OF_PASSES, () -> Passes.shrink(original, Passes.all(), attempts));
-        return Optional.of(runner.run(shrunk.trigger().toPlan(), Optional.of(RecordingPlan.WHOLE.withSwitches())))
-                .filter(isAlike).map(run -> reduction(original, shrunk, run, attempts)).filter(Reduction::isInformative);
+        var smallest = attempts.within(SHARE_OF_PASSES, () -> Passes.shrink(original, Passes.all(), attempts));
+        return Optional.of(runner.run(smallest.toPlan(), Optional.of(RecordingPlan.WHOLE.withSwitches())))
+                .filter(isAlike).map(run -> reduction(original, smallest, run, attempts)).filter(Reduction::isInformative);
     }
 
-    private static Reduction reduction(Trigger original, Passes.Shrunk shrunk, RunResult run, Attempts attempts) {
-        var needed = shrunk.trigger().parts().stream().distinct().toList();
+    private static Reduction reduction(Trigger original, Trigger smallest, RunResult run, Attempts attempts) {
+        var needed = smallest.parts().stream().distinct().toList();
         var delays = run.events().stream().filter(event -> event.kind() == Kind.HOLD_UP).toList();
         int preemptions = (int) needed.stream().filter(Part::isPreemption).count();
         var faults = Part.injected(needed, FaultEvent.class).map(fault -> needed(fault, run)).toList();
-        var plan = lastingPlan(shrunk.trigger(), run, attempts);
+        var plan = lastingPlan(smallest, run, attempts);
+boolean isMinimal = attempts.within(1 - SHARE_OF_PASSES, () -> Passes.isMinimal(smallest, attempts));
         return new Reduction(disturbances(original.parts()), disturbances(needed) - preemptions, preemptions,
                 Part.operations(original.parts()).size(), Part.operations(needed), faults, delays, run, plan,
-                shrunk.isMinimal(), new CauseSearch(original, shrunk.trigger(), attempts).run(run.recording().dated()));
+                isMinimal, new CauseSearch(original, smallest, attempts).run(run.recording().dated()));
     }
 
     private static int disturbances(List<Part> parts) {

@@ -47,7 +47,7 @@ public final class CausalLinks {
         Location location = Location.UNKNOWN;
         if (waker != null && waker == threads.running() && clock.steps() >= placesFrom) {
             Whereabouts where = stacks.whereabouts(waker);
-            Optional<StackTraceElement> own = where.own().filter(frame -> stacks.isOwn(frame, waker));
+            Optional<StackTraceElement> own = where.own();
             woken.requestedAt = own.orElse(waker.requestedAt);
             boolean isStart = woken.state.position() == 0;
  location = own.isPresent() && !isStart ? where.location() : location;

@@ -19,6 +19,8 @@ import dev.detsim.core.vm.Stepper;
 import dev.detsim.core.vm.ThreadReport;
 import dev.detsim.core.vm.Threads;
 import dev.detsim.core.world.diagnostics.EventLog;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 final class CutRun {
     /** The number of points before a release at which stacks are taken, because the last ones may be outside the program. */
     private static final int STACKS_BEFORE_RELEASE = 64;
+
+    /** The number of points before and after a release whose classes are reported. */
+    private static final int POINTS_NEAR_RELEASE = 512;
 
     private final Cut cut;
     private final CutStrategy strategy;
@@ -39,12 +44,14 @@ final class CutRun {
     private long pointsInLastStep;
     private @Nullable Stop decision;
     private boolean hasPassedCut;
-    private long ownPoints;
+    private final List<Supplier<Position>> nearRelease = new ArrayList<>();
+ private long ownPoints;
     private long otherPoints;
     private @Nullable SimThread victim;
     private boolean isStopped;
-    private @Nullable ThreadStack stopped;
-    private @Nullable ThreadStack overtaking;
+    // Sites have names only after the run.
+ private @Nullable Supplier<ThreadStack> stopped;
+ private @Nullable Supplier<ThreadStack> overtaking;
     private @Nullable Supplier<Delay> stopAsDelay;
 
     CutRun(Cut cut, Choices choices, Threads threads, Stepper stepper, EventLog events) {
@@ -64,7 +71,12 @@ final class CutRun {
 
     /** Returns whether {@link #pass} must be called before every access. */
     boolean countsAccesses() {
-        return isLastStep() || (isPast() && (!hasPassedCut || (cut.stop().isPresent() && (victim == null || isStopped))));
+        return isLastStep() || (isPast() && (!hasPassedCut || (cut.stop().isPresent() && (victim == null || isStopped || isNearRelease()))));
+    }
+
+    private boolean isNearRelease() {
+        return positions.namesDelays() && victim != null && nearRelease.size() < 2 * POINTS_NEAR_RELEASE
+                && cut.release().filter(release -> !isStopped || otherPoints > release - POINTS_NEAR_RELEASE).isPresent();
     }
 
     private boolean isLastStep() {
@@ -89,6 +101,9 @@ final class CutRun {
         if (!hasPassedCut) {
             hasPassedCut = true;
             atCut();
+        }
+        if (isNearRelease() && running.positions != null) {
+            nearRelease.add(positions.name(running.positions.current()));
         }
         Stop stop = cut.stop().orElse(null);
         if (running == victim) {
@@ -146,8 +161,8 @@ final class CutRun {
  overtaking = overtaking == null ? stack(running) : overtaking;
             release(running, requireNonNull(victim));
         } else if (++otherPoints > release - STACKS_BEFORE_RELEASE) {
-            ThreadStack stack = stack(running);
-            overtaking = stack == null || stack.frames().isEmpty() ? overtaking : stack;
+            Supplier<ThreadStack> stack = stack(running);
+ overtaking = stack == null ? overtaking : stack;
         }
     }
 
@@ -166,8 +181,18 @@ final class CutRun {
         return events.isRecording() ? stacks.whereabouts(thread).location() : Location.UNKNOWN;
     }
 
-    private @Nullable ThreadStack stack(SimThread thread) {
-        return events.isRecording() ? stacks.stackOf(thread, stepper.clock.steps()) : null;
+    /** Returns null if the run is not recorded, or if another thread than the stopped one is outside the program's code. */
+    private @Nullable Supplier<ThreadStack> stack(SimThread thread) {
+        ThreadStack stack = events.isRecording() ? stacks.stackOf(thread, stepper.clock.steps()) : null;
+        if (stack == null || (stack.frames().isEmpty() && thread != victim)) {
+            return null;
+        }
+        PositionTracker tracker = thread.positions;
+        if (tracker == null || !positions.namesDelays() || thread != threads.running()) {
+            return () -> stack;
+        }
+        Supplier<Position> position = positions.name(tracker.current());
+        return () -> stack.at(position.get().site());
     }
 
     private Optional<Stop> decision() {
@@ -177,7 +202,8 @@ final class CutRun {
 
     /** Returns what the run has observed. Call it after the run. */
     CutResult result() {
-        return new CutResult(decision(), otherPoints, Optional.ofNullable(stopped), Optional.ofNullable(overtaking),
-                Optional.ofNullable(stopAsDelay).map(Supplier::get));
+        return new CutResult(decision(), otherPoints, Optional.ofNullable(stopped).map(Supplier::get), Optional.ofNullable(overtaking).map(Supplier::get),
+                Optional.ofNullable(stopAsDelay).map(Supplier::get),
+                nearRelease.stream().map(position -> position.get().site().className()).filter(name -> !name.isEmpty()).distinct().toList());
     }
 }
