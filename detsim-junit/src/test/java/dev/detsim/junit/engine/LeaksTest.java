@@ -134,7 +134,7 @@ class LeaksTest {
                   in a fresh JVM:
                       step .* DISK \\d+ bytes "before 0"
                 .*
-                Timeline of the run that failed \\(key events, in virtual time\\):
+                Timeline of the run that failed \\(causal chain, in virtual time\\):
                 .* main  write \\d+ bytes to before \\(size now .*""");
     }
 
@@ -145,7 +145,7 @@ class LeaksTest {
                   replay: +step .*: the test passed
                 .*
                 The failure repeats in the JVM of the sweep.*
-                Interleaving of the run that failed \\(key events, in virtual time\\):
+                Interleaving of the run that failed \\(causal chain, in virtual time\\):
                 .* main  prints: it speaks.*""");
     }
 }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * The events that explain a failure, ordered by one rule: the shorter an event's path of {@link Dependences} to a root, the sooner it is shown.
  *
  * <p>The roots are what the failing check read, the last events of the failing and the stuck threads, the events with a value that the failure
- * quotes, the injected faults and delays, the racing accesses, and the first differences from the passing run. Paths lead to causes. From an
+ * quotes, the injected faults and delays, the racing accesses, and the first differences from the passing run. Logged warnings are more distant roots. Paths lead to causes. From an
  * injected event they also lead to its effects, as far as those are causes of the failure. An event counts as farther away if the passing run
  * has it too, unless an unusual event depends on it directly, and again for each time that a nearer one is the same.
  */
@@ -78,6 +78,7 @@ public final class CausalChain {
         Stream.concat(decisive.stream(), injected.stream()).forEach(roots::set);
         spread(decisive, 0, dependences::causesOf);
         spread(injected, INVISIBLE, dependences::causesOf);
+ spread(start.warnings(), PROGRAM_ORDER, dependences::causesOf);
         IntStream.range(0, events.size()).filter(i -> distances[i] < Integer.MAX_VALUE).forEach(ancestors::set);
         spread(injected, INVISIBLE, effects()::get);
         ranked = rank();

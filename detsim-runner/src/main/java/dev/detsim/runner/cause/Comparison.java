@@ -42,9 +42,9 @@ final class Comparison {
                 + (event.payload() instanceof Payload.Access access ? access.frame().getLineNumber() : "");
     }
 
-    /** Returns whether the passing run has an event of the same shape. */
+    /** Returns whether the passing run has an event of the same shape. Every run opens connections and receives bytes. */
     boolean isUsual(TraceEvent event) {
-        return usual.contains(shape(event));
+        return (event.kind() == Kind.NETWORK && event.payload() instanceof Payload.Text) || usual.contains(shape(event));
     }
 
     /**

@@ -6,6 +6,7 @@ import dev.detsim.core.trace.TraceEvent;
 import java.util.HashSet;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 record Roots(List<TraceEvent> events, Clues clues) {
     /** Of each kind of root, only the last few count. */
     static final int MOST = 4;
+ private static final Pattern WARNING = Pattern.compile("\\b(WARN|WARNING|ERROR|SEVERE|FATAL)\\b");
 
     /** Returns the events that show the failure. */
     List<Integer> symptoms() {
@@ -32,6 +34,11 @@ record Roots(List<TraceEvent> events, Clues clues) {
     List<Integer> injected() {
         return Stream.concat(last(event -> event.isDisturbance() && event.kind() != Kind.HOLD_UP && !(event.payload() instanceof Payload.DataLoss loss && loss.files().isEmpty()), MOST).stream(),
                 last(event -> event.kind() == Kind.HOLD_UP, MOST / 2).stream()).toList();
+    }
+
+    /** Returns the last warnings in the log. They may show what a fault did, or be routine. */
+    List<Integer> warnings() {
+        return last(event -> event.kind() == Kind.OUTPUT && WARNING.matcher(event.payload().text().lines().findFirst().orElse("")).find(), MOST);
     }
 
     /** Returns the creation of the failure's exception if it was recorded, because what a thread does while it unwinds is no cause. */

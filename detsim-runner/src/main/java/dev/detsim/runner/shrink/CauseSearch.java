@@ -23,7 +23,7 @@ record CauseSearch(Trigger original, Trigger minimal, Attempts attempts) {
         return new Cause(environment, pair, passing, rise, pair.isEmpty() ? List.of() : otherPairs());
     }
 
-    /** A stop that lets another node get ahead may only shift the moment that a fault hits, or turn one failure into another. */
+    /** A stop that lets another node get ahead may only shift what happens during a fault, or turn one failure into another. */
     private Optional<RacingPair> pairOf(RunPlan plan) {
         return new RaceBisection(plan, attempts).pair()
                 .filter(pair -> pair.first().node().equals(pair.second().node()) || (minimal.faults().isEmpty() && attempts.result(pair.passing()).filter(RunResult::passed).isPresent()));

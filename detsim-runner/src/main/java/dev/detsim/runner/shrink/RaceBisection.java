@@ -3,8 +3,11 @@ package dev.detsim.runner.shrink;
 import dev.detsim.core.plan.Cut;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.trace.CutResult;
+import dev.detsim.core.trace.Kind;
+import dev.detsim.core.trace.Recording;
 import dev.detsim.core.trace.Stop;
 import dev.detsim.core.trace.Strike;
+import dev.detsim.core.trace.ThreadStack;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
@@ -60,7 +63,7 @@ record RaceBisection(RunPlan plan, Attempts attempts) {
         // A thread can do decisive work before its first point, such as taking the lock that it has waited for.
         var passing = needed > 0 ? stopped.releasingAfter(needed - 1) : Cut.at(stopped.step() - (stopped.stop().orElseThrow().point() == 0 ? 1 : 0));
         var failing = plan.cut(stopped.releasingAfter(needed));
-        return attempts.recording(failing).flatMap(run -> {
+        return attempts.recording(failing).filter(RaceBisection::followsAllFaults).flatMap(run -> {
             var happened = run.strikes().stream().map(Strike::listed).collect(Collectors.toSet());
             var trimmed = failing.scheduled(failing.threads().delayed(
                     failing.threads().holdUps().map(listed -> listed.stream().filter(happened::contains).toList())));
@@ -68,6 +71,12 @@ record RaceBisection(RunPlan plan, Attempts attempts) {
             return cut.stopped().flatMap(late -> cut.overtaking().map(
                     early -> new RacingPair(early, late, trimmed, trimmed.cut(passing), cut.classes())));
         });
+    }
+
+    /** A stop before a fault may only shift the moment that the fault hits, and then says nothing about the bug. */
+    private static boolean followsAllFaults(Recording run) {
+        long stop = run.evidence().cut().stopped().map(ThreadStack::step).orElse(0L);
+        return run.events().stream().noneMatch(event -> event.isDisturbance() && event.kind() != Kind.HOLD_UP && event.step() > stop);
     }
 
     /**

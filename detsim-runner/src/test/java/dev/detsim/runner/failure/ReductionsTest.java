@@ -56,7 +56,7 @@ class ReductionsTest {
         var plan = new SweepPlan(Seeds.range(8, 1), RunOptions.of(8), 1, 1);
         var trial = new Trial(subject, _ -> {
         }, plan, RaceRules.OFF, Settings.DEFAULT, Surroundings.real(ReductionsTest.class), Optional.empty());
-        var found = new Reductions(trial, RunOptions.of(8), ReductionsTest::run, () -> false)
+        var found = new Reductions(trial, RunOptions.of(8), ReductionsTest::run, () -> 0)
                 .of(new LinkedHashSet<>(List.of("first", "second")));
         assertThat(found).hasEntrySatisfying("first",
                 less -> assertThat(less).matches(it -> it.all() == 2 && it.needed() == 1))

@@ -14,6 +14,7 @@ import dev.detsim.core.trace.TraceEvent;
 import dev.detsim.runner.Named;
 import dev.detsim.runner.report.Analysis.Shrinking;
 import dev.detsim.runner.report.Failure.Again;
+import dev.detsim.runner.shrink.Cause;
 import dev.detsim.runner.shrink.NeededFault;
 import dev.detsim.runner.shrink.Reduction;
 import java.util.Collections;
@@ -47,7 +48,7 @@ class MinimalTriggerTest {
     void theFirstLineCountsWhatRemains(int faults, int needed, int all, int preemptions, int operations,
             int allOperations, String summary) {
         var minimal = new Reduction(all, needed, preemptions, allOperations, Collections.nCopies(operations, "order"),
-                Collections.nCopies(faults, TIMED_KILL), List.of(), RUN, "", true);
+                Collections.nCopies(faults, TIMED_KILL), List.of(), RUN, "", true, Cause.UNKNOWN);
         assertThat(section(minimal, 4).lines().findFirst()).hasValue("Minimal trigger: " + summary);
     }
 
@@ -55,7 +56,7 @@ class MinimalTriggerTest {
     void listsFaultsThenDelaysThenOperations() {
         var faults = List.of(TIMED_KILL, new NeededFault(KILL, Optional.of("rename b.new -> b")));
         var delays = List.of(interruption(new Payload.Delay(5_000_000, false, Location.UNKNOWN)), PREEMPTION);
-        assertThat(section(new Reduction(3, 3, 1, 2, List.of("put", "get"), faults, delays, RUN, "", true), 10))
+        assertThat(section(new Reduction(3, 3, 1, 2, List.of("put", "get"), faults, delays, RUN, "", true, Cause.UNKNOWN), 10))
                 .isEqualTo("""
                         Minimal trigger: 2 faults, 1 injected delay, 1 preemption, 2 operations
                           at 1 s: n1 is killed, and restarts 2 s later
@@ -69,7 +70,7 @@ class MinimalTriggerTest {
     @Test
     void countsEveryRecordedPreemptionAndCutsALongList() {
         var minimal =
-                new Reduction(0, 0, 1, 0, List.of(), List.of(), Collections.nCopies(5, PREEMPTION), RUN, "", true);
+                new Reduction(0, 0, 1, 0, List.of(), List.of(), Collections.nCopies(5, PREEMPTION), RUN, "", true, Cause.UNKNOWN);
         assertThat(section(minimal, 1)).isEqualTo("""
                 Minimal trigger: 5 preemptions
                   thread n1/writer is preempted by n1/reader
@@ -77,8 +78,15 @@ class MinimalTriggerTest {
     }
 
     @Test
+    void aRepeatedDelaySaysHowOftenAndHowLongInTotal() {
+        var delay = interruption(new Payload.Delay(5_000_000, false, Location.UNKNOWN)).repeated(50);
+        assertThat(section(new Reduction(1, 1, 0, 0, List.of(), List.of(), List.of(delay), RUN, "", true, Cause.UNKNOWN), 4))
+                .endsWith("thread n1/writer is delayed for 5 ms (50 times, 250 ms in total)");
+    }
+
+    @Test
     void saysThatShrinkingDidNotFinish() {
-        assertThat(section(new Reduction(9, 2, 0, 0, List.of(), List.of(), List.of(), RUN, "", false), 4))
+        assertThat(section(new Reduction(9, 2, 0, 0, List.of(), List.of(), List.of(), RUN, "", false, Cause.UNKNOWN), 4))
                 .isEqualTo("Minimal trigger: 2 injected delays (shrunk from 9 faults and delays); "
                         + "shrinking ran out of time, so a smaller trigger may exist (raise detsim.explain)");
     }

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.TraceEvent;
+import dev.detsim.runner.cause.CausalChain;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** What a test says may be cut in the middle of a character, coloured, or as long as a file. */
@@ -23,7 +25,7 @@ class PlainTest {
         assertThat(Timeline.full(events).lines()).satisfiesExactly(
                 named -> assertThat(named).endsWith("n/a\\nb\\t\\u001b[31m  starts"),
                 printed -> assertThat(printed).hasSizeLessThan(1100).endsWith("x … and 4,999,008 more characters"));
-        assertThat(Timeline.brief(events).lines()).satisfiesExactly(
+        assertThat(Timeline.brief(events.stream().map(event -> new CausalChain.Row(event, false, Optional.empty())).toList()).lines()).satisfiesExactly(
                 named -> assertThat(named).endsWith("n/a\\nb\\t\\u001b[31m  starts"),
                 printed -> assertThat(printed).hasSizeLessThan(220).contains("prints: x", "x … x"));
     }

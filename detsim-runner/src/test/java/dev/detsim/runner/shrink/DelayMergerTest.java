@@ -32,7 +32,7 @@ class DelayMergerTest {
                         : Optional.empty(),
                 1, 1, 1, Recording.NONE, new TreeMap<>(), List.of(), Map.of());
         var plan = PlanText.parse(PLAN);
-        return new DelayMerger(new Attempts(runner, run -> !run.passed(), Duration.ZERO, () -> false))
+        return new DelayMerger(new Attempts(runner, run -> !run.passed(), Duration.ZERO, () -> 0))
                 .merge(new Trigger(plan, Part.allOf(plan))).delays().stream().map(Delay::line).toList();
     }
 

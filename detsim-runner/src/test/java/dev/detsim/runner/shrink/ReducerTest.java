@@ -51,7 +51,11 @@ class ReducerTest {
                 Recording.NONE, new TreeMap<>(), List.of(), Map.of());
     }
 
-    private static String symptom(Throwable thrown) {
+    private static boolean isSame(Throwable one, Throwable other) {
+ return symptom(one).equals(symptom(other));
+ }
+
+ private static String symptom(Throwable thrown) {
         return String.valueOf(thrown.getMessage()).replaceAll("\\d", "#");
     }
 
@@ -65,11 +69,10 @@ class ReducerTest {
 
     @Test
     void saysWhichFaultsAndHoldUpsAreNeeded() {
-        var reduction = new Reducer((plan, _) -> run(plan), ReducerTest::symptom, () -> false).of(FAILED, PLAN).get();
-        assertThat(reduction).usingRecursiveComparison().ignoringFields("run", "plan").isEqualTo(
+        var reduction = new Reducer((plan, _) -> run(plan), ReducerTest::isSame, () -> 0).of(FAILED, PLAN).get();
+        assertThat(reduction).usingRecursiveComparison().ignoringFields("run", "plan", "cause").isEqualTo(
                 new Reduction(4, 2, 0, 0, List.of(), List.of(new NeededFault(PAUSE, Optional.empty())), List.of(),
-                        FAILED, "",
-                        true));
+                        FAILED, "", true, Cause.UNKNOWN));
         assertThat(reduction.plan()).startsWith("# trace hash 0000000000000001, written by detsim ")
                 .contains("\nseed 8\nfailure java.lang.AssertionError ").endsWith(LESS.substring("seed 8".length()));
     }
@@ -96,7 +99,7 @@ class ReducerTest {
                             List.of(),
                             Map.of());
         };
-        return new Reducer(runner, ReducerTest::symptom, () -> false).of(FAILED, PLAN).orElseThrow();
+        return new Reducer(runner, ReducerTest::isSame, () -> 0).of(FAILED, PLAN).orElseThrow();
     }
 
     /** Fails wherever thread 1 makes room for thread 2, as the run did that had neither faults nor hold-ups. */
@@ -113,8 +116,8 @@ class ReducerTest {
         var races =
                 "seed 8\nswitches accesses 8 starts 4 others 16 with plain memory\ndelays listed\nschedule listed\n"
                         + "turn test.1/1 65ns 4\nturn test.1/2 65ns 4\n";
-        assertThat(Reducer.canReduce(races)).isTrue();
-        assertThat(new Reducer(runner, ReducerTest::symptom, () -> false).of(FAILED, races)).get()
+        assertThat(Reducer.canReduce(FAILED, races)).isTrue();
+        assertThat(new Reducer(runner, ReducerTest::isSame, () -> 0).of(FAILED, races)).get()
                 .matches(reduction -> reduction.all() == 0 && reduction.needed() == 0 && reduction.switches() == 1)
                 .extracting(Reduction::plan).asString()
                 .endsWith("\nswitches accesses 0 starts 0 others 0 with plain memory\ndelays listed\n" + needed
@@ -123,18 +126,18 @@ class ReducerTest {
 
     @Test
     void aRunOfOneThreadHasNothingToLeaveOut() {
-        assertThat(Reducer.canReduce("seed 8\nschedule listed\nturn test.1/0 65ns 4\nturn test.1/0 65ns 4\n"))
+        assertThat(Reducer.canReduce(FAILED, "seed 8\nschedule listed\nturn test.1/0 65ns 4\nturn test.1/0 65ns 4\n"))
                 .isFalse();
     }
 
     @Test
     void saysThatTheTimeWasOver() {
-        assertThat(new Reducer((plan, _) -> run(plan), ReducerTest::symptom, () -> true).of(FAILED, PLAN)).get()
+        assertThat(new Reducer((plan, _) -> run(plan), ReducerTest::isSame, () -> 1).of(FAILED, PLAN)).get()
                 .matches(reduction -> reduction.needed() == 4 && !reduction.isDone());
     }
 
     @Test
     void saysNothingOfWhatIsNotTheSameWhenItRunsAgain() {
-        assertThat(new Reducer((_, _) -> result(""), ReducerTest::symptom, () -> false).of(FAILED, PLAN)).isEmpty();
+        assertThat(new Reducer((_, _) -> result(""), ReducerTest::isSame, () -> 0).of(FAILED, PLAN)).isEmpty();
     }
 }

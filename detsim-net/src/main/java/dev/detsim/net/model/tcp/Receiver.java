@@ -1,6 +1,7 @@
 package dev.detsim.net.model.tcp;
 
 import dev.detsim.net.model.Pollable;
+import java.util.function.Supplier;
 
 /** The receiving end of a {@link Flow}: the receive buffer, the window, and when to acknowledge. */
 final class Receiver {
@@ -50,7 +51,12 @@ final class Receiver {
         flow.network.tap().arrived(flow.from.id, now, length);
         long undecoded = flow.messages.delivered(data) ? 0 : length;
         if (undecoded > 0 || end > data) {
-            flow.back.noteRoutine(() -> arrival(undecoded, end > data));
+            Supplier<String> detail = () -> arrival(undecoded, end > data);
+            if (undecoded == 0) {
+                flow.back.noteRoutine(detail);
+            } else {
+                flow.back.note(detail);
+            }
         }
         flow.bytes.show(flow.network.tap(), delivered, data);
         delivered = data;

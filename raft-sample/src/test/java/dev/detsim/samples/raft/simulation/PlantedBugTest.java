@@ -26,7 +26,7 @@ class PlantedBugTest {
             (?:.*\\n)*Replay: verified .* \\(step ([\\d,]+), virtual time .*, trace hash ([0-9a-f]{16})\\)
             (?s).*""");
     private static final String PROMISE =
-            "invariant \\[(persistent state|one vote per term|election safety|leader rules|leader completeness"
+            "invariant \\[(persistent state|one vote per term|election safety|leader rules|follower rules|exactly once|leader completeness"
                     + "|state machine safety|log matching)\\].*|.*not linearizable.*"
                     + "|uncaught exception in thread main of node .*(appended to the log|StreamCorruptedException).*";
 

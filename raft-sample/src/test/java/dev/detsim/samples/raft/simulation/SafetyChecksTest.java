@@ -7,6 +7,9 @@ import dev.detsim.samples.raft.cluster.Endpoint;
 import dev.detsim.samples.raft.core.RaftStatus;
 import dev.detsim.samples.raft.core.Role;
 import dev.detsim.samples.raft.kv.Command;
+import dev.detsim.samples.raft.kv.Operation;
+import dev.detsim.samples.raft.kv.Outcome;
+import dev.detsim.samples.raft.kv.Result;
 import dev.detsim.samples.raft.log.LogEntry;
 import dev.detsim.samples.raft.log.RaftLog;
 import dev.detsim.samples.raft.log.Snapshot;
@@ -19,6 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -108,6 +112,37 @@ class SafetyChecksTest {
 
         assertThat(safety.leaderCompleteness(leader(14, 0, entry(1, 12)))).isTrue();
         assertThat(safety.leaderCompleteness(leader(14, 0, entry(1, 14)))).isFalse();
+    }
+
+    @Test
+    void aCommitNeedsTheEntryOnAMajority() {
+        LogEntry[] log = {entry(1, 6), entry(2, 6)};
+        assertThat(safety.committedOnMajority(leader(6, 0, log), Stream::empty)).isTrue();
+        assertThat(safety.committedOnMajority(leader(6, 1, log), () -> Stream.of(leader(6, 1, log), follower(6, 1, log[0])))).isTrue();
+        assertThat(safety.committedOnMajority(leader(6, 2, log), () -> Stream.of(leader(6, 2, log), follower(6, 1, log[0])))).isFalse();
+        assertThat(safety.violation()).contains("commits entry 2, although only [1] have stored it");
+    }
+
+    @Test
+    void aServerFollowsOnlyTheLeaderOfItsOwnTerm() {
+        safety.report(new ServerEvent.Elected(1, 6));
+        assertThat(List.of(follower(6, 1), follower(7, 0))).allMatch(safety::followsElectedLeader);
+        assertThat(List.of(follower(6, 3), follower(7, 1))).noneMatch(safety::followsElectedLeader);
+    }
+
+    @Test
+    void aRetriedCommandKeepsItsFirstOutcome() {
+        var command = new Command.InSession(1, 1, new Operation.Get("k"));
+        var absent = new Outcome.Completed(new Result.Absent());
+        safety.report(new ServerEvent.Applied(new LogEntry(2, 1, command), absent));
+        safety.report(new ServerEvent.Applied(new LogEntry(3, 1, command), absent));
+        assertThat(safety.exactlyOnce()).isTrue();
+        safety.report(new ServerEvent.Applied(new LogEntry(4, 1, command), new Outcome.Completed(new Result.Found("v"))));
+        assertThat(safety.exactlyOnce()).isFalse();
+    }
+
+    private static RaftStatus follower(long term, int leaderId, LogEntry... log) {
+        return new RaftStatus(2, Role.FOLLOWER, term, 0, leaderId, CLUSTER, 0, 0, new RaftLog(Snapshot.none(), List.of(log)).view());
     }
 
     private ServerRecorder start(int id, Path disk) throws IOException {

@@ -1,6 +1,8 @@
 package dev.detsim.samples.raft.simulation;
 
 import dev.detsim.samples.raft.core.RaftStatus;
+import dev.detsim.samples.raft.kv.Command;
+import dev.detsim.samples.raft.kv.Outcome;
 import dev.detsim.samples.raft.log.LogEntry;
 import dev.detsim.samples.raft.log.LogView;
 import dev.detsim.samples.raft.simulation.ServerEvent.Applied;
@@ -11,11 +13,14 @@ import dev.detsim.samples.raft.simulation.ServerEvent.Restarted;
 import dev.detsim.samples.raft.simulation.ServerEvent.Voted;
 import dev.detsim.samples.raft.storage.RaftStorage;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Checks the properties of Figure 3, and the rules of Figure 2 that they depend on, for the servers of one world.
@@ -33,12 +38,28 @@ final class SafetyProperties {
     /** The last entry that was known to be committed in each term. */
     private final NavigableMap<Long, LogEntry> lastCommittedByTerm = new TreeMap<>();
     private final Map<Long, Applied> appliedByIndex = new HashMap<>();
+    /** The last status of each term's leader. */
+    private final Map<Long, RaftStatus> leaderStatusByTerm = new HashMap<>();
+    private final Map<List<Long>, Applied> firstExecutions = new HashMap<>();
     private int elections;
     private int snapshots;
     private boolean stateKept = true;
     private boolean oneVotePerTerm = true;
     private boolean oneLeaderPerTerm = true;
     private boolean sameEntries = true;
+    private boolean executedOnce = true;
+    private String violation = "";
+
+    /** Describes the first violation that a check has found. */
+    String violation() {
+        return violation;
+    }
+
+    /** Notes a violation, and returns false. */
+ boolean violated(String description) {
+        violation = violation.isEmpty() ? description : violation;
+        return false;
+    }
 
     /** Queues an event. Any thread may call this. */
     void report(ServerEvent event) {
@@ -78,9 +99,39 @@ final class SafetyProperties {
         Long firstCommit = firstCommitByTerm.get(leader.term());
         if (firstCommit == null) {
             firstCommitByTerm.put(leader.term(), leader.commitIndex());
-            return votes.elect(leader.id(), leader.term(), leader.cluster());
+            return votes.elect(leader.id(), leader.term(), leader.cluster()) || violated("n" + leader.id() + " leads term " + leader.term()
+                    + ", although only " + votes.voters(leader.id(), leader.term(), leader.cluster()) + " of " + leader.cluster().servers().keySet() + " voted for it in that term");
         }
-        return leader.commitIndex() == firstCommit || leader.log().termAt(leader.commitIndex()) == leader.term();
+        return leader.commitIndex() == firstCommit || leader.log().termAt(leader.commitIndex()) == leader.term()
+                || violated("n" + leader.id() + ", the leader of term " + leader.term() + ", advances its commit index to entry "
+                        + leader.commitIndex() + " of term " + leader.log().termAt(leader.commitIndex()));
+    }
+
+    /** A leader commits an entry only if a majority has stored it (section 5.3). The cluster may have changed in the same step. */
+    boolean committedOnMajority(RaftStatus leader, Supplier<Stream<RaftStatus>> servers) {
+        RaftStatus before = leaderStatusByTerm.put(leader.term(), leader);
+        if (before == null || before.commitIndex() >= leader.commitIndex()) {
+            return true;
+        }
+        long index = leader.commitIndex();
+        List<Integer> holders = servers.get().filter(server -> server.log().holds(index, leader.log().termAt(index))).map(RaftStatus::id).toList();
+        return Stream.of(before.cluster(), leader.cluster()).anyMatch(cluster -> cluster.isMajority((int) holders.stream().filter(cluster::has).count()))
+                || violated("n" + leader.id() + ", the leader of term " + leader.term() + ", commits entry " + index + ", although only " + holders
+                        + " have stored it, and the cluster is " + leader.cluster().servers().keySet());
+    }
+
+    /** A server follows only the leader that was elected for its current term (section 5.1). */
+    boolean followsElectedLeader(RaftStatus server) {
+        takeEvents();
+        Integer elected = server.leaderId() == 0 ? null : leaderByTerm.get(server.term());
+        return server.leaderId() == 0 || (elected != null && elected == server.leaderId())
+                || violated("n" + server.id() + " is in term " + server.term() + " and follows n" + server.leaderId() + ", which was not elected in that term");
+    }
+
+    /** A retried command of a client session gets the outcome of its first execution (section 8). */
+    boolean exactlyOnce() {
+        takeEvents();
+        return executedOnce;
     }
 
     /**
@@ -91,7 +142,8 @@ final class SafetyProperties {
         takeEvents();
         for (LogEntry entry : lastCommittedByTerm.headMap(leader.term(), true).values()) {
             if (!leader.log().holds(entry.index(), entry.term())) {
-                return false;
+                return violated("n" + leader.id() + " leads term " + leader.term() + " without the committed entry " + entry.index() + " of term " + entry.term()
+                        + "; it was elected by " + votes.voters(leader.id(), leader.term(), leader.cluster()));
             }
         }
         return true;
@@ -124,19 +176,36 @@ final class SafetyProperties {
     private void takeEvents() {
         for (ServerEvent event = events.poll(); event != null; event = events.poll()) {
             switch (event) {
-                case Restarted(var before, var after) -> stateKept &= keepsState(before, after);
-                case Voted vote -> oneVotePerTerm &= votes.add(vote);
+                case Restarted(var before, var after) ->
+                    stateKept &= keepsState(before, after) || violated("before its restart, " + before + "; after it, " + after);
+                case Voted vote -> oneVotePerTerm &= votes.add(vote) || violated("n" + vote.voter() + " votes for n" + vote.candidate()
+                        + " in term " + vote.term() + ", in which it has already voted for another server");
                 case Elected(int leader, long term) -> {
                     elections++;
-                    oneLeaderPerTerm &= agrees(leaderByTerm, term, leader);
+                    oneLeaderPerTerm &= agrees(leaderByTerm, term, leader)
+                            || violated("n" + leaderByTerm.get(term) + " and n" + leader + " are both elected in term " + term);
                 }
-                case Committed(long term, var entry) -> {
-                    sameEntries &= agrees(committedByIndex, entry.index(), entry);
-                    lastCommittedByTerm.merge(term, entry, (a, b) -> a.index() >= b.index() ? a : b);
-                }
-                case Applied applied -> sameEntries &= agrees(appliedByIndex, applied.entry().index(), applied);
+                case Committed(long term, var entry) -> takeCommit(term, entry);
+                case Applied applied -> takeOutcome(applied);
                 case InstalledSnapshot _ -> snapshots++;
             }
+        }
+    }
+
+    private void takeCommit(long term, LogEntry entry) {
+        sameEntries &= agrees(committedByIndex, entry.index(), entry) || violated("a server in term " + term + " commits " + entry
+                + ", although another has committed " + committedByIndex.get(entry.index()));
+        lastCommittedByTerm.merge(term, entry, (a, b) -> a.index() >= b.index() ? a : b);
+    }
+
+    private void takeOutcome(Applied applied) {
+        long index = applied.entry().index();
+        boolean isFirst = !appliedByIndex.containsKey(index);
+        sameEntries &= agrees(appliedByIndex, index, applied) || violated(applied + " differs from " + appliedByIndex.get(index));
+        if (isFirst && applied.entry().command() instanceof Command.InSession command && applied.outcome() instanceof Outcome.Completed) {
+            Applied first = firstExecutions.putIfAbsent(List.of(command.session(), command.sequence()), applied);
+            executedOnce &= first == null || first.outcome().equals(applied.outcome())
+                    || violated(command + " gives " + first.outcome() + " as entry " + first.entry().index() + ", but " + applied.outcome() + " as entry " + index);
         }
     }
 

@@ -19,6 +19,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Servers of one world, each on a node and a disk of its own, with the properties that must hold for them. */
@@ -50,14 +52,28 @@ final class SimulatedCluster {
     static SimulatedCluster start(Sim sim, int size, Storages storages) {
         SimulatedCluster cluster = new SimulatedCluster(sim, size, storages);
         cluster.startNodes();
-        sim.always("persistent state", cluster.safety::persistentState);
-        sim.always("election safety", cluster.safety::electionSafety);
-        sim.always("leader rules", cluster.eachLeader(cluster.safety::leaderRules));
-        sim.always("state machine safety", cluster.safety::stateMachineSafety);
-        sim.always("one vote per term", cluster.safety::oneVotePerTerm);
-        sim.always("leader completeness", 16, cluster.eachLeader(cluster.safety::leaderCompleteness));
-        sim.always("log matching", 64, cluster::logMatching);
+        SafetyProperties safety = cluster.safety;
+        Supplier<Stream<RaftStatus>> statuses = cluster::statuses;
+        sim.always("persistent state", cluster.explained(safety::persistentState));
+        sim.always("election safety", cluster.explained(safety::electionSafety));
+        sim.always("leader rules", cluster.explained(cluster.eachLeader(leader -> safety.leaderRules(leader) && safety.committedOnMajority(leader, statuses))));
+        sim.always("follower rules", 4, cluster.explained(cluster.eachServer(safety::followsElectedLeader)));
+        sim.always("state machine safety", cluster.explained(safety::stateMachineSafety));
+        sim.always("exactly once", cluster.explained(safety::exactlyOnce));
+        sim.always("one vote per term", cluster.explained(safety::oneVotePerTerm));
+        sim.always("leader completeness", 16, cluster.explained(cluster.eachLeader(safety::leaderCompleteness)));
+        sim.always("log matching", 64, cluster.explained(cluster::logMatching));
         return cluster;
+    }
+
+    /** Returns an invariant that fails with the description of the violation and the status of each server. */
+    private BooleanSupplier explained(BooleanSupplier invariant) {
+        return () -> {
+            if (!invariant.getAsBoolean()) {
+                throw new AssertionError(statuses().map(RaftStatus::toString).collect(Collectors.joining("\n", safety.violation() + "\n", "")));
+            }
+            return true;
+        };
     }
 
     private void startNodes() {
@@ -120,9 +136,13 @@ final class SimulatedCluster {
     }
 
     private BooleanSupplier eachLeader(Predicate<RaftStatus> rule) {
+        return eachServer(server -> server.role() != Role.LEADER || rule.test(server));
+    }
+
+    private BooleanSupplier eachServer(Predicate<RaftStatus> rule) {
         return () -> {
             for (RaftServer s : servers) {
-                if (s != null && s.status().role() == Role.LEADER && !rule.test(s.status())) {
+                if (s != null && !rule.test(s.status())) {
                     return false;
                 }
             }
@@ -135,7 +155,7 @@ final class SimulatedCluster {
             RaftServer a = servers[i - 1];
             RaftServer b = servers[i];
             if (a != null && b != null && !SafetyProperties.logMatching(a.status().log(), b.status().log())) {
-                return false;
+ return safety.violated("n" + (i - 1) + " and n" + i + " have an entry of the same index and term, but differ in it or just before it");
             }
         }
         return true;

@@ -3,6 +3,7 @@ package dev.detsim.samples.raft.simulation;
 import dev.detsim.samples.raft.cluster.Cluster;
 import dev.detsim.samples.raft.simulation.ServerEvent.Voted;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** The votes of all servers in all terms. */
@@ -20,8 +21,12 @@ final class Votes {
 
     /** Returns whether a majority of the cluster's members has voted for the candidate in the term. */
     boolean elect(int candidate, long term, Cluster cluster) {
-        long count = cluster.servers().keySet().stream()
-                .filter(voter -> Integer.valueOf(candidate).equals(candidates.get(new Ballot(voter, term)))).count();
-        return cluster.isMajority((int) count);
+        return cluster.isMajority(voters(candidate, term, cluster).size());
+    }
+
+    /** Returns the members of the cluster that have voted for the candidate in the term. */
+    List<Integer> voters(int candidate, long term, Cluster cluster) {
+        return cluster.servers().keySet().stream()
+                .filter(voter -> Integer.valueOf(candidate).equals(candidates.get(new Ballot(voter, term)))).toList();
     }
 }

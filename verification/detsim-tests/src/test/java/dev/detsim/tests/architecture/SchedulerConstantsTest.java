@@ -6,15 +6,25 @@ import dev.detsim.tests.docs.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The scheduler stays small enough to change. A new constant has to replace an old one. */
+/** The scheduler and the shrinker stay small enough to change. A new constant has to replace an old one. */
 class SchedulerConstantsTest {
     private static final Path SCHEDULER = Repository.ROOT.resolve("detsim-core/src/main/java/dev/detsim/core/schedule");
     private static final Path CPU_TIME = SCHEDULER.resolve("CpuTime.java");
 
     private static long constants(Path source) {
         return Repository.text(source).lines().filter(line -> line.matches(".*\\bstatic final .* [A-Z_]+ =.*")).count();
+    }
+
+    @Test
+    void shrinkingHasAtMostTenConstants() throws IOException {
+        var runner = Repository.ROOT.resolve("detsim-runner/src/main/java/dev/detsim/runner");
+        try (var sources = Stream.concat(Files.list(runner.resolve("shrink")),
+                Stream.of("ShrinkingTime", "EpisodeSkipper").map(name -> runner.resolve("failure/" + name + ".java")))) {
+            assertThat(sources.mapToLong(SchedulerConstantsTest::constants).sum()).isBetween(1L, 10L);
+        }
     }
 
     @Test

@@ -35,6 +35,14 @@ class CoverageTest {
         assertThat(probes("with").get(Subject.class.getName())).contains("true", "false");
     }
 
+    @Tag("slow")
+    @Test
+    void aReportShowsNoProbes() throws Exception {
+        var options = Stream.concat(Stream.of(jacoco("report"), "-Ddetsim.races=off"), agent()).toList();
+        assertThat(String.join("\n", AnotherJvm.run(options, RaceReport.class, List.of()).succeeded()))
+                .contains("Decisive moments: a race on RaceReport.isTaken").doesNotContain("boolean[]");
+    }
+
     /** In the other order: its transformer comes before ours all the same. */
     @Tag("proof")
     @Test
