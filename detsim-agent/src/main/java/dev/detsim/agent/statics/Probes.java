@@ -50,13 +50,14 @@ final class Probes {
     private static List<AbstractInsnNode> prologue(MethodNode initializer) {
         List<AbstractInsnNode> prologue = new ArrayList<>();
         for (AbstractInsnNode i : initializer.instructions) {
-            if (i.getOpcode() >= 0) {
+            // The code that fetches a process's static fields may come first.
+            if (i.getOpcode() >= 0 && (!prologue.isEmpty() || loadsArray(i))) {
                 prologue.add(i);
             }
-            if (i.getOpcode() == Opcodes.ASTORE && loadsArray(prologue.getFirst())) {
+            if (i.getOpcode() == Opcodes.ASTORE && !prologue.isEmpty()) {
                 return prologue;
             }
-            if (prologue.size() > 2 || !prologue.isEmpty() && !loadsArray(prologue.getFirst())) {
+            if (prologue.size() > 2) {
                 return List.of();
             }
         }

@@ -31,7 +31,12 @@ public final class ProgramFrames {
 
     /** Returns whether a frame belongs to the program, and not to detsim, the JDK or a test library. */
     public static boolean isOfProgram(StackTraceElement frame) {
-        return !isDetsim(frame) && !LIBRARIES.matcher(frame.getClassName()).matches();
+        return isOfProgram(frame.getClassName());
+    }
+
+    /** Returns whether the class with this name belongs to the program. */
+    public static boolean isOfProgram(String className) {
+        return !DETSIM.matcher(className).matches() && !LIBRARIES.matcher(className).matches();
     }
 
     /** Returns the program's frames in an exception, the innermost first. */

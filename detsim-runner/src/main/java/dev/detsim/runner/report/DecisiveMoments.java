@@ -31,7 +31,7 @@ final class DecisiveMoments {
         var access = accesses.stream().map(event -> (Payload.Access) event.payload()).toList();
         var lines = new ArrayList<String>();
         lines.add("Decisive moments: " + access.stream().findFirst().map(first -> "a race on " + first.name()).orElse("two threads race")
-                + " (the last decision that the failure needs; the other order " + (cause.isDecidedByPair() ? "passes)" : "avoids this failure)"));
+                + " (the last decision that the failure needs; the other order " + (cause.isDecidedByPair() ? "passes" : "avoids this failure") + agreement(pair, cause.otherPairs()) + ")");
         lines.addAll(moment("first", pair.first(), access.stream().findFirst(), frames));
         lines.addAll(moment("then ", pair.second(), access.stream().skip(1).findFirst(), frames));
         cause.rise().map(DecisiveMoments::rise).ifPresent(lines::add);
@@ -62,12 +62,14 @@ final class DecisiveMoments {
                         Figures.count(rise.before()));
     }
 
+    private static String agreement(RacingPair pair, List<RacingPair> others) {
+        long same = others.stream().filter(other -> other.methods().equals(pair.methods())).count();
+        return same == 0 ? "" : "; " + Figures.count(same, "other failing schedule") + (same == 1 ? " agrees" : " agree");
+    }
+
     private static Optional<String> others(RacingPair pair, List<RacingPair> others) {
         var different = others.stream().map(RacingPair::methods).filter(methods -> !methods.equals(pair.methods()))
-                .distinct().map(methods -> String.join(" and ", methods)).toList();
-        return others.isEmpty() ? Optional.empty()
-                : Optional.of(different.isEmpty()
-                        ? Figures.count(others.size(), "other failing schedule") + (others.size() == 1 ? " races" : " race") + " in the same methods."
-                        : "Other failing schedules race in " + String.join("; ", different) + ".");
+                .distinct().map(methods -> String.join(" and ", methods)).collect(Collectors.joining("; "));
+        return different.isEmpty() ? Optional.empty() : Optional.of("Other failing schedules race in " + different + ".");
     }
 }

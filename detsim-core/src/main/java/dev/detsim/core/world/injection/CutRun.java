@@ -11,6 +11,7 @@ import dev.detsim.core.trace.CutResult;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Location;
 import dev.detsim.core.trace.Payload;
+import dev.detsim.core.trace.ProgramFrames;
 import dev.detsim.core.trace.Stop;
 import dev.detsim.core.trace.ThreadStack;
 import dev.detsim.core.vm.SimThread;
@@ -204,6 +205,6 @@ final class CutRun {
     CutResult result() {
         return new CutResult(decision(), otherPoints, Optional.ofNullable(stopped).map(Supplier::get), Optional.ofNullable(overtaking).map(Supplier::get),
                 Optional.ofNullable(stopAsDelay).map(Supplier::get),
-                nearRelease.stream().map(position -> position.get().site().className()).filter(name -> !name.isEmpty()).distinct().toList());
+                nearRelease.stream().map(position -> position.get().site().className()).filter(name -> !name.isEmpty() && ProgramFrames.isOfProgram(name)).distinct().toList());
     }
 }
