@@ -79,7 +79,8 @@ final class AccessSites {
         boolean isWrite = field.getOpcode() == Opcodes.PUTFIELD || field.getOpcode() == Opcodes.PUTSTATIC;
         // The modifiers of another class's field are unknown here, but constants are named in capitals.
         boolean isFinal = field.owner.equals(type.name)
-                ? type.fields.stream().anyMatch(one -> one.name.equals(field.name) && (one.access & Opcodes.ACC_FINAL) != 0)
+                ? type.fields.stream()
+                        .anyMatch(one -> one.name.equals(field.name) && (one.access & Opcodes.ACC_FINAL) != 0)
                 : CONSTANT.matcher(field.name).matches();
         return isFinal && (isWrite || field.desc.length() == 1) ? null
                 : new Site(isFinal ? Kind.FINAL_FIELD : Kind.FIELD, isWrite,

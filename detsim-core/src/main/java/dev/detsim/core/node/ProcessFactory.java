@@ -31,7 +31,8 @@ public final class ProcessFactory {
     private final DetsimHolderTable bodyStatics;
 
     /** Creates the factory. All processes share the static fields of {@code testClass}, if it is not null. */
-    public ProcessFactory(RunPlan plan, StartDate date, Clock clock, Threads threads, Processes processes, EventLog events,
+    public ProcessFactory(RunPlan plan, StartDate date, Clock clock, Threads threads, Processes processes,
+            EventLog events,
             @Nullable String testClass) {
         key = plan.key();
         region = plan.settings().get(PlanSettings.Option.LOCALE).isPresent() ? Region.USUAL : Region.drawn(key);
@@ -54,7 +55,7 @@ public final class ProcessFactory {
                 ProcessId.ofBody(machine.host().number(), incarnation), new FileTable());
         body.logging = new DetsimLogging(bodyStatics, null);
         processes.setBody(body);
-        
+
         if (!region.equals(Region.USUAL)) {
             events.add(Kind.PROCESS, machine.host().name(), () -> "starts with " + region);
         }

@@ -46,7 +46,8 @@ public final class SwitchRecorder extends WatchedSchedule {
         ThreadState calmNext = calm.choiceAfter(last, ready);
         if (next != calmNext) {
             // The calm run reaches this point earlier than this run does, so its visit number is not known here.
-            var at = new Hint.ThreadPoint(calmNext.id(), calmNext.position() + (CalmStrategy.isAtPoint(calmNext) ? 0 : 1));
+            var at = new Hint.ThreadPoint(calmNext.id(),
+                    calmNext.position() + (CalmStrategy.isAtPoint(calmNext) ? 0 : 1));
             add(() -> Delay.preemption(at, next.id()));
             calm.takes(calmNext);
         }

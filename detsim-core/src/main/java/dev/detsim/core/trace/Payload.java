@@ -235,7 +235,8 @@ public sealed interface Payload {
     record Access(boolean isWrite, String variable, Optional<String> source, String action,
             StackTraceElement frame, String name, List<String> objects) implements Payload {
         /** Creates an access without objects. Result files of earlier versions are read with this constructor. */
-        public Access(boolean isWrite, String variable, Optional<String> source, String action, StackTraceElement frame) {
+        public Access(boolean isWrite, String variable, Optional<String> source, String action,
+                StackTraceElement frame) {
             this(isWrite, variable, source, action, frame, variable, List.of());
         }
 

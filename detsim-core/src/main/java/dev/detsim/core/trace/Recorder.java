@@ -21,7 +21,7 @@ public final class Recorder {
     public static final int WRITES = 200;
     private final Map<String, ArrayDeque<Numbered>> kept = new TreeMap<>();
     private final Optional<EventFile> file;
-    
+
     private long count;
 
     /** An event, with the number of events before it. */
@@ -35,7 +35,7 @@ public final class Recorder {
     /** Nothing yet. */
     public Recorder(RecordingPlan plan) {
         file = plan.file().map(EventFile::new);
-        
+
     }
 
     /** Takes an event. */
@@ -51,7 +51,7 @@ public final class Recorder {
             events.removeFirst();
         }
         events.addLast(new Numbered(count, event.repeated(times)));
-        
+
         count++;
     }
 

@@ -73,12 +73,14 @@ public record Recording(List<TraceEvent> events, long count, Folds folds, List<P
 
     /** Returns a copy with this evidence. */
     public Recording with(Evidence found) {
-        return new Recording(events, count, folds, printed, waiting, dated, strikes, switches, writes, input, sites, found);
+        return new Recording(events, count, folds, printed, waiting, dated, strikes, switches, writes, input, sites,
+                found);
     }
 
     /** Returns a copy with these sites. */
     public Recording covering(SiteCoverage searched) {
-        return new Recording(events, count, folds, printed, waiting, dated, strikes, switches, writes, input, searched, evidence);
+        return new Recording(events, count, folds, printed, waiting, dated, strikes, switches, writes, input, searched,
+                evidence);
     }
 
     /** Returns a copy with this input. */
@@ -94,38 +96,45 @@ public record Recording(List<TraceEvent> events, long count, Folds folds, List<P
 
     /** The same, with what the nodes have printed. */
     public Recording printed(List<Printed> pieces) {
-        return new Recording(events, count, folds, pieces, waiting, dated, strikes, switches, writes, input, sites, evidence);
+        return new Recording(events, count, folds, pieces, waiting, dated, strikes, switches, writes, input, sites,
+                evidence);
     }
 
     /** The same, with who waits. */
     public Recording waiting(List<String> threads) {
-        return new Recording(events, count, folds, printed, threads, dated, strikes, switches, writes, input, sites, evidence);
+        return new Recording(events, count, folds, printed, threads, dated, strikes, switches, writes, input, sites,
+                evidence);
     }
 
     /** The same, with faults that have struck. */
     public Recording struck(List<Strike> faults) {
-        return new Recording(events, count, folds, printed, waiting, dated, faults, switches, writes, input, sites, evidence);
+        return new Recording(events, count, folds, printed, waiting, dated, faults, switches, writes, input, sites,
+                evidence);
     }
 
     /** The same, with the difference to a calm schedule. */
     public Recording switched(List<Disturbance> holdUps) {
-        return new Recording(events, count, folds, printed, waiting, dated, strikes, holdUps, writes, input, sites, evidence);
+        return new Recording(events, count, folds, printed, waiting, dated, strikes, holdUps, writes, input, sites,
+                evidence);
     }
 
     /** The same of a program that has seen the date, or has not. */
     public Recording dated(boolean seen) {
-        return new Recording(events, count, folds, printed, waiting, seen, strikes, switches, writes, input, sites, evidence);
+        return new Recording(events, count, folds, printed, waiting, seen, strikes, switches, writes, input, sites,
+                evidence);
     }
 
     /** The same, with the last writes to some fields. */
     public Recording written(List<FieldWrite> last) {
-        return new Recording(events, count, folds, printed, waiting, dated, strikes, switches, last, input, sites, evidence);
+        return new Recording(events, count, folds, printed, waiting, dated, strikes, switches, last, input, sites,
+                evidence);
     }
 
     /** Returns a copy whose outline keeps at most {@code most} events. */
     public Recording thinned(int most) {
         var thin = new Folds(folds.count(), folds.marks(), folds.close(), folds.outline().thinned(most));
-        return new Recording(events, count, thin, printed, waiting, dated, strikes, switches, writes, input, sites, evidence);
+        return new Recording(events, count, thin, printed, waiting, dated, strikes, switches, writes, input, sites,
+                evidence);
     }
 
     /** The same, up to where a test failed. */

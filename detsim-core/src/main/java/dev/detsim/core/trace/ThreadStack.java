@@ -37,7 +37,8 @@ public record ThreadStack(String node, String thread, long step, Optional<String
 
     /** Returns a copy with the operation of a site, unless that site is inside the JDK. */
     public ThreadStack at(Site site) {
-        return site.method().isEmpty() || site.operation().startsWith("pass ") ? this : new ThreadStack(node, thread, step, Optional.of(site.operation()), frames);
+        return site.method().isEmpty() || site.operation().startsWith("pass ") ? this
+                : new ThreadStack(node, thread, step, Optional.of(site.operation()), frames);
     }
 
     /** Returns the node and the thread, as {@link TraceEvent#place} does. */

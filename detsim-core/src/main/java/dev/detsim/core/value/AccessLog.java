@@ -25,7 +25,7 @@ public final class AccessLog {
     private static final int OF_ALL_THREADS = 512;
     private static final int MOST_THREADS = 64;
     private static final int AFTER_RESUMING = 2_048;
- private static final int MOST_WINDOWS = 4;
+    private static final int MOST_WINDOWS = 4;
     private final Deque<RawAccess> recent = new ArrayDeque<>();
     /** By thread number, the least recently active thread first. */
     private final Map<Long, Deque<RawAccess>> threads = new LinkedHashMap<>(16, 0.75f, true);
@@ -41,7 +41,7 @@ public final class AccessLog {
         private final List<RawAccess> kept;
         private int during;
         private int after;
- private int sinceResuming;
+        private int sinceResuming;
 
         Window(long thread) {
             this.thread = thread;
@@ -53,9 +53,9 @@ public final class AccessLog {
                 kept.addAll(recent);
             }
             boolean isSoonAfter = after > 0 && sinceResuming < AFTER_RESUMING;
- if (isSoonAfter || (by == thread ? after < PER_THREAD : after == 0 && during < OF_ALL_THREADS)) {
- kept.add(access);
- sinceResuming += isSoonAfter ? 1 : 0;
+            if (isSoonAfter || (by == thread ? after < PER_THREAD : after == 0 && during < OF_ALL_THREADS)) {
+                kept.add(access);
+                sinceResuming += isSoonAfter ? 1 : 0;
                 after += by == thread ? 1 : 0;
                 during += by == thread ? 0 : 1;
             }

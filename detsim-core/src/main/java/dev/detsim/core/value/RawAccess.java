@@ -44,13 +44,20 @@ public record RawAccess(long position, long serial, Write.At at, Site site, Oper
         };
         var source = Optional.ofNullable(origin).map(from -> from.variable(texts, handles));
         return new TraceEvent(at.step(), at.nanos(), at.node(), at.thread(), Kind.ACCESS,
-                new Payload.Access(site.isWrite, operands.target instanceof DetsimHolder ? at.node() + ":" + variable : variable, source, action, site.frame, site.kind == DetsimAccessTrace.Kind.CALL ? targetName(texts) : variable, objects(texts)), TraceEvent.Reach.NONE);
+                new Payload.Access(site.isWrite,
+                        operands.target instanceof DetsimHolder ? at.node() + ":" + variable : variable, source, action,
+                        site.frame, site.kind == DetsimAccessTrace.Kind.CALL ? targetName(texts) : variable,
+                        objects(texts)),
+                TraceEvent.Reach.NONE);
     }
 
     /** Returns the names of the program's objects that it stored or returned. */
     private List<String> objects(ValueText texts) {
-        return Stream.concat(Stream.of(Optional.ofNullable(operands.result)), operands.arguments.stream().map(Optional::ofNullable))
-                .flatMap(Optional::stream).filter(value -> value.getClass().getClassLoader() != null && !(value instanceof Enum))
+        return Stream
+                .concat(Stream.of(Optional.ofNullable(operands.result)),
+                        operands.arguments.stream().map(Optional::ofNullable))
+                .flatMap(Optional::stream)
+                .filter(value -> value.getClass().getClassLoader() != null && !(value instanceof Enum))
                 .map(texts::name).toList();
     }
 

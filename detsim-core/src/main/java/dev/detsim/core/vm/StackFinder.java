@@ -93,11 +93,14 @@ public final class StackFinder {
     public ThreadStack stackOf(SimThread t, long step) {
         DetsimMode.enterReal();
         try {
-            List<StackTraceElement> stack = Stream.of(frames(t, threads.running())).filter(StackFinder::isUsers).toList();
+            List<StackTraceElement> stack =
+                    Stream.of(frames(t, threads.running())).filter(StackFinder::isUsers).toList();
             List<StackTraceElement> outside = stack.stream()
                     .filter(frame -> !Whereabouts.isOfJdk(frame) && ProgramFrames.isOfProgram(frame)
                             && !frame.getClassName().startsWith("dev.detsim.postgres."))
-                    .dropWhile(frame -> Whereabouts.isWrapper(frame) && !own.has(frame.getClassName(), t.visible().getContextClassLoader())).filter(frame -> !frame.getMethodName().startsWith("access$")).limit(3 * FRAMES).toList();
+                    .dropWhile(frame -> Whereabouts.isWrapper(frame)
+                            && !own.has(frame.getClassName(), t.visible().getContextClassLoader()))
+                    .filter(frame -> !frame.getMethodName().startsWith("access$")).limit(3 * FRAMES).toList();
             return new ThreadStack(t.process.host().name(), t.name(), step,
                     new Whereabouts(stack, Optional.empty()).location().jdkCall().map("call "::concat), outside);
         } finally {
@@ -113,7 +116,8 @@ public final class StackFinder {
     }
 
     private Whereabouts whereabouts(List<StackTraceElement> stack, @Nullable ClassLoader loader) {
-        return new Whereabouts(stack, stack.stream().filter(frame -> !Whereabouts.isOfJdk(frame) && own.has(frame.getClassName(), loader)).findFirst());
+        return new Whereabouts(stack, stack.stream()
+                .filter(frame -> !Whereabouts.isOfJdk(frame) && own.has(frame.getClassName(), loader)).findFirst());
     }
 
     private Code codeOf(StackFrame frame, @Nullable ClassLoader loader) {

@@ -72,14 +72,15 @@ public final class WaitFinder {
                     yield Wait.of(t, null, Wait.POLLED, place);
                 }
                 Wait wait = ofThread(t, blocker, place, called);
-                yield wait.whom().isEmpty() && seen.state() == Thread.State.TIMED_WAITING && isInRunLoop(t, stack) ? new Wait(t, Optional.empty(), "", place, true) : wait;
+                yield wait.whom().isEmpty() && seen.state() == Thread.State.TIMED_WAITING && isInRunLoop(t, stack)
+                        ? new Wait(t, Optional.empty(), "", place, true) : wait;
             }
         };
     }
 
     /** Returns whether a library's thread is between two tasks. There, a wait for I/O or with a timeout is a wait for work. */
- private boolean isInRunLoop(SimThread t, List<StackTraceElement> stack) {
- return !isInOwnCode(t)
+    private boolean isInRunLoop(SimThread t, List<StackTraceElement> stack) {
+        return !isInOwnCode(t)
                 && stack.stream().filter(frame -> !Whereabouts.isOfJdk(frame)).limit(RUN_LOOP_FRAMES)
                         .anyMatch(frame -> frame.getMethodName().equals("run"));
     }
@@ -104,7 +105,7 @@ public final class WaitFinder {
     }
 
     private static Wait ofDevice(SimThread t, Reason reason, String place, boolean isInRunLoop) {
- return new Wait(t, Optional.empty(), reason.words(), place, reason.isIdle() || place.isEmpty() || isInRunLoop);
+        return new Wait(t, Optional.empty(), reason.words(), place, reason.isIdle() || place.isEmpty() || isInRunLoop);
     }
 
     private Wait ofTask(SimThread t, FutureTask<?> task, String place) {

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  * @param own   the innermost one of the user's own code, if there is one
  */
 public record Whereabouts(List<StackTraceElement> stack, Optional<StackTraceElement> own) {
-    private static final Pattern WRAPPER = Pattern.compile("(\\w*(Lock|Mutex|Monitor)|Atomic\\w+)(\\$\\w+)*\\.\\w+|.*\\.(access\\$\\d+|<init>)");
+    private static final Pattern WRAPPER =
+            Pattern.compile("(\\w*(Lock|Mutex|Monitor)|Atomic\\w+)(\\$\\w+)*\\.\\w+|.*\\.(access\\$\\d+|<init>)");
 
     /** Returns the event of the thread being scheduled at this position. */
     public Payload payload() {
@@ -34,7 +35,8 @@ public record Whereabouts(List<StackTraceElement> stack, Optional<StackTraceElem
 
     /** Returns the position with a caller, even if all frames outside the JDK are the user's own code. */
     public Location locationWithCaller() {
-        return location(user().or(() -> outside().dropWhile(frame -> !frame().equals(Optional.of(frame))).skip(1).findFirst()));
+        return location(
+                user().or(() -> outside().dropWhile(frame -> !frame().equals(Optional.of(frame))).skip(1).findFirst()));
     }
 
     private Location location(Optional<StackTraceElement> caller) {

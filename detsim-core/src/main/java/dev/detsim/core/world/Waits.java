@@ -28,8 +28,8 @@ final class Waits extends DetsimWaits {
     private final BooleanSupplier isPastCut;
 
     Waits(Threads threads, Turns turns, EventLog events, WakeUps wakeUps, BooleanSupplier isPastCut) {
- super(wakeUps.any());
- this.isPastCut = isPastCut;
+        super(wakeUps.any());
+        this.isPastCut = isPastCut;
         this.threads = threads;
         this.turns = turns;
         this.events = events;

@@ -67,8 +67,11 @@ public final class CausalChain {
         dependences = new Dependences(events);
         visibility = new Visibility(events);
         comparison = new Comparison(clues.passing());
-        conflict = clues.pair().flatMap(pair -> Conflict.of(events, clues.isTwin() ? clues.passing() : List.of(), pair));
-        differences = clues.pair().filter(_ -> clues.isTwin()).map(pair -> telling(comparison.differences(events, pair.second().step(), visibility::isVisible))).orElse(List.of());
+        conflict =
+                clues.pair().flatMap(pair -> Conflict.of(events, clues.isTwin() ? clues.passing() : List.of(), pair));
+        differences = clues.pair().filter(_ -> clues.isTwin())
+                .map(pair -> telling(comparison.differences(events, pair.second().step(), visibility::isVisible)))
+                .orElse(List.of());
         distances = new int[events.size()];
         Arrays.fill(distances, Integer.MAX_VALUE);
         var start = new Roots(events, clues);
@@ -78,7 +81,7 @@ public final class CausalChain {
         Stream.concat(decisive.stream(), injected.stream()).forEach(roots::set);
         spread(decisive, 0, dependences::causesOf);
         spread(injected, INVISIBLE, dependences::causesOf);
- spread(start.warnings(), PROGRAM_ORDER, dependences::causesOf);
+        spread(start.warnings(), PROGRAM_ORDER, dependences::causesOf);
         IntStream.range(0, events.size()).filter(i -> distances[i] < Integer.MAX_VALUE).forEach(ancestors::set);
         spread(injected, INVISIBLE, effects()::get);
         ranked = rank();
@@ -86,7 +89,8 @@ public final class CausalChain {
 
     @SuppressWarnings("ReferenceEquality") // Equal events can occur twice in one step.
     private boolean isRacing(int index) {
-        return conflict.filter(both -> both.first() == events.get(index) || both.second() == events.get(index)).isPresent();
+        return conflict.filter(both -> both.first() == events.get(index) || both.second() == events.get(index))
+                .isPresent();
     }
 
     private Stream<Integer> withWriteThatItRead(Difference difference) {
@@ -97,8 +101,10 @@ public final class CausalChain {
     /** Returns the first difference, and the first few on other variables whose outcome the passing run never has. */
     private List<Difference> telling(List<Difference> all) {
         var variables = new HashSet<String>();
-        return Stream.concat(all.stream().limit(1), all.stream().filter(one -> !comparison.isUsual(events.get(one.index()))))
-                .filter(one -> variables.add(events.get(one.index()).payload() instanceof Payload.Access access ? access.variable() : ""))
+        return Stream
+                .concat(all.stream().limit(1), all.stream().filter(one -> !comparison.isUsual(events.get(one.index()))))
+                .filter(one -> variables.add(
+                        events.get(one.index()).payload() instanceof Payload.Access access ? access.variable() : ""))
                 .limit(Roots.MOST).toList();
     }
 
@@ -131,8 +137,8 @@ public final class CausalChain {
             return edge.isProgramOrder() && events.get(edge.event()).kind() == Kind.ACCESS ? 0 : INVISIBLE;
         }
         // Routine work between two unusual events does not make them less related.
- int length = edge.isProgramOrder() ? PROGRAM_ORDER : DEPENDENCE;
- return comparison.isUsual(events.get(edge.event())) ? length / 4 : length;
+        int length = edge.isProgramOrder() ? PROGRAM_ORDER : DEPENDENCE;
+        return comparison.isUsual(events.get(edge.event())) ? length / 4 : length;
     }
 
     private boolean isVisible(int index) {
@@ -144,10 +150,12 @@ public final class CausalChain {
     }
 
     private List<Integer> rank() {
-        Comparator<Integer> nearestFirst = Comparator.<Integer>comparingInt(i -> distances[i]).thenComparing(Comparator.reverseOrder());
+        Comparator<Integer> nearestFirst =
+                Comparator.<Integer>comparingInt(i -> distances[i]).thenComparing(Comparator.reverseOrder());
         var visible = ancestors.stream().filter(this::isVisible).boxed().sorted(nearestFirst).toList();
         var exempt = (BitSet) roots.clone();
-        visible.stream().filter(index -> !comparison.isUsual(events.get(index))).flatMap(index -> dependences.causesOf(index).stream())
+        visible.stream().filter(index -> !comparison.isUsual(events.get(index)))
+                .flatMap(index -> dependences.causesOf(index).stream())
                 .filter(edge -> !edge.isProgramOrder()).forEach(edge -> exempt.set(edge.event()));
         var seen = new HashMap<String, Integer>();
         for (int index : visible) {
@@ -180,6 +188,7 @@ public final class CausalChain {
 
     private Row row(int index, boolean followsGap) {
         return new Row(events.get(index), followsGap,
-                differences.stream().limit(1).filter(first -> first.index() == index).map(Difference::instead).findFirst());
+                differences.stream().limit(1).filter(first -> first.index() == index).map(Difference::instead)
+                        .findFirst());
     }
 }

@@ -44,7 +44,8 @@ final class Comparison {
 
     /** Returns whether the passing run has an event of the same shape. Every run opens connections and receives bytes. */
     boolean isUsual(TraceEvent event) {
-        return (event.kind() == Kind.NETWORK && event.payload() instanceof Payload.Text) || usual.contains(shape(event));
+        return (event.kind() == Kind.NETWORK && event.payload() instanceof Payload.Text)
+                || usual.contains(shape(event));
     }
 
     /**
@@ -74,7 +75,8 @@ final class Comparison {
     /** Returns the thread and the instruction of an access, or the thread and the kind of another event. */
     private static List<Object> key(TraceEvent event) {
         return !(event.payload() instanceof Payload.Access access) ? List.of(event.place(), event.kind())
-                : List.of(event.place(), access.frame(), OBJECT_NUMBERS.matcher(access.action()).replaceAll("").replaceFirst("[(=].*", ""));
+                : List.of(event.place(), access.frame(),
+                        OBJECT_NUMBERS.matcher(access.action()).replaceAll("").replaceFirst("[(=].*", ""));
     }
 
     private static String text(TraceEvent event) {

@@ -26,7 +26,8 @@ record Conflict(TraceEvent first, TraceEvent second) {
      * access in code that is not traced, so the two accesses themselves need not be recorded.
      */
     static Optional<Conflict> of(List<TraceEvent> failing, List<TraceEvent> passing, RacingPair pair) {
-        Predicate<TraceEvent> isResumed = event -> event.step() > pair.second().step() && isAccessOf(pair.second(), event);
+        Predicate<TraceEvent> isResumed =
+                event -> event.step() > pair.second().step() && isAccessOf(pair.second(), event);
         var before = failing.stream().takeWhile(isResumed.negate())
                 .filter(event -> event.step() >= pair.second().step() && isAccessOf(pair.first(), event)).toList()
                 .reversed().stream().limit(NEAR).toList();
@@ -42,7 +43,8 @@ record Conflict(TraceEvent first, TraceEvent second) {
         return accesses.stream().filter(access -> first.contains(access.step())).toList();
     }
 
-    private static Optional<Conflict> nearest(List<TraceEvent> before, List<TraceEvent> after, Function<Payload.Access, String> variable) {
+    private static Optional<Conflict> nearest(List<TraceEvent> before, List<TraceEvent> after,
+            Function<Payload.Access, String> variable) {
         return IntStream.range(0, before.size() + after.size()).boxed()
                 .flatMap(sum -> IntStream.rangeClosed(0, sum).filter(i -> i < before.size() && sum - i < after.size())
                         .mapToObj(i -> new Conflict(before.get(i), after.get(sum - i))))

@@ -61,7 +61,8 @@ final class Dependences {
         return !(events.get(access).payload() instanceof Payload.Access own) ? Optional.empty()
                 : IntStream.iterate(access - 1, i -> i >= 0, i -> i - 1)
                         .filter(i -> events.get(i).payload() instanceof Payload.Access other && other.isWrite()
-                                && other.variable().equals(own.variable()) && !events.get(i).place().equals(events.get(access).place()))
+                                && other.variable().equals(own.variable())
+                                && !events.get(i).place().equals(events.get(access).place()))
                         .boxed().findFirst();
     }
 
@@ -82,7 +83,8 @@ final class Dependences {
 
     private void addAccess(int index, Payload.Access access) {
         // A write that does not use the old value only follows the previous one.
-        boolean isBlind = access.isWrite() && (access.action().startsWith("writes ") || access.action().contains(".add("));
+        boolean isBlind =
+                access.isWrite() && (access.action().startsWith("writes ") || access.action().contains(".add("));
         Optional.ofNullable(latest.get(List.of("write", access.variable())))
                 .ifPresent(write -> causes.get(index).add(new Edge(write, isBlind)));
         var read = latest.get(List.of("read", access.variable()));
@@ -94,9 +96,10 @@ final class Dependences {
         link(index, latest.get(List.of("got", place, access.variable().replaceFirst("(?<=#\\d{1,9})\\D.*", ""))));
         for (String object : access.objects()) {
             var writes = stored.computeIfAbsent(List.of(access.variable(), object), _ -> new ArrayDeque<>());
-            if (access.action().endsWith("returns " + object) || (!access.isWrite() && access.action().endsWith(object))) {
+            if (access.action().endsWith("returns " + object)
+                    || (!access.isWrite() && access.action().endsWith(object))) {
                 link(index, access.isWrite() ? writes.pollFirst() : writes.peekLast());
- latest.put(List.of("got", place, object), index);
+                latest.put(List.of("got", place, object), index);
             } else {
                 writes.addLast(index);
             }
@@ -130,7 +133,8 @@ final class Dependences {
     }
 
     private void addOther(int index, TraceEvent event) {
-        boolean changesNode = event.payload() instanceof Payload.ProcessChange || event.payload() instanceof Payload.DataLoss;
+        boolean changesNode =
+                event.payload() instanceof Payload.ProcessChange || event.payload() instanceof Payload.DataLoss;
         if (changesNode || event.kind() == Kind.DISK || event.kind() == Kind.INTEGRATION) {
             link(index, latest.put(List.of("state", event.node()), index));
         }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 record Roots(List<TraceEvent> events, Clues clues) {
     /** Of each kind of root, only the last few count. */
     static final int MOST = 4;
- private static final Pattern WARNING = Pattern.compile("\\b(WARN|WARNING|ERROR|SEVERE|FATAL)\\b");
+    private static final Pattern WARNING = Pattern.compile("\\b(WARN|WARNING|ERROR|SEVERE|FATAL)\\b");
 
     /** Returns the events that show the failure. */
     List<Integer> symptoms() {
@@ -32,19 +32,24 @@ record Roots(List<TraceEvent> events, Clues clues) {
 
     /** Returns the injected events. In a run that could not be shrunk, hundreds of delays must not push out the faults. */
     List<Integer> injected() {
-        return Stream.concat(last(event -> event.isDisturbance() && event.kind() != Kind.HOLD_UP && !(event.payload() instanceof Payload.DataLoss loss && loss.files().isEmpty()), MOST).stream(),
+        return Stream.concat(
+                last(event -> event.isDisturbance() && event.kind() != Kind.HOLD_UP
+                        && !(event.payload() instanceof Payload.DataLoss loss && loss.files().isEmpty()), MOST)
+                        .stream(),
                 last(event -> event.kind() == Kind.HOLD_UP, MOST / 2).stream()).toList();
     }
 
     /** Returns the last warnings in the log. They may show what a fault did, or be routine. */
     List<Integer> warnings() {
-        return last(event -> event.kind() == Kind.OUTPUT && WARNING.matcher(event.payload().text().lines().findFirst().orElse("")).find(), MOST);
+        return last(event -> event.kind() == Kind.OUTPUT
+                && WARNING.matcher(event.payload().text().lines().findFirst().orElse("")).find(), MOST);
     }
 
     /** Returns the creation of the failure's exception if it was recorded, because what a thread does while it unwinds is no cause. */
     private int thrownBefore(int failure) {
- var lines = clues.frames().stream().map(Roots::line).collect(Collectors.toSet());
-        return last(event -> event.place().equals(events.get(failure).place()) && event.payload() instanceof Payload.Thrown thrown
+        var lines = clues.frames().stream().map(Roots::line).collect(Collectors.toSet());
+        return last(event -> event.place().equals(events.get(failure).place())
+                && event.payload() instanceof Payload.Thrown thrown
                 && thrown.location().frame().map(Roots::line).filter(lines::contains).isPresent(), 1)
                 .stream().findFirst().orElse(failure);
     }

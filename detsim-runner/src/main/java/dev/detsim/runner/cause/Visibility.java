@@ -45,7 +45,8 @@ final class Visibility {
         var event = events.get(index);
         return switch (event.payload()) {
             case Payload.Access access -> shared.contains(access.variable()) && !returnsAtOnce(index, access);
-case Payload.Thrown thrown -> thrown.location().frame().filter(frame -> frame.getMethodName().equals("<clinit>")).isEmpty();
+            case Payload.Thrown thrown ->
+                thrown.location().frame().filter(frame -> frame.getMethodName().equals("<clinit>")).isEmpty();
             case Payload.Wakeup wakeup -> wakeup.location().frame().isPresent() && wakeup.location().caller().isEmpty()
                     && wakeup.location().jdkCall().filter(call -> call.endsWith(".unlock")).isEmpty();
             case Payload.DiskCall call -> call.effect() != Payload.DiskCall.Effect.DIRECTORY;

@@ -58,7 +58,8 @@ final class DetailedRuns {
         if (!others.isEmpty()) {
             var page = page(Again.WHOLE, first);
             run(Again.WHOLE, options.recorded(recording(first, Optional.empty(), page))).filter(first::isSameAs)
-                    .ifPresent(run -> others.forEach(test -> runs.put(test, new DetailedRun(run, page, Optional.empty()))));
+                    .ifPresent(run -> others
+                            .forEach(test -> runs.put(test, new DetailedRun(run, page, Optional.empty()))));
         }
         return runs;
     }
@@ -70,7 +71,8 @@ final class DetailedRuns {
         return run(test, options.planned(plan).recorded(recording(minimal.run(), pair, page)))
                 .filter(run -> symptom(run.of(test)).equals(symptom(minimal.run())))
                 .map(run -> new DetailedRun(run, page, minimal.cause().passing().flatMap(
-                        twin -> run(test, options.planned(twin).recorded(recording(minimal.run(), pair, Optional.empty())))
+                        twin -> run(test,
+                                options.planned(twin).recorded(recording(minimal.run(), pair, Optional.empty())))
                                 .filter(other -> other.of(test).passed())
                                 .map(other -> new Twins(PlanText.of(plan, run), PlanText.of(twin, other), other)))));
     }
@@ -92,7 +94,8 @@ final class DetailedRuns {
         }
         hasRun = true;
         try {
-            return Optional.of(runner.run(test.equals(Again.WHOLE) ? trial.subject() : trial.subject().endingWith(test), options));
+            return Optional.of(
+                    runner.run(test.equals(Again.WHOLE) ? trial.subject() : trial.subject().endingWith(test), options));
         } catch (RuntimeException e) {
             trial.around().console().err().println("detsim: warning: the report of seed " + options.seed()
                     + " has no reads and writes, because recording them failed: " + e);
@@ -107,7 +110,8 @@ final class DetailedRuns {
         var stacks = Stream.concat(run.failure().map(Failure::places).stream(),
                 pair.stream().flatMap(both -> Stream.of(both.first().frames(), both.second().frames())));
         var frames = Stream.concat(delayed, stacks.flatMap(stack -> stack.stream().limit(SUSPECT_FRAMES)));
-        return Stream.concat(frames.map(StackTraceElement::getClassName), pair.stream().flatMap(both -> both.classes().stream())).distinct().toList();
+        return Stream.concat(frames.map(StackTraceElement::getClassName),
+                pair.stream().flatMap(both -> both.classes().stream())).distinct().toList();
     }
 
     private static Optional<String> symptom(RunResult run) {

@@ -39,7 +39,8 @@ record EpisodeSkipper(RunOptions options, Function<RunOptions, RunResult> runner
             var shorter = options.plan().doing(operations.stream().filter(name -> !skipped.contains(name)).toList());
             for (int variant = 0; variant < (kept == 1 ? SCHEDULES : 1) && !isOver.getAsBoolean(); variant++) {
                 var again = run(shorter.scheduled(shorter.threads().withVariant(variant)));
-                if (again.run.failure().filter(other -> Failure.isSame(failed.failure().orElseThrow(), other)).isPresent()) {
+                if (again.run.failure().filter(other -> Failure.isSame(failed.failure().orElseThrow(), other))
+                        .isPresent()) {
                     return Optional.of(again);
                 }
             }

@@ -62,7 +62,8 @@ final class Reductions {
         trial.around().console().err().println(REDUCES.formatted(subject.spoken(), failed.seed()));
         var reducer = new Reducer((less, recording) -> runner.run(subject,
                 recording.map(options::recorded).orElse(options).planned(less)), Failure::isSame, usedTime);
-        return new EpisodeSkipper(options, shorter -> runner.run(subject, shorter), () -> usedTime.getAsDouble() >= 1).skipEarlier(failed, plan)
+        return new EpisodeSkipper(options, shorter -> runner.run(subject, shorter), () -> usedTime.getAsDouble() >= 1)
+                .skipEarlier(failed, plan)
                 .flatMap(shorter -> reducer.of(shorter.run(), shorter.plan())).map(found -> found.shrunkFrom(plan))
                 .or(() -> reducer.of(failed, plan));
     }

@@ -50,7 +50,8 @@ public record Analysis(Shrinking shrinking, Map<String, DetailedRun> runs) {
     /** Returns the analysis for one test of the subject. */
     Analysis of(String test) {
         return new Analysis(shrinking, Optional.ofNullable(runs.get(test))
-                .map(own -> Map.of(Failure.Again.WHOLE, new DetailedRun(own.run.of(test), own.page, own.twins))).orElse(Map.of()));
+                .map(own -> Map.of(Failure.Again.WHOLE, new DetailedRun(own.run.of(test), own.page, own.twins)))
+                .orElse(Map.of()));
     }
 
     /** Returns the detailed run of the failure that is reported. */

@@ -15,7 +15,6 @@ import java.util.stream.IntStream;
 
 /** The section of a failure report that shows the two racing accesses. */
 final class DecisiveMoments {
-    
 
     private DecisiveMoments() {
     }
@@ -24,14 +23,17 @@ final class DecisiveMoments {
      * Returns the section of a cause that has a pair.
      *
      * @param accesses   the pair's two accesses; empty if they were not recorded
-     
+
      */
-    static String of(Cause cause, List<TraceEvent> accesses,  int frames) {
+    static String of(Cause cause, List<TraceEvent> accesses, int frames) {
         var pair = cause.pair().orElseThrow();
         var access = accesses.stream().map(event -> (Payload.Access) event.payload()).toList();
         var lines = new ArrayList<String>();
-        lines.add("Decisive moments: " + access.stream().findFirst().map(first -> "a race on " + first.name()).orElse("two threads race")
-                + " (the last decision that the failure needs; the other order " + (cause.isDecidedByPair() ? "passes" : "avoids this failure") + agreement(pair, cause.otherPairs()) + ")");
+        lines.add("Decisive moments: "
+                + access.stream().findFirst().map(first -> "a race on " + first.name()).orElse("two threads race")
+                + " (the last decision that the failure needs; the other order "
+                + (cause.isDecidedByPair() ? "passes" : "avoids this failure") + agreement(pair, cause.otherPairs())
+                + ")");
         lines.addAll(moment("first", pair.first(), access.stream().findFirst(), frames));
         lines.addAll(moment("then ", pair.second(), access.stream().skip(1).findFirst(), frames));
         cause.rise().map(DecisiveMoments::rise).ifPresent(lines::add);
@@ -43,10 +45,13 @@ final class DecisiveMoments {
         var action = access.map(Timeline::brief).or(() -> stack.action().map("is about to "::concat))
                 .orElse(stack.frames().isEmpty() ? "starts" : "continues");
         var head = order + " " + Plain.name(stack.place()) + " " + action;
-        var frames = stack.telling().stream().filter(frame -> access.map(Payload.Access::frame).filter(own -> isSameLine(own, frame)).isEmpty())
+        var frames = stack.telling().stream()
+                .filter(frame -> access.map(Payload.Access::frame).filter(own -> isSameLine(own, frame)).isEmpty())
                 .limit(most).toList();
-        var callers = IntStream.range(0, frames.size()).mapToObj(i -> i > 0 && frames.get(i).getClassName().equals(frames.get(i - 1).getClassName())
-                ? frames.get(i).getMethodName() + ":" + frames.get(i).getLineNumber() : Location.brief(frames.get(i)))
+        var callers = IntStream.range(0, frames.size())
+                .mapToObj(i -> i > 0 && frames.get(i).getClassName().equals(frames.get(i - 1).getClassName())
+                        ? frames.get(i).getMethodName() + ":" + frames.get(i).getLineNumber()
+                        : Location.brief(frames.get(i)))
                 .collect(Collectors.joining(" < "));
         return callers.isEmpty() ? List.of(head) : List.of(head, "        in " + callers);
     }
@@ -58,18 +63,21 @@ final class DecisiveMoments {
     private static String rise(Rise rise) {
         return "The bug may lie earlier: once %s is held back at %s in step %s, %s of %s random schedules fail, instead of %s."
                 .formatted(Plain.name(rise.stopped().place()), Location.brief(rise.stopped().frames().getFirst()),
-                        Figures.count(rise.stopped().step()), Figures.count(rise.after()), Figures.count(rise.samples()),
+                        Figures.count(rise.stopped().step()), Figures.count(rise.after()),
+                        Figures.count(rise.samples()),
                         Figures.count(rise.before()));
     }
 
     private static String agreement(RacingPair pair, List<RacingPair> others) {
         long same = others.stream().filter(other -> other.methods().equals(pair.methods())).count();
-        return same == 0 ? "" : "; " + Figures.count(same, "other failing schedule") + (same == 1 ? " agrees" : " agree");
+        return same == 0 ? ""
+                : "; " + Figures.count(same, "other failing schedule") + (same == 1 ? " agrees" : " agree");
     }
 
     private static Optional<String> others(RacingPair pair, List<RacingPair> others) {
         var different = others.stream().map(RacingPair::methods).filter(methods -> !methods.equals(pair.methods()))
                 .distinct().map(methods -> String.join(" and ", methods)).collect(Collectors.joining("; "));
-        return different.isEmpty() ? Optional.empty() : Optional.of("Other failing schedules race in " + different + ".");
+        return different.isEmpty() ? Optional.empty()
+                : Optional.of("Other failing schedules race in " + different + ".");
     }
 }

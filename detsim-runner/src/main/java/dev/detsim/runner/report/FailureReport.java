@@ -85,7 +85,8 @@ public final class FailureReport {
                 Files.writeString(files.plan("passing"), twins.get().passingPlan());
                 lines.add("Twin plans: " + files.plan("failing") + " and " + files.plan("passing").getFileName());
             }
-            ViewerPage.write(failure, text.story(), files.page(), options).ifPresent(page -> lines.add("Trace viewer: " + page));
+            ViewerPage.write(failure, text.story(), files.page(), options)
+                    .ifPresent(page -> lines.add("Trace viewer: " + page));
             Files.writeString(files.report(), Plain.text(text.full(lines)) + "\n");
             lines.add("Full report: " + files.report());
             return Optional.of(text.console(lines));

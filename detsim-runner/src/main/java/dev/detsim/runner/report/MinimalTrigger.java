@@ -51,7 +51,9 @@ final class MinimalTrigger {
         boolean isShrunk = minimal.needed() < minimal.all() || minimal.operations().size() < minimal.allOperations();
         var environment = minimal.cause().environment().isEmpty() ? "" : "the locale or date";
         var needed = Stream.of(injected, environment).filter(text -> !text.isEmpty()).collect(Collectors.joining(", "));
-        return (needed.isEmpty() ? minimal.cause().pair().isPresent() ? "no injected fault or delay, but the seed's preemptions" : "no injected fault or delay; the seed also fails without them"
+        return (needed.isEmpty()
+                ? minimal.cause().pair().isPresent() ? "no injected fault or delay, but the seed's preemptions"
+                        : "no injected fault or delay; the seed also fails without them"
                 : needed + (isShrunk && minimal.all() + minimal.allOperations() > 1 ? " (shrunk from " + original + ")"
                         : ""))
                 + (minimal.isDone() ? ""
@@ -78,15 +80,18 @@ final class MinimalTrigger {
         var operations = minimal.operations().isEmpty() ? Stream.<String>empty()
                 : Stream.of((minimal.operations().size() == 1 ? "operation " : "operations ")
                         + Plain.line(String.join(", ", minimal.operations())));
-        List<String> all = Stream.of(minimal.faults().stream().map(MinimalTrigger::fault), delays, operations, minimal.cause().environment().stream())
-.flatMap(items -> items).toList();
+        List<String> all = Stream
+                .of(minimal.faults().stream().map(MinimalTrigger::fault), delays, operations,
+                        minimal.cause().environment().stream())
+                .flatMap(items -> items).toList();
         return Plain.first(all, most).stream().map(item -> "\n  " + item).collect(Collectors.joining());
     }
 
     /** One line of a plan can delay every visit to a site. */
     private static String delay(TraceEvent event) {
         return "thread " + Plain.name(event.place()) + " " + event.payload().text()
-                + (event.times() > 1 && event.payload() instanceof Payload.Delay delay ? " (%s times, %s in total)".formatted(Figures.count(event.times()), Durations.text(event.times() * delay.nanos())) : "");
+                + (event.times() > 1 && event.payload() instanceof Payload.Delay delay ? " (%s times, %s in total)"
+                        .formatted(Figures.count(event.times()), Durations.text(event.times() * delay.nanos())) : "");
     }
 
     private static String fault(NeededFault fault) {

@@ -22,7 +22,7 @@ final class ReportText {
     private static final int MOST_ITEMS = 4;
     private static final int MOST_FRAMES = 3;
     private static final int RACING_FRAMES = 5;
- private static final int MOST_RACING_FRAMES = 16;
+    private static final int MOST_RACING_FRAMES = 16;
     private final Failure failure;
     private final Story story;
     private final FailureMessage message;
@@ -31,15 +31,15 @@ final class ReportText {
 
     ReportText(Failure failure, String command, Settings options) {
         this.failure = failure;
- this.story = new Story(failure);
+        this.story = new Story(failure);
         this.message = new FailureMessage(failure.shown());
         this.command = command;
         this.options = options;
     }
 
     Story story() {
- return story;
- }
+        return story;
+    }
 
     /** Returns what build tools repeat in their summaries. */
     String summary() {
@@ -107,7 +107,8 @@ final class ReportText {
                 .map(generated -> "Input: " + Plain.line(generated.text()));
         return Stream.of(input, Optional.of("reproduce: " + command), ReplayStatus.divergence(failure, frames),
                 MissingServers.of(failure), OldTools.of(failure.shown().failure()),
-                story.decisiveMoments(Math.clamp(frames, RACING_FRAMES, MOST_RACING_FRAMES)), Optional.of(MinimalTrigger.of(failure, items)), WriteNotice.missing(failure.told(), options.output()))
+                story.decisiveMoments(Math.clamp(frames, RACING_FRAMES, MOST_RACING_FRAMES)),
+                Optional.of(MinimalTrigger.of(failure, items)), WriteNotice.missing(failure.told(), options.output()))
                 .flatMap(Optional::stream).toList();
     }
 
@@ -123,7 +124,8 @@ final class ReportText {
                 "the test fails" + (headline.equals(message.headline()) ? "" : ", in this run with: " + headline)),
                 false, Optional.empty()));
         var gaps = rows.stream().anyMatch(Row::followsGap) ? "; " + Timeline.GAP + " marks omitted events" : "";
-        return Optional.of(label + whichRun() + " (causal chain, in virtual time" + gaps + "):\n" + Timeline.brief(rows));
+        return Optional
+                .of(label + whichRun() + " (causal chain, in virtual time" + gaps + "):\n" + Timeline.brief(rows));
     }
 
     static boolean isOfThreads(TraceEvent event) {

@@ -117,7 +117,7 @@ public record SeedReport(long seed, String headline, String command, Optional<St
     static SeedReport of(Failure failure, String command, Optional<String> script, String report) {
         var shown = failure.shown();
         var again = failure.again();
- var story = new Story(failure);
+        var story = new Story(failure);
         return new SeedReport(failure.first().seed(), Plain.text(Failure.headline(shown)), command, script,
                 again.run().map(_ -> failure.isDeterministic()), again.remark(), Cause.of(shown.failure()),
                 seconds(shown.nanos()), shown.steps(), Figures.hash(shown.hash()), failure.date().map(Object::toString),

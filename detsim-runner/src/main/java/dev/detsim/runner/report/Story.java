@@ -35,14 +35,16 @@ final class Story {
         pair = cause().pair().filter(_ -> failure.again().analysis().run().isPresent());
         var passing = twins().map(twins -> twins.passing().recording().evidence().history()).orElse(List.of());
         chain = new CausalChain(untilFailure(run), new Clues(run.failure().map(Failure::places).orElse(List.of()),
-                run.failure().map(RemoteThrowable::messageOf).flatMap(NamedValue::in), pair, passing, cause().isDecidedByPair()));
+                run.failure().map(RemoteThrowable::messageOf).flatMap(NamedValue::in), pair, passing,
+                cause().isDecidedByPair()));
     }
 
     /** Returns the history up to the failure. An uncaught exception is not repeated as output and as the end of its process. */
     private static List<TraceEvent> untilFailure(RunResult run) {
         var history = run.recording().evidence().history();
         int end = IntStream.range(0, history.size())
-                .filter(i -> history.get(i).payload() instanceof Payload.Failing && history.get(i).step() <= run.steps())
+                .filter(i -> history.get(i).payload() instanceof Payload.Failing
+                        && history.get(i).step() <= run.steps())
                 .max().orElse(history.size() - 1);
         return (history.isEmpty() ? run.events() : history.subList(0, end + 1)).stream()
                 .filter(event -> !FailureKind.UNCAUGHT.ended(run) || event.step() < run.steps()
@@ -55,10 +57,10 @@ final class Story {
     }
 
     boolean hasRace() {
- return cause().pair().isPresent();
- }
+        return cause().pair().isPresent();
+    }
 
- Optional<Analysis.Twins> twins() {
+    Optional<Analysis.Twins> twins() {
         return failure.again().analysis().run().flatMap(Analysis.DetailedRun::twins);
     }
 
@@ -75,7 +77,8 @@ final class Story {
     /** Returns the recorded events, and the reads, writes and other events of the chain that a recording does not keep. */
     List<TraceEvent> events() {
         var recorded = failure.told().events();
-        var onChain = chain(LINES_IN_FILES).stream().map(Row::event).filter(event -> event.kind() != Kind.LINK).toList();
+        var onChain =
+                chain(LINES_IN_FILES).stream().map(Row::event).filter(event -> event.kind() != Kind.LINK).toList();
         var known = onChain.stream().collect(Collectors.toSet());
         var others = recorded.stream().filter(event -> !known.contains(event.repeated(1)) && !known.contains(event));
         // The sort is stable. A step begins with the switch to its thread, and the chain knows the order within it best.

@@ -28,7 +28,7 @@ final class Timeline {
 
     private static final int MOST_NAME_LETTERS = 44;
 
-private Timeline() {
+    private Timeline() {
     }
 
     /** Returns rows for a file: exact times, step numbers, and long texts. */
@@ -49,7 +49,10 @@ private Timeline() {
         boolean hasOneNode = events.stream().allMatch(event -> event.node().equals(TEST) || event.place().isEmpty());
         var time = column(events, event -> time(event.nanos(), end), "");
         var place = column(events,
-                event -> Plain.shortened(hasOneNode && !event.thread().isEmpty() ? Plain.name(event.thread()) : place(event), MOST_NAME_LETTERS), "-");
+                event -> Plain.shortened(
+                        hasOneNode && !event.thread().isEmpty() ? Plain.name(event.thread()) : place(event),
+                        MOST_NAME_LETTERS),
+                "-");
         var margin = rows.stream().anyMatch(Row::followsGap) ? "  " : "";
         return rows.stream().map(row -> row("  %s%s  %s  ".formatted(row.followsGap() ? GAP + " " : margin,
                 time.apply(row.event()), place.apply(row.event())), briefLines(row))).collect(Collectors.joining("\n"));
@@ -60,8 +63,10 @@ private Timeline() {
         var events = rows.stream().map(Row::event).toList();
         var step = column(events, event -> "step " + Figures.count(event.step()), "");
         var place = column(events, Timeline::place, "-");
-        return rows.stream().map(row -> row("%s %s  %s  ".formatted(row.followsGap() ? GAP : " ", step.apply(row.event()),
-                place.apply(row.event())), briefLines(row))).collect(Collectors.joining("\n"));
+        return rows.stream()
+                .map(row -> row("%s %s  %s  ".formatted(row.followsGap() ? GAP : " ", step.apply(row.event()),
+                        place.apply(row.event())), briefLines(row)))
+                .collect(Collectors.joining("\n"));
     }
 
     /** Returns the number of lines that a row takes on a console. */
@@ -74,7 +79,8 @@ private Timeline() {
         var lines = new ArrayList<>(briefLines(event));
         row.instead().ifPresent(other -> lines.add("^ first difference; the passing run has: "
                 + (event.payload() instanceof Payload.Access own && other.payload() instanceof Payload.Access access
-                        && own.frame().equals(access.frame()) ? action(access) : briefLines(other).stream().findFirst().orElse(""))));
+                        && own.frame().equals(access.frame()) ? action(access)
+                                : briefLines(other).stream().findFirst().orElse(""))));
         return lines;
     }
 

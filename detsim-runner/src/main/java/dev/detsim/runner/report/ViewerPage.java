@@ -16,7 +16,7 @@ import java.util.Optional;
 final class ViewerPage {
     private static final int FRAMES = 8;
 
- private ViewerPage() {
+    private ViewerPage() {
     }
 
     /**
@@ -34,9 +34,10 @@ final class ViewerPage {
             new Recording(events, events.size(), Folds.NONE).writeTo(fallback.toString(), failure.test().qualified(),
                     run.seed(), run.failure().map(thrown -> new Ending.Failed(run.steps(), thrown.toString())));
         }
-        TraceViewer.addStory(complete.orElse(fallback), story.decisiveMoments(FRAMES).map(text -> text + "\n\n").orElse("")
- + Timeline.linkable(story.chain(Story.LINES_IN_FILES)));
- if (failure.reduction().isPresent()) {
+        TraceViewer.addStory(complete.orElse(fallback),
+                story.decisiveMoments(FRAMES).map(text -> text + "\n\n").orElse("")
+                        + Timeline.linkable(story.chain(Story.LINES_IN_FILES)));
+        if (failure.reduction().isPresent()) {
             List<TraceEvent> trigger = events.stream().filter(TraceEvent::isDisturbance).toList();
             TraceViewer.markTrigger(complete.orElse(fallback), trigger);
             var requested = options.files().events().map(Path::toString)

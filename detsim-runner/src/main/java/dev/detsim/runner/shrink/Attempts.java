@@ -89,7 +89,8 @@ final class Attempts {
     /** Returns the recording of a plan's run, with its delays but without source locations; empty if the run does not fail. */
     Optional<Recording> recording(RunPlan plan) {
         return isOver() ? Optional.empty()
-                : Optional.of(run(plan, Optional.of(new RecordingPlan(Long.MAX_VALUE, Optional.empty()).withSwitches())))
+                : Optional
+                        .of(run(plan, Optional.of(new RecordingPlan(Long.MAX_VALUE, Optional.empty()).withSwitches())))
                         .filter(run -> isAlike(run, plan)).map(RunResult::recording);
     }
 

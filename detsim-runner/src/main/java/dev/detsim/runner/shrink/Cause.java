@@ -21,5 +21,6 @@ public record Cause(List<String> environment, Optional<RacingPair> pair, Optiona
     }
 
     /** Nothing is known. */
-    public static final Cause UNKNOWN = new Cause(List.of(), Optional.empty(), Optional.empty(), Optional.empty(), List.of());
+    public static final Cause UNKNOWN =
+            new Cause(List.of(), Optional.empty(), Optional.empty(), Optional.empty(), List.of());
 }

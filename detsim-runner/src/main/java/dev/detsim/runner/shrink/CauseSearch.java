@@ -15,8 +15,9 @@ record CauseSearch(Trigger original, Trigger minimal, Attempts attempts) {
     /** {@code isDated} tells whether the program has seen the date. */
     Cause run(boolean isDated) {
         var plan = minimal.toPlan();
-        var environment = Stream.concat(neededLocale(plan).stream(), isDated ? neededDate(plan).stream() : Stream.empty())
-                .toList();
+        var environment =
+                Stream.concat(neededLocale(plan).stream(), isDated ? neededDate(plan).stream() : Stream.empty())
+                        .toList();
         var pair = pairOf(plan);
         var passing = nearestPassing(pair);
         var rise = pair.flatMap(found -> attempts.within(0.5, () -> riseBefore(plan, found)));
@@ -26,7 +27,8 @@ record CauseSearch(Trigger original, Trigger minimal, Attempts attempts) {
     /** A stop that lets another node get ahead may only shift what happens during a fault, or turn one failure into another. */
     private Optional<RacingPair> pairOf(RunPlan plan) {
         return new RaceBisection(plan, attempts).pair()
-                .filter(pair -> pair.first().node().equals(pair.second().node()) || (minimal.faults().isEmpty() && attempts.result(pair.passing()).filter(RunResult::passed).isPresent()));
+                .filter(pair -> pair.first().node().equals(pair.second().node()) || (minimal.faults().isEmpty()
+                        && attempts.result(pair.passing()).filter(RunResult::passed).isPresent()));
     }
 
     /** Returns the first plan that passes: the pair's twin, the trigger without its last fault or delay, or without all of them. */
@@ -35,7 +37,8 @@ record CauseSearch(Trigger original, Trigger minimal, Attempts attempts) {
         var delays = minimal.delays();
         var fewer = Stream.of(minimal.withFaults(faults.subList(0, Math.max(0, faults.size() - 1))),
                 minimal.withDelays(delays.subList(0, Math.max(0, delays.size() - 1))),
-                minimal.withFaults(List.of()).withDelays(List.of())).filter(other -> other.parts().size() < minimal.parts().size());
+                minimal.withFaults(List.of()).withDelays(List.of()))
+                .filter(other -> other.parts().size() < minimal.parts().size());
         return Stream.concat(pair.map(RacingPair::passing).stream(), fewer.map(Trigger::toPlan)).distinct()
                 .filter(plan -> attempts.result(plan).filter(RunResult::passed).isPresent()).findFirst();
     }
@@ -71,7 +74,7 @@ record CauseSearch(Trigger original, Trigger minimal, Attempts attempts) {
 
     /** Another environment may shift the schedule, so a few schedules have to pass. */
     private boolean passes(RunPlan plan) {
- return IntStream.range(0, Trigger.FEW).mapToObj(new Trigger(plan, minimal.parts())::withLaterVariant)
+        return IntStream.range(0, Trigger.FEW).mapToObj(new Trigger(plan, minimal.parts())::withLaterVariant)
                 .allMatch(other -> attempts.result(other.toPlan()).filter(RunResult::passed).isPresent());
     }
 }

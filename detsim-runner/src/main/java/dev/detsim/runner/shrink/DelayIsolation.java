@@ -40,7 +40,8 @@ final class DelayIsolation {
     }
 
     private static boolean needsIsolation(Trigger failing) {
-        return (!failing.explainsInterleaving() || failing.delays().size() > 1) && failing.faults().size() <= Trigger.FEW;
+        return (!failing.explainsInterleaving() || failing.delays().size() > 1)
+                && failing.faults().size() <= Trigger.FEW;
     }
 
     private static Trigger alone(Trigger failing, Delay delay) {
@@ -67,6 +68,7 @@ final class DelayIsolation {
     /** One visit makes a shorter timeline than all of them. */
     private static Optional<Trigger> atOneVisit(Trigger every, Attempts attempts) {
         var visits = Passes.shortestPrefix(attempts.delaysOf(every.toPlan()), every::withDelays, attempts).delays();
-        return attempts.firstFailing(visits.reversed().stream().limit(Attempts.TRIES).map(visit -> alone(every, visit)));
+        return attempts
+                .firstFailing(visits.reversed().stream().limit(Attempts.TRIES).map(visit -> alone(every, visit)));
     }
 }

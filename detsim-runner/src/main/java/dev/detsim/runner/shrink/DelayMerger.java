@@ -46,7 +46,8 @@ record DelayMerger(Attempts attempts) {
     private static Trigger mergedInto(Delay kept, List<Delay> group, Trigger failing) {
         var total = new Delay(kept.at(), group.stream().mapToLong(Delay::nanos).sum(), kept.withProcess(), kept.next());
         var merged = new HashSet<>(group);
-return failing.withDelays(failing.delays().stream().filter(delay -> delay.equals(kept) || !merged.contains(delay))
-                .map(delay -> delay.equals(kept) ? total : delay).toList());
+        return failing
+                .withDelays(failing.delays().stream().filter(delay -> delay.equals(kept) || !merged.contains(delay))
+                        .map(delay -> delay.equals(kept) ? total : delay).toList());
     }
 }

@@ -32,7 +32,8 @@ final class DeltaDebugger {
             var found = new AtomicReference<>(failing);
             minimize(failing.parts().stream().distinct().toList(), attempts::isOver, some -> {
                 var kept = new HashSet<>(some);
-                var candidate = requireNonNull(found.get()).with(failing.parts().stream().filter(kept::contains).toList());
+                var candidate =
+                        requireNonNull(found.get()).with(failing.parts().stream().filter(kept::contains).toList());
                 var variant = attempts.failingVariant(candidate, schedules);
                 variant.ifPresent(found::set);
                 return variant.isPresent();

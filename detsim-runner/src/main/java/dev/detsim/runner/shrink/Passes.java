@@ -13,7 +13,8 @@ final class Passes {
 
     /** Returns the passes, those first that can remove the most with the fewest runs. */
     static List<Pass> all() {
-        return List.of(Passes::removeAllDelays, Passes::cutTail, FaultIsolation::lastFaults, DelayIsolation::decisiveStop,
+        return List.of(Passes::removeAllDelays, Passes::cutTail, FaultIsolation::lastFaults,
+                DelayIsolation::decisiveStop,
                 DelayIsolation::lastSites, Passes::restart, DeltaDebugger.underSchedules(1), FaultIsolation::earlier,
                 PreemptionListing::apply, DelayMerger::apply, DeltaDebugger.underSchedules(Attempts.TRIES));
     }
@@ -50,8 +51,9 @@ final class Passes {
     private static Optional<Trigger> removeAllDelays(Trigger failing, Attempts attempts) {
         var without = failing.withDelays(List.of());
         boolean needsLuck = !failing.faults().isEmpty() && failing.delays().size() > Trigger.FEW;
-        return attempts.failingVariant(without.nonPreemptive(), 1).or(() -> failing.delays().isEmpty() ? Optional.empty()
-                : attempts.failingVariant(without, needsLuck ? Attempts.TRIES : 1));
+        return attempts.failingVariant(without.nonPreemptive(), 1)
+                .or(() -> failing.delays().isEmpty() ? Optional.empty()
+                        : attempts.failingVariant(without, needsLuck ? Attempts.TRIES : 1));
     }
 
     /** Removes the faults and delays after the cause. That is safe, because they have not changed anything before them. */
@@ -75,7 +77,8 @@ final class Passes {
             return Optional.empty();
         }
         return IntStream.rangeClosed(1, Attempts.TRIES * Attempts.TRIES).takeWhile(_ -> !attempts.isOver())
-                .mapToObj(failing.nonPreemptive()::withLaterVariant).filter(other -> attempts.fails(other.withRandomDelays()))
+                .mapToObj(failing.nonPreemptive()::withLaterVariant)
+                .filter(other -> attempts.fails(other.withRandomDelays()))
                 .limit(Trigger.FEW).map(other -> other.withDelays(attempts.delaysOf(other.withRandomDelays())))
                 .filter(attempts::fails).flatMap(other -> cutTail(other, attempts).stream())
                 .map(other -> DelayIsolation.decisiveStop(other, attempts).orElse(other))

@@ -33,7 +33,8 @@ record RaceBisection(RunPlan plan, Attempts attempts) {
         }
         long refusals = attempts.refusals();
         return attempts.result(plan).map(run -> Attempts.bisect(0, run.steps() + 1, step -> fails(Cut.at(step))))
-                .flatMap(step -> observed(Cut.at(step)).flatMap(CutResult::decision).flatMap(stop -> latest(step, stop)))
+                .flatMap(
+                        step -> observed(Cut.at(step)).flatMap(CutResult::decision).flatMap(stop -> latest(step, stop)))
                 .filter(_ -> attempts.refusals() == refusals).map(plan::cut);
     }
 
@@ -61,7 +62,8 @@ record RaceBisection(RunPlan plan, Attempts attempts) {
         long all = observed(stopped).map(CutResult::otherPoints).orElse(0L);
         long needed = Attempts.bisect(-1, all, points -> fails(stopped.releasingAfter(points)));
         // A thread can do decisive work before its first point, such as taking the lock that it has waited for.
-        var passing = needed > 0 ? stopped.releasingAfter(needed - 1) : Cut.at(stopped.step() - (stopped.stop().orElseThrow().point() == 0 ? 1 : 0));
+        var passing = needed > 0 ? stopped.releasingAfter(needed - 1)
+                : Cut.at(stopped.step() - (stopped.stop().orElseThrow().point() == 0 ? 1 : 0));
         var failing = plan.cut(stopped.releasingAfter(needed));
         return attempts.recording(failing).filter(RaceBisection::followsAllFaults).flatMap(run -> {
             var happened = run.strikes().stream().map(Strike::listed).collect(Collectors.toSet());
@@ -76,7 +78,8 @@ record RaceBisection(RunPlan plan, Attempts attempts) {
     /** A stop before a fault may only shift the moment that the fault hits, and then says nothing about the bug. */
     private static boolean followsAllFaults(Recording run) {
         long stop = run.evidence().cut().stopped().map(ThreadStack::step).orElse(0L);
-        return run.events().stream().noneMatch(event -> event.isDisturbance() && event.kind() != Kind.HOLD_UP && event.step() > stop);
+        return run.events().stream()
+                .noneMatch(event -> event.isDisturbance() && event.kind() != Kind.HOLD_UP && event.step() > stop);
     }
 
     /**
@@ -92,7 +95,7 @@ record RaceBisection(RunPlan plan, Attempts attempts) {
         long step = Attempts.bisect(0, decisiveStep - 1, middle -> failures(middle) >= half);
         int before = failures(step - 1);
         int after = failures(step);
-        
+
         return after - before < half || attempts.refusals() > refusals ? Optional.empty()
                 : variants(step).filter(this::fails).findFirst().flatMap(cut -> attempts.recording(plan.cut(cut)))
                         .flatMap(run -> run.evidence().cut().stopped())

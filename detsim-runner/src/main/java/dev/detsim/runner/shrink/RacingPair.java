@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  * @param passing the same plan, in which the second thread resumes just before the first one's access; it does not have the failure
  * @param classes the classes that run around the two accesses
  */
-public record RacingPair(ThreadStack first, ThreadStack second, RunPlan failing, RunPlan passing, List<String> classes) {
+public record RacingPair(ThreadStack first, ThreadStack second, RunPlan failing, RunPlan passing,
+        List<String> classes) {
     /** Returns the methods in which the two threads are, in a fixed order. */
     public List<String> methods() {
         return Stream.of(first, second).flatMap(stack -> stack.telling().stream().limit(1))

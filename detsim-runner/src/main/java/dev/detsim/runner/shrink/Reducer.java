@@ -68,7 +68,8 @@ public final class Reducer {
         var attempts = new Attempts(runner, isAlike, Duration.ofNanos(failed.nanos()), usedTime);
         var smallest = attempts.within(SHARE_OF_PASSES, () -> Passes.shrink(original, Passes.all(), attempts));
         return Optional.of(runner.run(smallest.toPlan(), Optional.of(RecordingPlan.WHOLE.withSwitches())))
-                .filter(isAlike).map(run -> reduction(original, smallest, run, attempts)).filter(Reduction::isInformative);
+                .filter(isAlike).map(run -> reduction(original, smallest, run, attempts))
+                .filter(Reduction::isInformative);
     }
 
     private static Reduction reduction(Trigger original, Trigger smallest, RunResult run, Attempts attempts) {
@@ -77,7 +78,7 @@ public final class Reducer {
         int preemptions = (int) needed.stream().filter(Part::isPreemption).count();
         var faults = Part.injected(needed, FaultEvent.class).map(fault -> needed(fault, run)).toList();
         var plan = lastingPlan(smallest, run, attempts);
-boolean isMinimal = attempts.within(1 - SHARE_OF_PASSES, () -> Passes.isMinimal(smallest, attempts));
+        boolean isMinimal = attempts.within(1 - SHARE_OF_PASSES, () -> Passes.isMinimal(smallest, attempts));
         return new Reduction(disturbances(original.parts()), disturbances(needed) - preemptions, preemptions,
                 Part.operations(original.parts()).size(), Part.operations(needed), faults, delays, run, plan,
                 isMinimal, new CauseSearch(original, smallest, attempts).run(run.recording().dated()));

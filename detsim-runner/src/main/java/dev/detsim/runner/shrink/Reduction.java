@@ -25,7 +25,8 @@ public record Reduction(int all, int needed, int switches, int allOperations, Li
         List<NeededFault> faults, List<TraceEvent> holdUps, RunResult run, String plan, boolean isDone, Cause cause) {
     /** Returns whether the result tells more than the original run does. */
     boolean isInformative() {
-        return all + allOperations + needed + switches > 0 || cause.pair().isPresent() || !cause.environment().isEmpty();
+        return all + allOperations + needed + switches > 0 || cause.pair().isPresent()
+                || !cause.environment().isEmpty();
     }
 
     /** Returns a copy that counts the faults, delays and operations of a larger plan, from which shrinking began. */

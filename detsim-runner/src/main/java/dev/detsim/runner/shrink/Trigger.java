@@ -62,7 +62,8 @@ record Trigger(RunPlan plan, List<Part> parts) {
         var threads = plan.threads();
         return new Trigger(plan.scheduled(new ThreadPlan(
                 threads.switches().map(rates -> new SwitchRates(0, 0, 0, rates.plain(), rates.libraries())),
-                threads.speeds(), threads.often(), threads.holdUps(), Optional.empty(), true, threads.variant())), parts);
+                threads.speeds(), threads.often(), threads.holdUps(), Optional.empty(), true, threads.variant())),
+                parts);
     }
 
     /** Returns the plan with its operations and faults, in which the seed chooses the delays. */

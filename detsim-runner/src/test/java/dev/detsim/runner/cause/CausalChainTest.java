@@ -26,8 +26,10 @@ class CausalChainTest {
     }
 
     private void access(String place, String verb, String variable, Object value) {
-        add(place, Kind.ACCESS, new Payload.Access(verb.equals("writes"), variable, Optional.empty(), verb + " " + variable + " = " + value,
-                place.equals("test/main") ? CHECK : new StackTraceElement("Shop", "work", "Shop.java", 1)));
+        add(place, Kind.ACCESS,
+                new Payload.Access(verb.equals("writes"), variable, Optional.empty(),
+                        verb + " " + variable + " = " + value,
+                        place.equals("test/main") ? CHECK : new StackTraceElement("Shop", "work", "Shop.java", 1)));
     }
 
     private void print(String place, String text) {
@@ -38,7 +40,8 @@ class CausalChainTest {
         add("test/main", Kind.LINK, new Payload.Failing());
         return new CausalChain(events, new Clues(List.of(CHECK), Optional.empty(), Optional.empty(), passing, false))
                 .rows(lines, _ -> 1).stream()
-                .map(row -> (row.followsGap() ? "… " : "") + row.event().payload().text().replaceFirst(" at .*", "")).toList();
+                .map(row -> (row.followsGap() ? "… " : "") + row.event().payload().text().replaceFirst(" at .*", ""))
+                .toList();
     }
 
     @Test
@@ -50,7 +53,8 @@ class CausalChainTest {
         access("test/b", "writes", "sum", 6);
         print("test/y", "unrelated");
         access("test/main", "reads", "sum", 6);
-        assertThat(chain(10, List.of())).containsExactly("writes price = 3", "reads price = 3", "writes sum = 6", "reads sum = 6");
+        assertThat(chain(10, List.of())).containsExactly("writes price = 3", "reads price = 3", "writes sum = 6",
+                "reads sum = 6");
     }
 
     @Test
@@ -58,7 +62,8 @@ class CausalChainTest {
         print("other/main", "unrelated");
         add("server/main", Kind.DISK, new Payload.DiskCall(Payload.DiskCall.Effect.FILE, "fsync log"));
         var address = new Payload.Packet.Address("10.0.0.1", 1);
-        add("server/main", Kind.PACKET, new Payload.Packet(1, address, address, false, ""), new TraceEvent.Reach("test", events.size() + 1));
+        add("server/main", Kind.PACKET, new Payload.Packet(1, address, address, false, ""),
+                new TraceEvent.Reach("test", events.size() + 1));
         add("test", Kind.LINK, new Payload.Wakeup("test/main", Location.UNKNOWN));
         assertThat(chain(10, List.of())).containsExactly("fsync log");
     }
@@ -75,7 +80,8 @@ class CausalChainTest {
     void startsFromAStuckThread() {
         print("test/stuck", "waiting for the lease");
         print("test/idle", "unrelated");
-        events.add(new TraceEvent(events.size() + 1, 0, "test", "stuck", Kind.LINK, new Payload.Stuck(), TraceEvent.Reach.NONE));
+        events.add(new TraceEvent(events.size() + 1, 0, "test", "stuck", Kind.LINK, new Payload.Stuck(),
+                TraceEvent.Reach.NONE));
         assertThat(chain(10, List.of())).containsExactly("waiting for the lease");
     }
 

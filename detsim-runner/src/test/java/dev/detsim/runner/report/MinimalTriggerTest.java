@@ -56,7 +56,8 @@ class MinimalTriggerTest {
     void listsFaultsThenDelaysThenOperations() {
         var faults = List.of(TIMED_KILL, new NeededFault(KILL, Optional.of("rename b.new -> b")));
         var delays = List.of(interruption(new Payload.Delay(5_000_000, false, Location.UNKNOWN)), PREEMPTION);
-        assertThat(section(new Reduction(3, 3, 1, 2, List.of("put", "get"), faults, delays, RUN, "", true, Cause.UNKNOWN), 10))
+        assertThat(section(
+                new Reduction(3, 3, 1, 2, List.of("put", "get"), faults, delays, RUN, "", true, Cause.UNKNOWN), 10))
                 .isEqualTo("""
                         Minimal trigger: 2 faults, 1 injected delay, 1 preemption, 2 operations
                           at 1 s: n1 is killed, and restarts 2 s later
@@ -70,7 +71,8 @@ class MinimalTriggerTest {
     @Test
     void countsEveryRecordedPreemptionAndCutsALongList() {
         var minimal =
-                new Reduction(0, 0, 1, 0, List.of(), List.of(), Collections.nCopies(5, PREEMPTION), RUN, "", true, Cause.UNKNOWN);
+                new Reduction(0, 0, 1, 0, List.of(), List.of(), Collections.nCopies(5, PREEMPTION), RUN, "", true,
+                        Cause.UNKNOWN);
         assertThat(section(minimal, 1)).isEqualTo("""
                 Minimal trigger: 5 preemptions
                   thread n1/writer is preempted by n1/reader
@@ -80,13 +82,15 @@ class MinimalTriggerTest {
     @Test
     void aRepeatedDelaySaysHowOftenAndHowLongInTotal() {
         var delay = interruption(new Payload.Delay(5_000_000, false, Location.UNKNOWN)).repeated(50);
-        assertThat(section(new Reduction(1, 1, 0, 0, List.of(), List.of(), List.of(delay), RUN, "", true, Cause.UNKNOWN), 4))
+        assertThat(section(
+                new Reduction(1, 1, 0, 0, List.of(), List.of(), List.of(delay), RUN, "", true, Cause.UNKNOWN), 4))
                 .endsWith("thread n1/writer is delayed for 5 ms (50 times, 250 ms in total)");
     }
 
     @Test
     void saysThatShrinkingDidNotFinish() {
-        assertThat(section(new Reduction(9, 2, 0, 0, List.of(), List.of(), List.of(), RUN, "", false, Cause.UNKNOWN), 4))
+        assertThat(
+                section(new Reduction(9, 2, 0, 0, List.of(), List.of(), List.of(), RUN, "", false, Cause.UNKNOWN), 4))
                 .isEqualTo("Minimal trigger: 2 injected delays (shrunk from 9 faults and delays); "
                         + "shrinking ran out of time, so a smaller trigger may exist (raise detsim.explain)");
     }

@@ -25,9 +25,11 @@ class PlainTest {
         assertThat(Timeline.full(events).lines()).satisfiesExactly(
                 named -> assertThat(named).endsWith("n/a\\nb\\t\\u001b[31m  starts"),
                 printed -> assertThat(printed).hasSizeLessThan(1100).endsWith("x … and 4,999,008 more characters"));
-        assertThat(Timeline.brief(events.stream().map(event -> new CausalChain.Row(event, false, Optional.empty())).toList()).lines()).satisfiesExactly(
-                named -> assertThat(named).endsWith("n/a\\nb\\t\\u001b[31m  starts"),
-                printed -> assertThat(printed).hasSizeLessThan(220).contains("prints: x", "x … x"));
+        assertThat(Timeline
+                .brief(events.stream().map(event -> new CausalChain.Row(event, false, Optional.empty())).toList())
+                .lines()).satisfiesExactly(
+                        named -> assertThat(named).endsWith("n/a\\nb\\t\\u001b[31m  starts"),
+                        printed -> assertThat(printed).hasSizeLessThan(220).contains("prints: x", "x … x"));
     }
 
     private static TraceEvent event(String thread, Kind kind, Payload payload) {

@@ -38,7 +38,8 @@ class DeltaDebuggerTest {
                     || (!some.isEmpty() && some.stream().mapToInt(part -> 1 << part).sum() * factor >>> 30 == 0);
             var found = Stream.iterate(ALL, parts -> minimize(parts, fails)).skip(PARTS).findFirst().orElseThrow();
             assertThat(fails.test(found)).isTrue();
-            assertThat(found).noneMatch(part -> fails.test(found.stream().filter(other -> !other.equals(part)).toList()));
+            assertThat(found)
+                    .noneMatch(part -> fails.test(found.stream().filter(other -> !other.equals(part)).toList()));
         }
     }
 

@@ -52,10 +52,10 @@ class ReducerTest {
     }
 
     private static boolean isSame(Throwable one, Throwable other) {
- return symptom(one).equals(symptom(other));
- }
+        return symptom(one).equals(symptom(other));
+    }
 
- private static String symptom(Throwable thrown) {
+    private static String symptom(Throwable thrown) {
         return String.valueOf(thrown.getMessage()).replaceAll("\\d", "#");
     }
 

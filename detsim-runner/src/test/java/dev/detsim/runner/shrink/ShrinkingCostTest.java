@@ -22,21 +22,25 @@ class ShrinkingCostTest {
 
     private static String plan(int delays) {
         return IntStream.range(0, delays)
-                .mapToObj(i -> "delay test at read f" + i % 7 + " #1 in C.m() visit " + (i + 1) + " for " + (1000 + i) + "ns\n")
+                .mapToObj(i -> "delay test at read f" + i % 7 + " #1 in C.m() visit " + (i + 1) + " for " + (1000 + i)
+                        + "ns\n")
                 .collect(Collectors.joining("", "format 6\nseed 8\ndelays listed\n", "schedule random\n"));
     }
 
     private static RunResult result(String failure) {
-        return new RunResult(8, Optional.of(failure).filter(text -> !text.isEmpty()).map(AssertionError::new), 1000, 1, 1,
+        return new RunResult(8, Optional.of(failure).filter(text -> !text.isEmpty()).map(AssertionError::new), 1000, 1,
+                1,
                 Recording.NONE, new TreeMap<>(), List.of(), Map.of());
     }
 
     private Reduction shrink(int delays, int budget, Function<List<Delay>, String> failure) {
         Reducer.Runner runner = (plan, _) -> {
             runs++;
-            return result(plan.threads().cut().isPresent() ? "" : failure.apply(plan.threads().holdUps().orElse(List.of())));
+            return result(
+                    plan.threads().cut().isPresent() ? "" : failure.apply(plan.threads().holdUps().orElse(List.of())));
         };
-        return new Reducer(runner, (one, other) -> one.toString().equals(other.toString()), () -> (double) runs / budget)
+        return new Reducer(runner, (one, other) -> one.toString().equals(other.toString()),
+                () -> (double) runs / budget)
                 .of(result("lost"), plan(delays)).orElseThrow();
     }
 
@@ -59,8 +63,9 @@ class ShrinkingCostTest {
 
     @Test
     void keepsTheFailureAlthoughAnotherOneNeedsLess() {
-        var reduction = shrink(50, 10_000, delays -> delays.stream().filter(delay -> delay.nanos() == 1007 || delay.nanos() == 1031)
-                .count() == 2 ? "lost" : "duplicated");
+        var reduction = shrink(50, 10_000,
+                delays -> delays.stream().filter(delay -> delay.nanos() == 1007 || delay.nanos() == 1031)
+                        .count() == 2 ? "lost" : "duplicated");
         assertThat(reduction.needed()).isEqualTo(2);
         assertThat(reduction.run().failure()).get().asString().endsWith("lost");
     }

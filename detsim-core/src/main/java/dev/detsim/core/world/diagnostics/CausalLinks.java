@@ -50,9 +50,9 @@ public final class CausalLinks {
             Optional<StackTraceElement> own = where.own();
             woken.requestedAt = own.orElse(waker.requestedAt);
             boolean isStart = woken.state.position() == 0;
- location = own.isPresent() && !isStart ? where.location() : location;
+            location = own.isPresent() && !isStart ? where.location() : location;
         }
-        events.addLink( (waker == null ? woken : waker).process.host().name(), waker,
+        events.addLink((waker == null ? woken : waker).process.host().name(), waker,
                 new Payload.Wakeup(ThreadReport.name(woken), location));
     }
 
@@ -72,7 +72,7 @@ public final class CausalLinks {
         if (type.contains("Timeout")) {
             events.add(Kind.TIMEOUT, node, thread, () -> payload);
         } else {
-            events.addLink( node, thread, payload);
+            events.addLink(node, thread, payload);
         }
     }
 

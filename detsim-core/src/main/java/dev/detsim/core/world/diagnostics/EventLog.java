@@ -42,7 +42,7 @@ public final class EventLog {
 
     /** Starts to record the watched fields and accesses, and returns the listener that the hooks must report them to. */
     DetsimWrites.Witness watch(Watch watch, CausalLinks links) {
- writes = new Writes(clock, this, watch, links);
+        writes = new Writes(clock, this, watch, links);
         return writes;
     }
 
@@ -58,7 +58,8 @@ public final class EventLog {
 
     /** Adds an event that only the causal chain needs. */
     void addLink(String node, @Nullable SimThread thread, Payload payload) {
-        addToHistory(new TraceEvent(clock.steps(), clock.now(), node, thread == null ? "" : thread.name(), Kind.LINK, payload, Reach.NONE));
+        addToHistory(new TraceEvent(clock.steps(), clock.now(), node, thread == null ? "" : thread.name(), Kind.LINK,
+                payload, Reach.NONE));
     }
 
     private void addToHistory(TraceEvent event) {
@@ -112,7 +113,7 @@ public final class EventLog {
                 addToHistory(event);
             }
             if (writes != null && event.isDisturbance()) {
- writes.disturbed(kind == Kind.HOLD_UP ? thread : null);
+                writes.disturbed(kind == Kind.HOLD_UP ? thread : null);
             }
         } finally {
             DetsimMode.exitReal();

@@ -40,8 +40,9 @@ public final class SentValues {
         }
         String text = new String(bytes, offset, length, StandardCharsets.ISO_8859_1);
         if (encodings.stream().anyMatch(encoded -> contains(text, encoded))) {
-            stacks.ownFrame(thread).or(() -> Optional.ofNullable(thread.requestedAt)).ifPresent(frame -> events.add(Kind.NETWORK, thread.process.host().name(), thread,
-                    () -> new Payload.ValueSent(value, peer.get(), frame)));
+            stacks.ownFrame(thread).or(() -> Optional.ofNullable(thread.requestedAt))
+                    .ifPresent(frame -> events.add(Kind.NETWORK, thread.process.host().name(), thread,
+                            () -> new Payload.ValueSent(value, peer.get(), frame)));
         }
     }
 

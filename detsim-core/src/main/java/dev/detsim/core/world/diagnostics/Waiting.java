@@ -78,7 +78,7 @@ public final class Waiting {
         List<Wait> pooled =
                 others.stream().filter(wait -> wait.isIdle() && !finder.isInOwnCode(wait.thread())).toList();
         Stream.concat(chained.stream(), others.stream().filter(wait -> !wait.isIdle())).map(Wait::thread).forEach(
-                stuck -> events.addLink( stuck.process.host().name(), stuck, new Payload.Stuck()));
+                stuck -> events.addLink(stuck.process.host().name(), stuck, new Payload.Stuck()));
         List<String> lines = new ArrayList<>(circles(waits));
         lines.addAll(folded(
                 Stream.concat(chained.stream(), others.stream().filter(wait -> !pooled.contains(wait))).toList()));
@@ -157,7 +157,8 @@ public final class Waiting {
     private static String line(List<Wait> alike) {
         Wait first = alike.getFirst();
         if (first.isPolling()) {
-            return ThreadReport.name(first.thread()) + (alike.size() == 1 ? " polls" : " and " + (alike.size() - 1) + " more poll")
+            return ThreadReport.name(first.thread())
+                    + (alike.size() == 1 ? " polls" : " and " + (alike.size() - 1) + " more poll")
                     + " without progress " + first.place();
         }
         return "%s%s since %.6f s %s".formatted(ThreadReport.name(first.thread()),

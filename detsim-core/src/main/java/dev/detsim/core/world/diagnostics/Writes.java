@@ -42,7 +42,7 @@ final class Writes implements DetsimWrites.Witness {
     private int accessesInStep;
 
     Writes(Clock clock, EventLog events, Watch watch, CausalLinks links) {
- this.links = links;
+        this.links = links;
         this.clock = clock;
         this.events = events;
         told = Set.copyOf(watch.told());

@@ -46,13 +46,13 @@ final class CutRun {
     private @Nullable Stop decision;
     private boolean hasPassedCut;
     private final List<Supplier<Position>> nearRelease = new ArrayList<>();
- private long ownPoints;
+    private long ownPoints;
     private long otherPoints;
     private @Nullable SimThread victim;
     private boolean isStopped;
     // Sites have names only after the run.
- private @Nullable Supplier<ThreadStack> stopped;
- private @Nullable Supplier<ThreadStack> overtaking;
+    private @Nullable Supplier<ThreadStack> stopped;
+    private @Nullable Supplier<ThreadStack> overtaking;
     private @Nullable Supplier<Delay> stopAsDelay;
 
     CutRun(Cut cut, Choices choices, Threads threads, Stepper stepper, EventLog events) {
@@ -72,12 +72,14 @@ final class CutRun {
 
     /** Returns whether {@link #pass} must be called before every access. */
     boolean countsAccesses() {
-        return isLastStep() || (isPast() && (!hasPassedCut || (cut.stop().isPresent() && (victim == null || isStopped || isNearRelease()))));
+        return isLastStep() || (isPast()
+                && (!hasPassedCut || (cut.stop().isPresent() && (victim == null || isStopped || isNearRelease()))));
     }
 
     private boolean isNearRelease() {
         return positions.namesDelays() && victim != null && nearRelease.size() < 2 * POINTS_NEAR_RELEASE
-                && cut.release().filter(release -> !isStopped || otherPoints > release - POINTS_NEAR_RELEASE).isPresent();
+                && cut.release().filter(release -> !isStopped || otherPoints > release - POINTS_NEAR_RELEASE)
+                        .isPresent();
     }
 
     private boolean isLastStep() {
@@ -159,11 +161,11 @@ final class CutRun {
     private void passOther(SimThread running) {
         long release = cut.release().orElse(Long.MAX_VALUE);
         if (otherPoints >= release) {
- overtaking = overtaking == null ? stack(running) : overtaking;
+            overtaking = overtaking == null ? stack(running) : overtaking;
             release(running, requireNonNull(victim));
         } else if (++otherPoints > release - STACKS_BEFORE_RELEASE) {
             Supplier<ThreadStack> stack = stack(running);
- overtaking = stack == null ? overtaking : stack;
+            overtaking = stack == null ? overtaking : stack;
         }
     }
 
@@ -197,14 +199,17 @@ final class CutRun {
     }
 
     private Optional<Stop> decision() {
-        return Optional.ofNullable(decision).or(() -> strategy.overtaking().map(choice -> new Stop(choice.waiting().id(),
-                choice.isPreempted() ? pointsInLastStep : 0, 0, Optional.of(choice.chosen().id()))));
+        return Optional.ofNullable(decision)
+                .or(() -> strategy.overtaking().map(choice -> new Stop(choice.waiting().id(),
+                        choice.isPreempted() ? pointsInLastStep : 0, 0, Optional.of(choice.chosen().id()))));
     }
 
     /** Returns what the run has observed. Call it after the run. */
     CutResult result() {
-        return new CutResult(decision(), otherPoints, Optional.ofNullable(stopped).map(Supplier::get), Optional.ofNullable(overtaking).map(Supplier::get),
+        return new CutResult(decision(), otherPoints, Optional.ofNullable(stopped).map(Supplier::get),
+                Optional.ofNullable(overtaking).map(Supplier::get),
                 Optional.ofNullable(stopAsDelay).map(Supplier::get),
-                nearRelease.stream().map(position -> position.get().site().className()).filter(name -> !name.isEmpty() && ProgramFrames.isOfProgram(name)).distinct().toList());
+                nearRelease.stream().map(position -> position.get().site().className())
+                        .filter(name -> !name.isEmpty() && ProgramFrames.isOfProgram(name)).distinct().toList());
     }
 }

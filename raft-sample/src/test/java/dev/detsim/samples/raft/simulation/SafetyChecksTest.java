@@ -118,8 +118,10 @@ class SafetyChecksTest {
     void aCommitNeedsTheEntryOnAMajority() {
         LogEntry[] log = {entry(1, 6), entry(2, 6)};
         assertThat(safety.committedOnMajority(leader(6, 0, log), Stream::empty)).isTrue();
-        assertThat(safety.committedOnMajority(leader(6, 1, log), () -> Stream.of(leader(6, 1, log), follower(6, 1, log[0])))).isTrue();
-        assertThat(safety.committedOnMajority(leader(6, 2, log), () -> Stream.of(leader(6, 2, log), follower(6, 1, log[0])))).isFalse();
+        assertThat(safety.committedOnMajority(leader(6, 1, log),
+                () -> Stream.of(leader(6, 1, log), follower(6, 1, log[0])))).isTrue();
+        assertThat(safety.committedOnMajority(leader(6, 2, log),
+                () -> Stream.of(leader(6, 2, log), follower(6, 1, log[0])))).isFalse();
         assertThat(safety.violation()).contains("commits entry 2, although only [1] have stored it");
     }
 
@@ -137,12 +139,14 @@ class SafetyChecksTest {
         safety.report(new ServerEvent.Applied(new LogEntry(2, 1, command), absent));
         safety.report(new ServerEvent.Applied(new LogEntry(3, 1, command), absent));
         assertThat(safety.exactlyOnce()).isTrue();
-        safety.report(new ServerEvent.Applied(new LogEntry(4, 1, command), new Outcome.Completed(new Result.Found("v"))));
+        safety.report(
+                new ServerEvent.Applied(new LogEntry(4, 1, command), new Outcome.Completed(new Result.Found("v"))));
         assertThat(safety.exactlyOnce()).isFalse();
     }
 
     private static RaftStatus follower(long term, int leaderId, LogEntry... log) {
-        return new RaftStatus(2, Role.FOLLOWER, term, 0, leaderId, CLUSTER, 0, 0, new RaftLog(Snapshot.none(), List.of(log)).view());
+        return new RaftStatus(2, Role.FOLLOWER, term, 0, leaderId, CLUSTER, 0, 0,
+                new RaftLog(Snapshot.none(), List.of(log)).view());
     }
 
     private ServerRecorder start(int id, Path disk) throws IOException {

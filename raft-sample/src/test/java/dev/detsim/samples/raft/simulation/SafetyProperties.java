@@ -56,7 +56,7 @@ final class SafetyProperties {
     }
 
     /** Notes a violation, and returns false. */
- boolean violated(String description) {
+    boolean violated(String description) {
         violation = violation.isEmpty() ? description : violation;
         return false;
     }
@@ -99,11 +99,14 @@ final class SafetyProperties {
         Long firstCommit = firstCommitByTerm.get(leader.term());
         if (firstCommit == null) {
             firstCommitByTerm.put(leader.term(), leader.commitIndex());
-            return votes.elect(leader.id(), leader.term(), leader.cluster()) || violated("n" + leader.id() + " leads term " + leader.term()
-                    + ", although only " + votes.voters(leader.id(), leader.term(), leader.cluster()) + " of " + leader.cluster().servers().keySet() + " voted for it in that term");
+            return votes.elect(leader.id(), leader.term(), leader.cluster())
+                    || violated("n" + leader.id() + " leads term " + leader.term()
+                            + ", although only " + votes.voters(leader.id(), leader.term(), leader.cluster()) + " of "
+                            + leader.cluster().servers().keySet() + " voted for it in that term");
         }
         return leader.commitIndex() == firstCommit || leader.log().termAt(leader.commitIndex()) == leader.term()
-                || violated("n" + leader.id() + ", the leader of term " + leader.term() + ", advances its commit index to entry "
+                || violated("n" + leader.id() + ", the leader of term " + leader.term()
+                        + ", advances its commit index to entry "
                         + leader.commitIndex() + " of term " + leader.log().termAt(leader.commitIndex()));
     }
 
@@ -114,9 +117,12 @@ final class SafetyProperties {
             return true;
         }
         long index = leader.commitIndex();
-        List<Integer> holders = servers.get().filter(server -> server.log().holds(index, leader.log().termAt(index))).map(RaftStatus::id).toList();
-        return Stream.of(before.cluster(), leader.cluster()).anyMatch(cluster -> cluster.isMajority((int) holders.stream().filter(cluster::has).count()))
-                || violated("n" + leader.id() + ", the leader of term " + leader.term() + ", commits entry " + index + ", although only " + holders
+        List<Integer> holders = servers.get().filter(server -> server.log().holds(index, leader.log().termAt(index)))
+                .map(RaftStatus::id).toList();
+        return Stream.of(before.cluster(), leader.cluster())
+                .anyMatch(cluster -> cluster.isMajority((int) holders.stream().filter(cluster::has).count()))
+                || violated("n" + leader.id() + ", the leader of term " + leader.term() + ", commits entry " + index
+                        + ", although only " + holders
                         + " have stored it, and the cluster is " + leader.cluster().servers().keySet());
     }
 
@@ -125,7 +131,8 @@ final class SafetyProperties {
         takeEvents();
         Integer elected = server.leaderId() == 0 ? null : leaderByTerm.get(server.term());
         return server.leaderId() == 0 || (elected != null && elected == server.leaderId())
-                || violated("n" + server.id() + " is in term " + server.term() + " and follows n" + server.leaderId() + ", which was not elected in that term");
+                || violated("n" + server.id() + " is in term " + server.term() + " and follows n" + server.leaderId()
+                        + ", which was not elected in that term");
     }
 
     /** A retried command of a client session gets the outcome of its first execution (section 8). */
@@ -142,7 +149,8 @@ final class SafetyProperties {
         takeEvents();
         for (LogEntry entry : lastCommittedByTerm.headMap(leader.term(), true).values()) {
             if (!leader.log().holds(entry.index(), entry.term())) {
-                return violated("n" + leader.id() + " leads term " + leader.term() + " without the committed entry " + entry.index() + " of term " + entry.term()
+                return violated("n" + leader.id() + " leads term " + leader.term() + " without the committed entry "
+                        + entry.index() + " of term " + entry.term()
                         + "; it was elected by " + votes.voters(leader.id(), leader.term(), leader.cluster()));
             }
         }
@@ -177,13 +185,16 @@ final class SafetyProperties {
         for (ServerEvent event = events.poll(); event != null; event = events.poll()) {
             switch (event) {
                 case Restarted(var before, var after) ->
-                    stateKept &= keepsState(before, after) || violated("before its restart, " + before + "; after it, " + after);
-                case Voted vote -> oneVotePerTerm &= votes.add(vote) || violated("n" + vote.voter() + " votes for n" + vote.candidate()
-                        + " in term " + vote.term() + ", in which it has already voted for another server");
+                    stateKept &= keepsState(before, after)
+                            || violated("before its restart, " + before + "; after it, " + after);
+                case Voted vote ->
+                    oneVotePerTerm &= votes.add(vote) || violated("n" + vote.voter() + " votes for n" + vote.candidate()
+                            + " in term " + vote.term() + ", in which it has already voted for another server");
                 case Elected(int leader, long term) -> {
                     elections++;
                     oneLeaderPerTerm &= agrees(leaderByTerm, term, leader)
-                            || violated("n" + leaderByTerm.get(term) + " and n" + leader + " are both elected in term " + term);
+                            || violated("n" + leaderByTerm.get(term) + " and n" + leader + " are both elected in term "
+                                    + term);
                 }
                 case Committed(long term, var entry) -> takeCommit(term, entry);
                 case Applied applied -> takeOutcome(applied);
@@ -193,19 +204,23 @@ final class SafetyProperties {
     }
 
     private void takeCommit(long term, LogEntry entry) {
-        sameEntries &= agrees(committedByIndex, entry.index(), entry) || violated("a server in term " + term + " commits " + entry
-                + ", although another has committed " + committedByIndex.get(entry.index()));
+        sameEntries &= agrees(committedByIndex, entry.index(), entry)
+                || violated("a server in term " + term + " commits " + entry
+                        + ", although another has committed " + committedByIndex.get(entry.index()));
         lastCommittedByTerm.merge(term, entry, (a, b) -> a.index() >= b.index() ? a : b);
     }
 
     private void takeOutcome(Applied applied) {
         long index = applied.entry().index();
         boolean isFirst = !appliedByIndex.containsKey(index);
-        sameEntries &= agrees(appliedByIndex, index, applied) || violated(applied + " differs from " + appliedByIndex.get(index));
-        if (isFirst && applied.entry().command() instanceof Command.InSession command && applied.outcome() instanceof Outcome.Completed) {
+        sameEntries &= agrees(appliedByIndex, index, applied)
+                || violated(applied + " differs from " + appliedByIndex.get(index));
+        if (isFirst && applied.entry().command() instanceof Command.InSession command
+                && applied.outcome() instanceof Outcome.Completed) {
             Applied first = firstExecutions.putIfAbsent(List.of(command.session(), command.sequence()), applied);
             executedOnce &= first == null || first.outcome().equals(applied.outcome())
-                    || violated(command + " gives " + first.outcome() + " as entry " + first.entry().index() + ", but " + applied.outcome() + " as entry " + index);
+                    || violated(command + " gives " + first.outcome() + " as entry " + first.entry().index() + ", but "
+                            + applied.outcome() + " as entry " + index);
         }
     }
 

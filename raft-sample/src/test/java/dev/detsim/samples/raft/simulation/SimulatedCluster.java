@@ -56,7 +56,8 @@ final class SimulatedCluster {
         Supplier<Stream<RaftStatus>> statuses = cluster::statuses;
         sim.always("persistent state", cluster.explained(safety::persistentState));
         sim.always("election safety", cluster.explained(safety::electionSafety));
-        sim.always("leader rules", cluster.explained(cluster.eachLeader(leader -> safety.leaderRules(leader) && safety.committedOnMajority(leader, statuses))));
+        sim.always("leader rules", cluster.explained(cluster
+                .eachLeader(leader -> safety.leaderRules(leader) && safety.committedOnMajority(leader, statuses))));
         sim.always("follower rules", 4, cluster.explained(cluster.eachServer(safety::followsElectedLeader)));
         sim.always("state machine safety", cluster.explained(safety::stateMachineSafety));
         sim.always("exactly once", cluster.explained(safety::exactlyOnce));
@@ -70,7 +71,8 @@ final class SimulatedCluster {
     private BooleanSupplier explained(BooleanSupplier invariant) {
         return () -> {
             if (!invariant.getAsBoolean()) {
-                throw new AssertionError(statuses().map(RaftStatus::toString).collect(Collectors.joining("\n", safety.violation() + "\n", "")));
+                throw new AssertionError(statuses().map(RaftStatus::toString)
+                        .collect(Collectors.joining("\n", safety.violation() + "\n", "")));
             }
             return true;
         };
@@ -155,7 +157,8 @@ final class SimulatedCluster {
             RaftServer a = servers[i - 1];
             RaftServer b = servers[i];
             if (a != null && b != null && !SafetyProperties.logMatching(a.status().log(), b.status().log())) {
- return safety.violated("n" + (i - 1) + " and n" + i + " have an entry of the same index and term, but differ in it or just before it");
+                return safety.violated("n" + (i - 1) + " and n" + i
+                        + " have an entry of the same index and term, but differ in it or just before it");
             }
         }
         return true;

@@ -22,7 +22,8 @@ class SchedulerConstantsTest {
     void shrinkingHasAtMostTenConstants() throws IOException {
         var runner = Repository.ROOT.resolve("detsim-runner/src/main/java/dev/detsim/runner");
         try (var sources = Stream.concat(Files.list(runner.resolve("shrink")),
-                Stream.of("ShrinkingTime", "EpisodeSkipper").map(name -> runner.resolve("failure/" + name + ".java")))) {
+                Stream.of("ShrinkingTime", "EpisodeSkipper")
+                        .map(name -> runner.resolve("failure/" + name + ".java")))) {
             assertThat(sources.mapToLong(SchedulerConstantsTest::constants).sum()).isBetween(1L, 10L);
         }
     }

@@ -23,7 +23,8 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 @Tag("slow")
 class CausesTest {
     private static Optional<String> run(Class<?> programs, String name, Map<String, String> options) {
-        var method = Stream.of(programs.getDeclaredMethods()).filter(one -> one.getName().equals(name)).findFirst().orElseThrow();
+        var method = Stream.of(programs.getDeclaredMethods()).filter(one -> one.getName().equals(name)).findFirst()
+                .orElseThrow();
         return EngineTestKit.engine("detsim").selectors(selectMethod(programs, method)).configurationParameters(options)
                 .configurationParameter("detsim.races", "off").execute().testEvents().failed().stream()
                 .flatMap(event -> event.getRequiredPayload(TestExecutionResult.class).getThrowable().stream())
@@ -35,13 +36,15 @@ class CausesTest {
     }
 
     private static String after(String label, String report) {
-        return report.lines().filter(line -> line.startsWith(label)).findFirst().orElseThrow().substring(label.length());
+        return report.lines().filter(line -> line.startsWith(label)).findFirst().orElseThrow()
+                .substring(label.length());
     }
 
     @Test
     void aRaceHasBothAccessesTwinPlansThatReplayAndTheSameStoryInTheViewer() throws IOException {
         var report = run(RacyPrograms.class, "map", Map.of()).orElseThrow();
-        assertThat(firstScreen(report)).containsSubsequence("\nDecisive moments: a race on RacyPrograms#1.stock ", "the other order passes",
+        assertThat(firstScreen(report)).containsSubsequence("\nDecisive moments: a race on RacyPrograms#1.stock ",
+                "the other order passes",
                 "\n  first test/", ".getOrDefault(\"pen\", 0) returns 0", "\n  then  test/", ".put(\"pen\", 1)",
                 "^ first difference; the passing run has: RacyPrograms#1.stock.getOrDefault(\"pen\", 0) returns 1");
         assertThat(Files.readString(Path.of(after("Trace viewer: ", report)))).containsSubsequence("class=\"story\"",
@@ -50,15 +53,18 @@ class CausesTest {
         var failing = Path.of(twins[0]);
         var passing = failing.resolveSibling(twins[1]);
         assertThat(Files.readString(failing)).contains("\ncut at step ");
-        assertThat(run(RacyPrograms.class, "map", Map.of("detsim.plan", failing.toString(), "detsim.explain", "0"))).get()
-                .asString().contains(HexFormat.of().toHexDigits(PlanText.hash(Files.readString(failing)).orElseThrow()));
+        assertThat(run(RacyPrograms.class, "map", Map.of("detsim.plan", failing.toString(), "detsim.explain", "0")))
+                .get()
+                .asString()
+                .contains(HexFormat.of().toHexDigits(PlanText.hash(Files.readString(failing)).orElseThrow()));
         assertThat(run(RacyPrograms.class, "map", Map.of("detsim.plan", passing.toString()))).isEmpty();
     }
 
     @Test
     void aReadThatComesTooEarlyRacesWithAWriteThatNeverHappens() {
         assertThat(run(RacyPrograms.class, "publishesTooEarly", Map.of())).get().asString().containsSubsequence(
-                "a race on RacyPrograms#1.answer", "reads RacyPrograms#1.answer = 0", "writes RacyPrograms#1.answer = 42");
+                "a race on RacyPrograms#1.answer", "reads RacyPrograms#1.answer = 0",
+                "writes RacyPrograms#1.answer = 42");
     }
 
     @Test
@@ -74,19 +80,22 @@ class CausesTest {
     @Test
     void aLocaleThatTheFailureNeedsIsPartOfTheTrigger() {
         assertThat(run(CausePrograms.class, "needsTurkish", Map.of())).get().asString().contains(
-                "Minimal trigger: the locale or date", "\n  locale tr-TR, time zone Europe/Istanbul; the run passes with locale en-US");
+                "Minimal trigger: the locale or date",
+                "\n  locale tr-TR, time zone Europe/Istanbul; the run passes with locale en-US");
     }
 
     @Test
     void aDateThatTheFailureNeedsIsPartOfTheTrigger() {
-        assertThat(run(CausePrograms.class, "needsTheLastDayOfAMonth", Map.of("detsim.date", "2027-03-31T10:00:00Z"))).get()
+        assertThat(run(CausePrograms.class, "needsTheLastDayOfAMonth", Map.of("detsim.date", "2027-03-31T10:00:00Z")))
+                .get()
                 .asString().contains("\n  start date 2027-03-31T10:00:00Z; the run passes from ");
     }
 
     @Test
     void aPollingThreadIsStuckAndAnIdlePoolThreadIsNot() {
         assertThat(run(CausePrograms.class, "pollsForEver", Map.of())).get().asString()
-                .containsPattern("\nBlocked threads:\n  test/poller polls without progress in LockSupport.parkNanos at \\S+awaitOpen")
+                .containsPattern(
+                        "\nBlocked threads:\n  test/poller polls without progress in LockSupport.parkNanos at \\S+awaitOpen")
                 .doesNotContain("pooled", "start date", "locale");
     }
 }

@@ -60,20 +60,23 @@ class CutTest {
 
     @Test
     void aRandomContinuationBringsRacesBack() {
-        assertThat(IntStream.rangeClosed(1, 40).mapToObj(variant -> run(RunPlan.of(variant).cut(Cut.at(0).withVariant(variant)))))
+        assertThat(IntStream.rangeClosed(1, 40)
+                .mapToObj(variant -> run(RunPlan.of(variant).cut(Cut.at(0).withVariant(variant)))))
                 .anyMatch(run -> !run.passed());
     }
 
     @Test
     void aStopLosesAnUpdateOnlyIfAnotherThreadGetsFarEnough() {
-        var stops = IntStream.rangeClosed(1, 10).mapToObj(point -> Cut.at(0).stopping(new Stop("test.1/1", point, 0, Optional.of("test.1/2"))));
+        var stops = IntStream.rangeClosed(1, 10)
+                .mapToObj(point -> Cut.at(0).stopping(new Stop("test.1/1", point, 0, Optional.of("test.1/2"))));
         var failing = stops.filter(cut -> !run(RunPlan.of(0).cut(cut)).passed()).findFirst().orElseThrow();
         assertThat(run(RunPlan.of(0).cut(failing.releasingAfter(0))).passed()).isTrue();
         assertThat(run(RunPlan.of(0).cut(failing.releasingAfter(5))).passed()).isFalse();
     }
 
     @Property(seed = "67")
-    void aCutSurvivesItsText(@ForAll @LongRange(max = 999_999_999_999L) long step, @ForAll @IntRange(max = 99) int variant,
+    void aCutSurvivesItsText(@ForAll @LongRange(max = 999_999_999_999L) long step,
+            @ForAll @IntRange(max = 99) int variant,
             @ForAll @LongRange(max = 999_999) long nanos, @ForAll boolean isReleased) {
         var stop = new Stop("n1.2/7", step / 2, nanos, nanos == 0 ? Optional.of("n1.2/3") : Optional.empty());
         var cut = Cut.at(step).withVariant(variant).stopping(stop);
@@ -83,8 +86,10 @@ class CutTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"cut", "cut at step -1", "cut at step 3 until 2", "cut at step 3 stop main at 1 for 5ns", "cut at step 3 stop a.1/1 at 1 for 0ns"})
+    @ValueSource(strings = {"cut", "cut at step -1", "cut at step 3 until 2", "cut at step 3 stop main at 1 for 5ns",
+        "cut at step 3 stop a.1/1 at 1 for 0ns"})
     void aMalformedCutNamesItsLineAndTheExpectedForm(String line) {
-        assertThatThrownBy(() -> PlanText.parse("format 7\n" + line)).hasMessageContainingAll("line 2", line, "expected cut at step 78");
+        assertThatThrownBy(() -> PlanText.parse("format 7\n" + line)).hasMessageContainingAll("line 2", line,
+                "expected cut at step 78");
     }
 }
