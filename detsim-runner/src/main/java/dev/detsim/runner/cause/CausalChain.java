@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.TreeSet;
@@ -182,8 +183,8 @@ public final class CausalChain {
                 left -= needed;
             }
         }
-        return shown.stream().map(index -> row(index, shown.lower(index) instanceof Integer previous
-                && IntStream.range(previous + 1, index).anyMatch(i -> ancestors.get(i) && isVisible(i)))).toList();
+        return shown.stream().map(index -> row(index, IntStream.range(Objects.requireNonNullElse(shown.lower(index), index) + 1, index)
+                .anyMatch(i -> ancestors.get(i) && isVisible(i)))).toList();
     }
 
     private Row row(int index, boolean followsGap) {
