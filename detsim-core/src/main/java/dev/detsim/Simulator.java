@@ -3,18 +3,23 @@ package dev.detsim;
 import static java.util.Objects.requireNonNull;
 
 import dev.detsim.agent.JdkVersion;
+import dev.detsim.core.plan.DiskStates;
 import dev.detsim.core.plan.EditedText;
-import dev.detsim.core.plan.EveryLoss;
+import dev.detsim.core.plan.Exploration;
 import dev.detsim.core.plan.PlanResult;
 import dev.detsim.core.plan.PlanSearch;
+import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.plan.SavedPlan;
 import dev.detsim.core.run.CapturedState;
 import dev.detsim.core.run.JvmOptions;
 import dev.detsim.core.run.Worlds;
+import dev.detsim.core.trace.Survey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -152,10 +157,12 @@ public final class Simulator {
     public RunResult result(SimBody body) {
         requireNonNull(body, "the body is [null]: expected the code to run in the simulation");
         if (source == null) {
-            return Worlds.run(options.planned(options.plan().with(JvmOptions.current(System.getProperties()))), body);
+            PlanSettings own = JvmOptions.current(System.getProperties()).with(PlanSettings.Option.DISKSTATES,
+                    String.join(",", DiskStates.of(options.plan())));
+            return Worlds.run(options.planned(options.plan().with(own)), body);
         }
         JvmOptions.checkRunsHere(options.plan().settings());
-        return source.saved().mayHaveFailed() && options.losses().isEmpty() ? search(source, body)
+        return source.saved().mayHaveFailed() && options.exploration().isEmpty() ? search(source, body)
                 : Worlds.run(options, body);
     }
 
@@ -176,21 +183,32 @@ public final class Simulator {
     }
 
     /**
-     * Runs the body again and again, until its losses of power have left each state that the disks may be in. All else is the same in
-     * each run. For small logs: whatever was not forced multiplies the states.
+     * Runs the body once for each state in which its power failures can leave the disks. Everything else is the same in each run. Use it
+     * for small files, because each page that was not fsynced doubles the number of states. If one power failure has more than 20,000
+     * states, it runs a sample of them and prints a warning. In a JUnit test, {@code @Simulation(enumerate = "disk-states")} does the same.
      *
-     * @return how many runs it took
-     * @throws AssertionError if one of them failed, as {@link #run} does
+     * @return the number of runs
+     * @throws AssertionError if a run fails, as in {@link #run}. The message names the disk state, and so does the plan of {@link #planTo}
      */
     public int runEachLoss(SimBody body) {
-        EveryLoss losses = new EveryLoss();
-        Simulator each = with(options.losing(losses));
-        int runs = 0;
-        do {
-            each.run(body);
-            runs++;
-        } while (losses.next());
-        return runs;
+        RunResult run =
+                with(options.exploring(new Exploration(false, Exploration.ALL_DISK_STATES, true, Optional.empty())))
+                        .result(body);
+        List<Survey.PowerFailure> failures = run.recording().evidence().survey().powerFailures();
+        if (!run.passed()) {
+            RunPlan named = DiskStates.named(options.plan(), failures);
+            if (options.planFile().isPresent() && !run.tainted()) {
+                with(options.planned(named).exploring(new Exploration(false, 0, false, Optional.empty()))).result(body);
+            }
+            throw error(run, failures.isEmpty() ? "" : ", disk state " + String.join(",", DiskStates.of(named)));
+        }
+        if (!failures.stream().allMatch(Survey.PowerFailure::isComplete)) {
+            System.err.println(
+                    "detsim: warning: a power failure has too many disk states to try them all, so runEachLoss tries a sample."
+                            + " Write less data between two fsyncs");
+        }
+        return 1 + DiskStates.alternatives(options.plan(), failures)
+                .mapToInt(plan -> with(options.planned(plan)).runEachLoss(body)).sum();
     }
 
     /**
@@ -201,13 +219,18 @@ public final class Simulator {
      */
     public RunResult run(SimBody body) {
         RunResult r = result(body);
-        if (r.failure().isPresent()) {
-            throw new AssertionError("seed " + r.seed() + " failed after " + r.steps() + " steps and "
-                    + Duration.ofNanos(r.nanos()) + " of virtual time, trace hash " + Long.toHexString(r.hash())
-                    + (source == null || source.saved().hash().orElse(r.hash()) == r.hash() ? ""
-                            : " (the run diverged from the run that the plan records)")
-                    + ": " + r.failure().get(), r.failure().get());
+        if (!r.passed()) {
+            throw error(r, "");
         }
         return r;
+    }
+
+    private AssertionError error(RunResult r, String detail) {
+        Throwable cause = r.failure().orElseThrow();
+        return new AssertionError("seed " + r.seed() + " failed after " + r.steps() + " steps and "
+                + Duration.ofNanos(r.nanos()) + " of virtual time, trace hash " + Long.toHexString(r.hash()) + detail
+                + (source == null || source.saved().hash().orElse(r.hash()) == r.hash() ? ""
+                        : " (the run diverged from the run that the plan records)")
+                + ": " + cause, cause);
     }
 }

@@ -91,6 +91,19 @@ public @interface Simulation {
     String races() default "notice";
 
     /**
+     * The exhaustive searches that run besides the seeds, separated by commas.
+     *
+     * <ul>
+     * <li>{@code faults} injects one fault before each network and disk operation of the nodes that the test passes to {@code sim.faults}.
+     * <li>{@code fault-pairs} also injects a second fault after each first one, to test crashes during recovery.
+     * <li>{@code disk-states} tries every state that a power failure can leave, instead of a sample.
+     * <li>{@code limit:50000} sets the maximum number of faults to try. The default is 10,000.
+     * <li>{@code schedules} tries every schedule with few preemptions, for ten seconds after the seeds. {@code schedules:1m} sets the time.
+     * </ul>
+     */
+    String enumerate() default "";
+
+    /**
      * The date at which the simulated clock starts, in UTC: {@code 2028-02-29}, {@code 2028-02-29T23:59:50Z} or {@code now}. By default, most
      * seeds start now. The others start shortly before the end of a month, a leap day or a daylight saving time change.
      */

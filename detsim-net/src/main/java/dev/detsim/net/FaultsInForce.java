@@ -76,9 +76,14 @@ final class FaultsInForce {
 
     /** Silences up to {@code most} of the connections that carry {@code picked} packets, and returns how many. */
     int silence(Predicate<Journey> picked, int most) {
+        return silence(Shapes.shuffled(sockets.carrying(picked), victims), picked, most);
+    }
+
+    /** Silences up to {@code most} of these connections, if they still carry {@code picked} packets. */
+    int silence(List<Endpoint> ends, Predicate<Journey> picked, int most) {
         context.fold(Kind.FAULT, SILENT.hashCode());
         int silenced = 0;
-        for (Endpoint end : Shapes.shuffled(sockets.carrying(picked), victims)) {
+        for (Endpoint end : ends) {
             // The other end of the same connection may have come first.
             if (silenced < most && end.carries(context.now(), picked)) {
                 end.silence();

@@ -177,6 +177,11 @@ public final class SimulatedNetwork extends PickedTraffic implements NetworkDriv
     }
 
     @Override
+    public void silenceCurrent(Node node) {
+        sockets.current().ifPresentOrElse(end -> faults.silence(List.of(end), _ -> true, 1), () -> silenceOne(node));
+    }
+
+    @Override
     public void address(Node node, String literal) {
         sockets.address(faults.context.hostOf(node), literal);
     }

@@ -1,16 +1,15 @@
 package dev.detsim.core.driver;
 
 import dev.detsim.Node;
-import dev.detsim.core.plan.EveryLoss;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.random.Draws;
 import dev.detsim.core.time.TimerEntry;
 import dev.detsim.core.trace.Kind;
+import dev.detsim.core.trace.Operation;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.Point;
 import java.net.InetAddress;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -24,8 +23,8 @@ public interface DriverContext {
     /** What decides the run. */
     RunPlan plan();
 
-    /** What decides the losses of power; empty if they are drawn from the seed. */
-    Optional<EveryLoss> losses();
+    /** Returns the log of the states that power failures leave. */
+    DiskStateLog diskStates();
 
     /** Virtual time since the start of the world, in nanoseconds. */
     long now();
@@ -94,6 +93,16 @@ public interface DriverContext {
     /** The same; {@code what} says on what the effect will be, such as the name of a file, and is only asked for if a fault strikes. */
     default void point(Point at, Supplier<String> what) {
         point(at);
+    }
+
+    /** Passes a scheduling point before a disk operation. */
+    default void diskPoint(Operation operation, Supplier<String> what) {
+        point(Point.DISK, what);
+    }
+
+    /** Injects the faults that wait for an operation of a host which has no scheduling point of its own. Throws as {@link #point} does. */
+    default void operation(Host host, Operation operation, Supplier<String> what) {
+        // only fault injection wants to know
     }
 
     /** The calling thread has given a device data, or got some: its calls are no loop that waits. */

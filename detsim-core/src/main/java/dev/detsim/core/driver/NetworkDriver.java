@@ -36,6 +36,9 @@ public interface NetworkDriver extends DetsimNetwork, Network {
     /** Makes one connection of a node silent for good, if it has any. */
     void silenceOne(Node node);
 
+    /** Silences the connection that is about to be written to, or else any connection of the node. Call before the writer resumes. */
+    void silenceCurrent(Node node);
+
     /** The host of {@code process} has lost its power: nobody hears of its sockets. The process may have ended before. */
     void powerLost(Owner process);
 

@@ -57,6 +57,11 @@ public final class DrawnFaults implements Iterator<FaultEvent> {
         return quorum.impossible(wishes.kinds());
     }
 
+    /** Chooses a fault of this seed's kinds that comes before all others. */
+    Optional<EarlyFault> early(Draws own) {
+        return EarlyFault.of(own, kinds, names, Math.max(SHORTEST, wishes.meanFault().toNanos()));
+    }
+
     /** A seed that has some kinds only finds what a mix of all kinds hides. */
     private List<FaultKind> subset(Set<FaultKind> all) {
         for (FaultKind kind : ALONE) {
@@ -104,7 +109,8 @@ public final class DrawnFaults implements Iterator<FaultEvent> {
             case PAUSE, RESET, RESET_ONE_WAY -> new FaultEvent(kind, time, duration, some(1), 0).before(effect());
             case PARTITION_ONE_WAY, HOLD, SILENT_CONNECTION -> new FaultEvent(kind, time, duration, some(1), 0);
             // Several at once: what several processes lose together is what a quorum loses.
-            case KILL, POWER_OFF -> new FaultEvent(kind, time, duration, some(minority()), 0).before(effect());
+            case KILL -> new FaultEvent(kind, time, duration, some(minority()), 0).before(effect());
+            case POWER_OFF -> powerFailure(new FaultEvent(kind, time, duration, some(minority()), 0), effect());
             case PARTITION -> new FaultEvent(kind, time, duration, some(minority()), 0);
             // A link is slow in one direction.
             case SLOW_LINK -> new FaultEvent(kind, time, duration, shuffled().subList(0, Math.min(2, targets)),
@@ -131,6 +137,11 @@ public final class DrawnFaults implements Iterator<FaultEvent> {
         };
         int percent = receivers.isEmpty() ? 1 + draws.below(50) : 30 + draws.below(41);
         return new FaultEvent(FaultKind.REORDERING, time, duration, receivers, percent);
+    }
+
+    /** A program that fsyncs each write has data to lose for only a short time, so every other one that waits does so for the next fsync. */
+    private static FaultEvent powerFailure(FaultEvent fault, int effect) {
+        return effect % 2 == 1 ? fault.before(FaultEvent.Counting.FSYNC, 1) : fault.before(effect);
     }
 
     /** Half strike at their time, mostly while nobody does anything; the others in the middle of some work, mostly near its beginning. */

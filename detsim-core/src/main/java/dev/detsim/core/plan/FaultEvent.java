@@ -19,12 +19,47 @@ import java.util.Optional;
  * @param effect   0 if it strikes at that time; else it waits for the so-many-th effect of its targets on network or disk after it,
  *                 and strikes just before that, or when half of its time is over
  * @param place    where the program is when it strikes, in place of its time and effect
+ * @param counting what {@code effect} counts
  */
 public record FaultEvent(FaultKind kind, long at, long duration, List<String> targets, int strength,
-        int effect, Optional<Place> place) implements Disturbance {
+        int effect, Optional<Place> place, Counting counting) implements Disturbance {
+    /** What a fault counts while it waits. */
+    public enum Counting {
+        /** The network and disk calls of its targets after its time. */
+        EFFECT,
+        /** Their fsyncs after its time. Just before an fsync, a power failure has the most data to lose or tear. */
+        FSYNC,
+        /** Each {@link dev.detsim.core.trace.Operation} of its one target since the start of the run. Such a fault has no time. */
+        OPERATION
+    }
+    /** Returns a fault before an operation of one node. It lasts for so many nanoseconds, during which a disk error fails every call. */
+    public static FaultEvent beforeOperation(FaultKind kind, String node, int operation, long duration) {
+        return new FaultEvent(kind, 0, duration, List.of(node), kind == FaultKind.DISK_ERROR ? 100 : 0, operation,
+                Optional.empty(), Counting.OPERATION);
+    }
+
+    /** Returns whether it waits for a time, and not for a place or an operation. */
+    public boolean isTimed() {
+        return place.isEmpty() && counting != Counting.OPERATION;
+    }
+
+    /** Returns the number of the operation that it waits for; 0 if it waits for something else. */
+    public int operation() {
+        return counting == Counting.OPERATION ? effect : 0;
+    }
+
+    /** Returns a copy that waits for so many of these. */
+    public FaultEvent before(Counting counted, int number) {
+        return new FaultEvent(kind, at, duration, targets, strength, number, Optional.empty(), counted);
+    }
+
+    /** Returns a copy with another time, in nanoseconds, if it has one. */
+    public FaultEvent movedTo(long time) {
+        return isTimed() ? new FaultEvent(kind, time, duration, targets, strength, effect, place, counting) : this;
+    }
     /** One that strikes at its time, or at an effect after it. */
     public FaultEvent(FaultKind kind, long at, long duration, List<String> targets, int strength, int effect) {
-        this(kind, at, duration, targets, strength, effect, Optional.empty());
+        this(kind, at, duration, targets, strength, effect, Optional.empty(), Counting.EFFECT);
     }
 
     /** One that strikes at its time. */
@@ -39,7 +74,7 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
 
     /** The same at a place of the program, from which on it lasts so long, in nanoseconds. */
     public FaultEvent before(Place where, long lasts) {
-        return new FaultEvent(kind, 0, lasts, targets, strength, 0, Optional.of(where));
+        return new FaultEvent(kind, 0, lasts, targets, strength, 0, Optional.of(where), Counting.EFFECT);
     }
 
     @Override

@@ -10,8 +10,9 @@ import java.util.stream.Stream;
 /** Reads the line of a fault in the text of a plan. Its nodes and its strength must be what faults of its kind have. */
 final class FaultReader {
     private static final Pattern FORM = Pattern.compile("fault (?<kind>\\S+)(?: (?<nodes>\\S+))? (?:at (?<at>"
-            + PlanReader.NUMBER + ")s(?: effect (?<effect>\\d{1,9}))?"
-            + "|before (?<what>\\S+) (?<number>[1-9]\\d{0,8}) in (?<method>\\S+)) for (?<lasts>" + PlanReader.NUMBER
+            + PlanReader.NUMBER + ")s(?: (?<counted>effect|fsync) (?<effect>\\d{1,9}))?"
+            + "|before operation (?<operation>[1-9]\\d{0,8})|before (?<what>\\S+) (?<number>[1-9]\\d{0,8}) in (?<method>\\S+)) for (?<lasts>"
+            + PlanReader.NUMBER
             + ")s(?: (?<strength>\\S.*))?");
     private static final Pattern COMMA = Pattern.compile(" ?, ?");
     private static final String EXPECTED =
@@ -59,6 +60,11 @@ final class FaultReader {
         checkTargets(kind, targets);
         int strength = strength(kind).of(kind, m.group("strength") == null ? "" : m.group("strength"));
         long duration = PlanReader.nanos(m.group("lasts"));
+        if (m.group("operation") != null) {
+            check(kind, targets, 1, 1, "one node, whose operations are counted");
+            return new FaultEvent(kind, 0, duration, targets, strength).before(FaultEvent.Counting.OPERATION,
+                    Integer.parseInt(m.group("operation")));
+        }
         if (m.group("at") == null) {
             return new FaultEvent(kind, 0, duration, targets, strength).before(place(m, targets), duration);
         }
@@ -66,7 +72,8 @@ final class FaultReader {
         if (duration > Long.MAX_VALUE - at) {
             throw PlanReader.tooLong();
         }
-        return new FaultEvent(kind, at, duration, targets, strength,
+        return new FaultEvent(kind, at, duration, targets, strength).before(
+                "fsync".equals(m.group("counted")) ? FaultEvent.Counting.FSYNC : FaultEvent.Counting.EFFECT,
                 m.group("effect") == null ? 0 : Integer.parseInt(m.group("effect")));
     }
 

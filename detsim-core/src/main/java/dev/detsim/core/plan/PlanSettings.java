@@ -43,6 +43,8 @@ public record PlanSettings(Map<Option, String> options) {
         INPUTS(InputOrder.EXPECTED),
         /** All nodes have the default locale and time zone, in place of those that the seed chooses. */
         LOCALE("default"),
+        /** The {@link DiskStates} that power failures leave, in place of those that the seed chooses. */
+        DISKSTATES(DiskStates.EXPECTED),
         /** The plan does not record its options, so it takes those that it does not list from the JVM that runs it. */
         OTHERS("inherited");
 
@@ -58,6 +60,7 @@ public record PlanSettings(Map<Option, String> options) {
                 case MEMORY, SHARE -> !value.contains(" ");
                 case POINTS, STATICS, STRICT, LOCALE, OTHERS -> value.equals(expected);
                 case FAULTRATE -> isFaultRate(value);
+                case DISKSTATES -> DiskStates.isValid(value);
                 case SAMPLE -> Sample.parse(value).isPresent();
                 case INPUTS -> InputOrder.parse(value).isPresent();
                 case ASSERTIONS -> value.matches("(on|off)(,[^, ]+)*");

@@ -6,6 +6,7 @@ import dev.detsim.FaultKind;
 import dev.detsim.RunResult;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -33,6 +34,7 @@ import java.util.stream.Collectors;
  * fault kill n1,n3 at 1.25s for 0.6s
  * fault pause n2 at 1.5s effect 3 for 0.2s
  * fault kill n2 before fsync 3 in com.example.Log.append for 0.6s
+ * fault reset n1 before operation 17 for 0.6s
  * fault slow-link n1,n2 at 2s for 1s by 30ms
  * fault loss at 4s for 1s of 12%
  * switches accesses 8 starts 4 others 16
@@ -111,7 +113,10 @@ public final class PlanText {
     /** Returns the earliest format that has all lines of the plan, so that older releases can still read most plans. */
     private static int format(RunPlan plan) {
         return plan.threads().cut().isPresent() || plan.settings().get(PlanSettings.Option.LOCALE).isPresent()
-                ? PlanReader.FORMAT : PlanReader.FORMAT - 1;
+                || !DiskStates.of(plan).isEmpty()
+                || plan.faults().orElse(List.of()).stream()
+                        .anyMatch(fault -> fault.counting() != FaultEvent.Counting.EFFECT)
+                                ? PlanReader.FORMAT : PlanReader.FORMAT - 1;
     }
 
     /** Nothing if there is no list: most tests have none. */
@@ -191,7 +196,9 @@ public final class PlanText {
                 "";
         };
         String moment = e.place().map(Place::toString)
-                .orElseGet(() -> "at " + seconds(e.at()) + (e.effect() == 0 ? "" : " effect " + e.effect()));
+                .orElseGet(() -> e.operation() > 0 ? "before operation " + e.operation()
+                        : "at " + seconds(e.at()) + (e.effect() == 0 ? ""
+                                : " " + e.counting().name().toLowerCase(Locale.ROOT) + " " + e.effect()));
         return "fault " + name(e.kind()) + targets + " " + moment + " for " + seconds(e.duration()) + strength;
     }
 

@@ -128,12 +128,12 @@ final class Variants {
     private List<FaultEvent> shifted(List<FaultEvent> faults) {
         int range = 1 << (LEAST_SHIFT + choose(MOST_SHIFT - LEAST_SHIFT + 1));
         long earliest =
-                faults.stream().filter(fault -> fault.place().isEmpty()).mapToLong(FaultEvent::at).min().orElse(0);
+                faults.stream().filter(FaultEvent::isTimed).mapToLong(FaultEvent::at).min().orElse(0);
         long shift = Math.max(-earliest / 2, choose(2 * range) - range);
         return faults.stream().map(fault -> fault.place()
                 .map(place -> fault.before(place.at(neighbor(place.number())), fault.duration()))
-                .orElseGet(() -> new FaultEvent(fault.kind(), fault.at() + shift, fault.duration(), fault.targets(),
-                        fault.strength(), fault.effect() == 0 ? 0 : neighbor(fault.effect()))))
+                .orElseGet(() -> fault.movedTo(fault.at() + shift).before(fault.counting(),
+                        fault.effect() == 0 ? 0 : neighbor(fault.effect()))))
                 .toList();
     }
 

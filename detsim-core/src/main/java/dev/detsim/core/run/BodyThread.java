@@ -9,7 +9,9 @@ record BodyThread(World world, SimBody body) implements Runnable {
     @Override
     public void run() {
         try {
-            body.run(new WorldSim(world));
+            var sim = new WorldSim(world);
+            body.run(sim);
+            sim.end();
         } catch (ProcessKilled e) {
             throw e;
         } catch (Throwable e) {

@@ -12,6 +12,7 @@ import dev.detsim.core.fault.Nemesis;
 import dev.detsim.core.node.SimNodes;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.time.Span;
+import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +27,8 @@ final class WorldSim implements Sim {
     private final SimNodes nodes;
     private final Episodes episodes;
     private @Nullable Nemesis nemesis;
+    private boolean hasMissedFaults;
+    private boolean hasHadFaults;
 
     WorldSim(World world) {
         this.world = world;
@@ -93,10 +96,11 @@ final class WorldSim implements Sim {
 
     @Override
     public void faults(Faults faults, List<Node> targets) {
+        here();
+        finishFaults();
         if (nemesis != null) {
             nemesis.stop();
         }
-        here();
         requireNonNull(faults, "faults [null]: expected, for example, Faults.swarm()");
         Nemesis next = new Nemesis(world.clock, world.choices, world.effects, world.drivers, world.log, nodes,
                 nodes.checked(requireNonNull(targets, "fault targets [null]: expected a list of nodes")));
@@ -104,9 +108,27 @@ final class WorldSim implements Sim {
         nemesis = next;
     }
 
+    private void finishFaults() {
+        Nemesis current = nemesis;
+        if (current != null) {
+            current.finish();
+            hasMissedFaults |= current.awaitsFirstFault();
+            hasHadFaults |= !current.awaitsFirstFault();
+        }
+    }
+
+    /** Ends a test body that has not thrown. */
+    void end() {
+        finishFaults();
+        if (hasMissedFaults && !hasHadFaults) {
+            world.log.count(CounterNames.ENDED_BEFORE_FAULTS, 1);
+        }
+    }
+
     @Override
     public void heal() {
         here();
+        finishFaults();
         if (nemesis != null) {
             nemesis.stop();
             nemesis = null;

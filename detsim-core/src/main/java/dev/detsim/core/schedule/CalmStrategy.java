@@ -59,7 +59,7 @@ final class CalmStrategy implements Strategy, Pace {
         return first;
     }
 
-    private boolean isBefore(ThreadState one, ThreadState other) {
+    boolean isBefore(ThreadState one, ThreadState other) {
         long difference = lastTurn(one) - lastTurn(other);
         return difference < 0 || difference == 0 && one.number < other.number;
     }

@@ -107,7 +107,7 @@ public final class CpuTime {
         }
     }
 
-    private long streak(ThreadState thread) {
+    long streak(ThreadState thread) {
         return thread.pollEpoch == epoch && thread.isPolling() ? thread.polls : 0;
     }
 

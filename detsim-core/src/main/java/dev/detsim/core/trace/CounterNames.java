@@ -7,6 +7,10 @@ package dev.detsim.core.trace;
 public final class CounterNames {
     /** Prefix of the number of injected faults of a kind. */
     public static final String INJECTED = "drawn.";
+    /** Prefix of the number of injected faults of a kind that a seed has placed by operation. They also count as injected. */
+    public static final String EARLY = "early.";
+    /** 1 if the run has asked for random faults, and ended before the first one; absent otherwise. */
+    public static final String ENDED_BEFORE_FAULTS = "ended before the first fault";
     /** Prefix of the number of times that faults of a kind changed something. */
     public static final String EFFECTIVE = "effective.";
     /** Prefix of a counter whose name lists the requested fault kinds that the nodes or the quorum rule out, with the reasons. */

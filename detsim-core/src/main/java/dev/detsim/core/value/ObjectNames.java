@@ -60,6 +60,6 @@ final class ObjectNames {
     }
 
     private static String simple(String name) {
-        return name.substring(name.lastIndexOf('.') + 1).replace('$', '.');
+        return name.substring(name.lastIndexOf('.') + 1).replaceAll("(?<=.)\\$", ".");
     }
 }

@@ -35,7 +35,7 @@ public record Write(@Nullable Object object, String field, @Nullable Object valu
     /** Returns the name of a field of an object, such as {@code Lease#1.owner}, or {@code Registry.size} if it is static. */
     static String name(@Nullable Object object, String field, ValueText texts) {
         int dot = field.lastIndexOf('.');
-        String type = field.substring(field.lastIndexOf('.', dot - 1) + 1, dot).replace('$', '.');
+        String type = field.substring(field.lastIndexOf('.', dot - 1) + 1, dot).replaceAll("(?<=.)\\$", ".");
         return (object == null || object instanceof DetsimHolder ? type : texts.name(object)) + field.substring(dot);
     }
 

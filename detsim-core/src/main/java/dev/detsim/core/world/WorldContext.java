@@ -1,12 +1,12 @@
 package dev.detsim.core.world;
 
 import dev.detsim.Node;
+import dev.detsim.core.driver.DiskStateLog;
 import dev.detsim.core.driver.DriverContext;
 import dev.detsim.core.driver.Host;
 import dev.detsim.core.driver.Owner;
 import dev.detsim.core.driver.Reason;
 import dev.detsim.core.driver.WaitQueue;
-import dev.detsim.core.plan.EveryLoss;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.process.ProcessKilled;
@@ -15,6 +15,7 @@ import dev.detsim.core.random.Draws;
 import dev.detsim.core.time.TimerEntry;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Location;
+import dev.detsim.core.trace.Operation;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.Point;
 import dev.detsim.core.trace.TraceEvent.Reach;
@@ -32,7 +33,6 @@ import dev.detsim.core.world.lifecycle.Nodes;
 import dev.detsim.core.world.lifecycle.Processes;
 import java.net.InetAddress;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
@@ -79,8 +79,8 @@ final class WorldContext implements DriverContext {
     }
 
     @Override
-    public Optional<EveryLoss> losses() {
-        return options.losses();
+    public DiskStateLog diskStates() {
+        return effects.diskStates;
     }
 
     @Override
@@ -170,7 +170,24 @@ final class WorldContext implements DriverContext {
 
     @Override
     public void point(Point at, Supplier<String> what) {
-        effects.next(what);
+        point(at, at == Point.DISK ? Operation.DISK : Operation.NETWORK, what);
+    }
+
+    @Override
+    public void diskPoint(Operation operation, Supplier<String> what) {
+        point(Point.DISK, operation, what);
+    }
+
+    @Override
+    public void operation(Host host, Operation operation, Supplier<String> what) {
+        SimThread t = threads.running();
+        if (t != null && effects.inject(t, host.name(), operation, what)) {
+            stepper.unwinder.endIfDead(t);
+        }
+    }
+
+    private void point(Point at, Operation operation, Supplier<String> what) {
+        effects.next(operation, what);
         noteStart(StartUp::usesDevice);
         points.beforeEffect(at);
     }

@@ -39,7 +39,7 @@ class PlanSettingsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            format 7                          | a plan of a later format needs a later release of detsim
+            format 8                          | a plan of a later format needs a later release of detsim
             format 1;format 2                 | line 1 already sets [format]
             option                            | expected option NAME VALUE, where NAME is races, memory, share,
             option seeds 3                    | expected option NAME VALUE

@@ -158,7 +158,7 @@ class PlanTextTest {
             hold-ups listed;delays none           | line 1 already sets [delays]: expected only one such line; remove one
             time-limit 20000000000s               | expected a time of at most 9223372036s
             time-limit 0.0s                       | expected a time limit greater than 0, such as time-limit 600s
-            sead 3                                | expected a line that starts with seed, test, failure, date, processors, time-limit, disks, format, option, operations, operation, faults, fault, switches, speed, delays, delay, schedule or turn
+            sead 3                                | expected a line that starts with seed, test, failure, date, processors, time-limit, disks, format, option, operations, operation, faults, fault, switches, speed, delays, delay, schedule, cut or turn
             date today                            | expected a date from 1970 to 2199, such as 2028-02-29, or a date and time
             processors 0                          | expected processors random, or processors 4
             date 2027-02-29                       | expected a date from 1970 to 2199

@@ -2,6 +2,7 @@ package dev.detsim.fs.jdk;
 
 import dev.detsim.core.driver.DriverContext;
 import dev.detsim.core.trace.Kind;
+import dev.detsim.core.trace.Operation;
 import dev.detsim.core.trace.Payload.DiskCall;
 import dev.detsim.core.trace.Payload.DiskCall.Effect;
 import dev.detsim.core.trace.Point;
@@ -46,9 +47,23 @@ final class DiskEffects {
     }
 
     private void point(String what, String name, @Nullable OpenFile file) {
-        world.point(Point.DISK, () -> what + " " + DIRECTORY.matcher(name).replaceAll(""));
+        Operation operation = switch (what) {
+            case "read", "write" -> Operation.TRANSFER;
+            case "fsync" -> Operation.FSYNC;
+            default -> Operation.DISK;
+        };
+        world.diskPoint(operation, () -> brief(what, name));
         disks.faults().awaitAnswer(file);
         world.work(cached);
+    }
+
+    private static String brief(String what, String name) {
+        return what + " " + DIRECTORY.matcher(name).replaceAll("");
+    }
+
+    /** Passes the moment inside a synchronous write at which its bytes are written, but not yet durable. */
+    void syncing(OpenFile file) {
+        world.operation(disks.process().host(), Operation.FSYNC, () -> brief("sync-write", file.name()));
     }
 
     /** To be called between two pages of a write: others may look at the file. */

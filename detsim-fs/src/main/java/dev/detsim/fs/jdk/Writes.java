@@ -30,6 +30,9 @@ record Writes(HostDisks disks, DiskEffects effects, MappedFiles mapped, Forces f
             written.writtenBy(disks.process());
             effects.written(file, from, start, n);
             mapped.changed(file, at, written.size());
+            if (file.syncs()) {
+                effects.syncing(file);
+            }
         }
         int failed = n > 0 && file.syncs() ? forces.sync(file, at, at + n) : 0;
         if (failed != 0) {

@@ -4,4 +4,9 @@ package dev.detsim.fs.model;
 public interface Chance {
     /** A number from {@code low} to {@code high}, both included. */
     int between(int low, int high);
+
+    /** Returns what decides about single pages. A seed has a separate stream for them, which keeps the other choices of older plans. */
+    default Chance ofPages() {
+        return this;
+    }
 }

@@ -12,8 +12,8 @@ sealed interface Change {
 
     /** A change of names. */
     sealed interface OfNames extends Change {
-        /** Takes back a change that was lost, as far as later ones have left something to take back; {@code lost} is told. */
-        void undo(Losses lost);
+        /** Takes back a change that was lost, as far as later ones have left something to take back. */
+        void undo(Names names);
     }
 
     /** A change of the bytes or the length of a regular file. */
@@ -95,8 +95,8 @@ sealed interface Change {
         }
 
         @Override
-        public void undo(Losses lost) {
-            at.take(inode, lost);
+        public void undo(Names names) {
+            names.take(at, inode);
         }
     }
 
@@ -119,8 +119,8 @@ sealed interface Change {
         }
 
         @Override
-        public void undo(Losses lost) {
-            at.giveBack(inode, lost);
+        public void undo(Names names) {
+            names.giveBack(at, inode);
         }
     }
 
@@ -148,11 +148,11 @@ sealed interface Change {
         }
 
         @Override
-        public void undo(Losses lost) {
-            if (to.take(moved, lost) && to.inode() != null) {
-                to.giveBack(to.inode(), lost);
+        public void undo(Names names) {
+            if (names.take(to, moved) && to.inode() != null) {
+                names.giveBack(to, to.inode());
             }
-            from.giveBack(moved, lost);
+            names.giveBack(from, moved);
         }
     }
 

@@ -133,6 +133,11 @@ public final class Disk {
         return lost;
     }
 
+    /** Returns the states that a power failure could leave now. */
+    public CrashStates crashStates() {
+        return new CrashStates(root, unsynced);
+    }
+
     /** Whether something is on the file system in memory: another device, and empty after a loss of power. */
     public boolean isInMemory(Inode inode) {
         Directory directory = inode instanceof Directory it ? it : inode.directory();

@@ -59,7 +59,17 @@ public final class Losses {
     /** Undoes a change of names that was lost, and records it as the cause for the names that it affects. */
     void undo(Change.OfNames change) {
         undoing = change;
-        change.undo(this);
+        change.undo(new Names() {
+            @Override
+            public boolean take(Place at, Inode entered) {
+                return at.take(entered, Losses.this);
+            }
+
+            @Override
+            public void giveBack(Place at, Inode removed) {
+                at.giveBack(removed, Losses.this);
+            }
+        });
         undoing = null;
     }
 

@@ -1,15 +1,19 @@
 package dev.detsim.fs.model;
 
+import dev.detsim.core.random.Draws;
 import dev.detsim.fs.model.Losses.Range;
 import dev.detsim.fs.model.UnsyncedBytes.Former;
 import dev.detsim.fs.model.UnsyncedBytes.Step;
 import java.nio.ByteBuffer;
+import java.nio.LongBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.TreeMap;
 
 /**
- * What a loss of power does to a file: its bytes are those after one of the steps, but for a run of pages that are older, and its
- * length is one that the file system had recorded.
+ * What a loss of power does to a file: its bytes are those after one of the steps, but for a run of sectors and any single pages that
+ * are older, and its length is one that the file system had recorded.
  */
 final class LostBytes {
     private static final int SECTOR = 512;
@@ -23,6 +27,8 @@ final class LostBytes {
     private int older;
     private long from;
     private long to;
+    /** The number of steps that have reached a page, for the pages that were chosen one by one. */
+    private final TreeMap<Long, Integer> pages = new TreeMap<>();
 
     /** Of these steps the file system has recorded so many. */
     LostBytes(List<Step> steps, long durableSize, int recorded, CrashRules rules) {
@@ -43,11 +49,66 @@ final class LostBytes {
         newest = chance.between(least, steps.size());
         size = sizeAfter(Math.min(newest, recorded));
         older = chance.between(cut, newest);
+        boolean bytesFirst = !rules.lengthFirst() && size > sizeAfter(cut);
+        long limit = bytesFirst ? (size - 1) / PAGE * PAGE : Long.MAX_VALUE;
         if (older < newest) {
-            boolean bytesFirst = !rules.lengthFirst() && size > sizeAfter(cut);
-            drawRun(torn ? SECTOR : PAGE, bytesFirst ? (size - 1) / PAGE * PAGE : Long.MAX_VALUE, chance);
+            drawRun(torn ? SECTOR : PAGE, limit, chance);
         }
+        drawPages(cut, limit, chance.ofPages());
         return this;
+    }
+
+    /** Lets each page before {@code limit} be written back on its own, after any step from {@code first} on. */
+    private void drawPages(int first, long limit, Chance chance) {
+        TreeMap<Long, List<Integer>> versions = new TreeMap<>();
+        for (int i = first; i < newest; i++) {
+            Step step = steps.get(i);
+            if (!step.journaled() && step.from() < limit) {
+                versions.computeIfAbsent(step.from() / PAGE, _ -> new ArrayList<>()).add(i);
+            }
+        }
+        // The middle value is the rarest one for a seed.
+        if (versions.size() > 1 && chance.between(0, 2) == 1) {
+            versions.forEach((page, before) -> {
+                int kept = chance.between(0, before.size());
+                pages.put(page, kept == before.size() ? newest : before.get(kept));
+            });
+        }
+    }
+
+    /** Returns a hash of the length and the bytes that {@link #undo} would leave, without changing the file. */
+    long signature(Content content) {
+        TreeMap<Long, byte[]> sectors = new TreeMap<>();
+        for (int i = steps.size() - 1; i >= 0; i--) {
+            Step step = steps.get(i);
+            long freed = freedBefore(i);
+            for (long at = step.from(); at < Math.min(step.to(), size); at = (at / SECTOR + 1) * SECTOR) {
+                byte[] bytes = sectors.computeIfAbsent(at / SECTOR, sector -> read(content, sector));
+                if (at >= freed || i >= version(at)) {
+                    int length = (int) (Math.min(step.to(), (at / SECTOR + 1) * SECTOR) - at);
+                    former(step.former(), at, length).get(bytes, (int) (at % SECTOR), length);
+                }
+            }
+        }
+        long hash = Draws.mix(size);
+        for (var sector : sectors.entrySet()) {
+            Arrays.fill(sector.getValue(), (int) Math.min(SECTOR, size - sector.getKey() * SECTOR), SECTOR, (byte) 0);
+            for (LongBuffer words = ByteBuffer.wrap(sector.getValue()).asLongBuffer(); words.hasRemaining();) {
+                hash = Draws.mix(hash + words.get()) + 1;
+            }
+        }
+        return hash;
+    }
+
+    /** Returns the number of sectors that {@link #signature} looks at, and at least 1. */
+    long cost() {
+        return 1 + steps.stream().mapToLong(step -> 1 + (step.to() - step.from()) / SECTOR).sum();
+    }
+
+    private static byte[] read(Content content, long sector) {
+        ByteBuffer bytes = ByteBuffer.allocate(SECTOR);
+        content.read(sector * SECTOR, bytes);
+        return bytes.array();
     }
 
     private long sizeAfter(int step) {
@@ -90,7 +151,7 @@ final class LostBytes {
             if (at >= freed || i >= version(at)) {
                 first = first < 0 ? at : first;
                 end = Math.min(step.to(), (at / SECTOR + 1) * SECTOR);
-                restore(step.former(), at, (int) (end - at), content);
+                content.restore(at, former(step.former(), at, (int) (end - at)));
             }
         }
         if (first < end) {
@@ -101,7 +162,7 @@ final class LostBytes {
     /** New blocks are written whole or not at all. */
     private int version(long at) {
         long unit = at < pagesFor(durableSize) ? at : at / PAGE * PAGE;
-        return from <= unit && unit < to ? older : newest;
+        return Math.min(from <= unit && unit < to ? older : newest, pages.getOrDefault(at / PAGE, newest));
     }
 
     /** From here on the file is as it was before a cut that was lost; the page that the cut goes through may have its zeros. */
@@ -119,12 +180,9 @@ final class LostBytes {
         return (size + PAGE - 1) / PAGE * PAGE;
     }
 
-    private static void restore(Former former, long at, int length, Content content) {
-        ByteBuffer to = ByteBuffer.allocate(length);
-        former.read(at, to);
-        while (to.hasRemaining()) {
-            to.put((byte) 0);
-        }
-        content.restore(at, to.flip());
+    private static ByteBuffer former(Former former, long at, int length) {
+        ByteBuffer bytes = ByteBuffer.allocate(length);
+        former.read(at, bytes);
+        return bytes.clear();
     }
 }

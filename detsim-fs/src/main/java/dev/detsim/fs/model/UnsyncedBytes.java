@@ -190,7 +190,7 @@ final class UnsyncedBytes {
         }
     }
 
-    private int stepsBefore(long order) {
+    int stepsBefore(long order) {
         int n = 0;
         while (n < steps.size() && steps.get(n).order < order) {
             n++;
@@ -198,13 +198,19 @@ final class UnsyncedBytes {
         return n;
     }
 
-    /**
-     * Leaves what the disk has: lengths as recorded before {@code journal}, and of the rest what chance says. The parts that
-     * are older than they were.
-     */
-    List<Range> powerLost(long journal, CrashRules rules, boolean torn, Chance chance) {
-        List<Range> undone =
-                new LostBytes(steps, durableSize, stepsBefore(journal), rules).draw(torn, chance).undo(content);
+    /** Chooses what the disk has: lengths as recorded before {@code journal}, and of the rest what chance says. Changes nothing. */
+    LostBytes draw(long journal, CrashRules rules, boolean torn, Chance chance) {
+        return new LostBytes(steps, durableSize, stepsBefore(journal), rules).draw(torn, chance);
+    }
+
+    /** Returns a hash of what a loss would leave. */
+    long signature(LostBytes loss) {
+        return loss.signature(content);
+    }
+
+    /** Leaves what was chosen, and returns the parts that are older than they were. */
+    List<Range> powerLost(LostBytes loss) {
+        List<Range> undone = loss.undo(content);
         steps.forEach(step -> unwritten.remove(step.from / Content.PAGE));
         steps.clear();
         unwritten.forEach((page, onDisk) -> undone.add(losePage(page, onDisk)));

@@ -108,22 +108,54 @@ final class UnsyncedChanges {
         return committed + chance.between(0, (int) (next - committed));
     }
 
+    /**
+     * The choices of a power failure that concern the whole disk.
+     *
+     * @param journal the number of the first change that the journal has lost
+     * @param undone  the lost changes of names, the latest first
+     * @param torn    the index of the file whose pages may be torn; the number of files for none
+     */
+    record DiskLoss(long journal, List<Change.OfNames> undone, int torn) {
+    }
+
+    /** Returns the files with bytes that are not durable. */
+    List<RegularFile> files() {
+        return files;
+    }
+
+    DiskLoss drawDisk(Chance chance) {
+        long journal = journalEnd(chance);
+        List<Change.OfNames> undone = new ArrayList<>();
+        for (NameChange name : names.reversed()) {
+            if (rules.namesApart() ? chance.between(0, 1) == 0 : name.number >= journal) {
+                undone.add(name.change);
+            }
+        }
+        return new DiskLoss(journal, undone, rules.tears() ? chance.between(0, files.size()) : files.size());
+    }
+
+    /** Chooses what the file with this index loses. Call for each file in turn, after {@link #drawDisk}. */
+    LostBytes drawFile(int index, DiskLoss disk, Chance chance) {
+        return files.get(index).unsynced().draw(rules.namesApart() ? journalEnd(chance) : disk.journal, rules,
+                index == disk.torn, chance);
+    }
+
+    /** Returns a key that is equal for two losses if {@link #drawFile} has the same choices after both. */
+    List<Integer> fileKey(int index, DiskLoss disk) {
+        return List.of(index, rules.namesApart() ? 0 : files.get(index).unsynced().stepsBefore(disk.journal),
+                index == disk.torn ? 1 : 0);
+    }
+
     /** Undoes what was lost. All that is there now is durable. */
     Losses powerLost(Chance chance) {
         Losses lost = new Losses();
-        long journal = journalEnd(chance);
-        for (NameChange name : names.reversed()) {
-            if (rules.namesApart() ? chance.between(0, 1) == 0 : name.number >= journal) {
-                lost.undo(name.change);
-            }
-        }
-        int torn = rules.tears() ? chance.between(0, files.size()) : files.size();
+        DiskLoss disk = drawDisk(chance);
+        disk.undone.forEach(lost::undo);
         for (int i = 0; i < files.size(); i++) {
             RegularFile file = files.get(i);
             long size = file.size();
             Losses.Cause cause = file.unsynced().causeOfLoss();
-            lost.bytes(file, size, file.unsynced().powerLost(rules.namesApart() ? journalEnd(chance) : journal, rules,
-                    i == torn, chance), cause);
+            lost.bytes(file, size, file.unsynced().powerLost(drawFile(i, disk, chance)), cause);
         }
         names.clear();
         files.clear();

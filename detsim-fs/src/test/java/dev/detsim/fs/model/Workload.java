@@ -1,7 +1,6 @@
 package dev.detsim.fs.model;
 
 import dev.detsim.DiskProfile;
-import dev.detsim.core.plan.EveryLoss;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -49,7 +48,7 @@ final class Workload {
         Set<String> states = new TreeSet<>();
         int effects = 0;
         while (effects >= 0) {
-            EveryLoss chance = new EveryLoss();
+            ChoicePath chance = new ChoicePath();
             boolean more;
             do {
                 more = run(returned, effects);

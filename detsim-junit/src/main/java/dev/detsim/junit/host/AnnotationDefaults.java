@@ -5,6 +5,7 @@ import dev.detsim.core.race.RaceRules;
 import dev.detsim.junit.Simulation;
 import dev.detsim.junit.engine.SimulatedTest;
 import dev.detsim.runner.option.Durations;
+import dev.detsim.runner.option.Searches;
 import dev.detsim.runner.option.StartTime;
 import dev.detsim.runner.sweep.Seeds;
 import dev.detsim.runner.trial.Defaults;
@@ -30,7 +31,8 @@ public final class AnnotationDefaults {
         var seeds = annotation.seed().length == 0 ? Seeds.range(0, annotation.seeds())
                 : Seeds.of(Arrays.stream(annotation.seed()).boxed().toList());
         return new Defaults(seeds, Durations.parse(annotation.timeLimit()).orElseThrow(), delays(annotation), 1,
-                RaceRules.parse(annotation.races()).orElseThrow(), StartTime.parse(annotation.date()));
+                RaceRules.parse(annotation.races()).orElseThrow(), StartTime.parse(annotation.date()))
+                .searching(Searches.parse(annotation.enumerate()).orElseThrow());
     }
 
     /** An annotation does not show whether an attribute was written, so an attribute with its default value counts as unset. */

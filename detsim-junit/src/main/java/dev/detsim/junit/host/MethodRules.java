@@ -1,6 +1,5 @@
 package dev.detsim.junit.host;
 
-import dev.detsim.Sim;
 import dev.detsim.core.race.RaceRules;
 import dev.detsim.junit.Simulation;
 import dev.detsim.junit.engine.Annotations;
@@ -8,6 +7,7 @@ import dev.detsim.junit.engine.Jupiter;
 import dev.detsim.junit.engine.SimulatedTest;
 import dev.detsim.runner.option.Durations;
 import dev.detsim.runner.option.Form;
+import dev.detsim.runner.option.Searches;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.time.Duration;
@@ -33,6 +33,8 @@ final class MethodRules {
             "timeLimit is [%s]: expected %s, greater than zero. For example, write timeLimit = \"%s\".";
     private static final String DATE = "date is [%s]: expected %s. For example, write date = \"%s\".";
     private static final String RACES = "races is [%s]: expected %s. For example, write races = \"fail\".";
+    private static final String ENUMERATE =
+            "enumerate is [%s]: expected %s. For example, write enumerate = \"faults\".";
     private static final String TWO_ENGINES =
             "the method has both @Simulation and [@%s]: expected only one test annotation. Remove one of them.";
     private static final String STRAY = """
@@ -48,7 +50,7 @@ final class MethodRules {
     static Stream<String> simulation(SimulatedTest test) {
         var method = test.method();
         var values = test.annotation().stream().flatMap(annotation -> Stream.of(seeds(annotation), seed(annotation),
-                timeLimit(annotation), date(annotation), races(annotation)));
+                timeLimit(annotation), date(annotation), races(annotation), enumerate(annotation)));
         var hasResult = test.isProperty() || Annotations.isPresent(method, Jupiter.TEST_FACTORY);
         var signature =
                 Stream.of(modifiers(method), result(method).filter(_ -> !hasResult),
@@ -97,6 +99,11 @@ final class MethodRules {
     private static Optional<String> races(Simulation annotation) {
         return mistakeIf(RaceRules.parse(annotation.races()).isEmpty(),
                 () -> RACES.formatted(annotation.races(), RaceRules.EXPECTED));
+    }
+
+    private static Optional<String> enumerate(Simulation annotation) {
+        return mistakeIf(Searches.parse(annotation.enumerate()).isEmpty(),
+                () -> ENUMERATE.formatted(annotation.enumerate(), Searches.EXPECTED));
     }
 
     private static Optional<String> mistakeIf(boolean wrong, Supplier<String> text) {

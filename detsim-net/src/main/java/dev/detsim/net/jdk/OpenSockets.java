@@ -5,6 +5,7 @@ import dev.detsim.core.driver.Host;
 import dev.detsim.core.driver.Owner;
 import dev.detsim.core.driver.Reason;
 import dev.detsim.core.time.TimerEntry;
+import dev.detsim.core.trace.Operation;
 import dev.detsim.core.trace.Point;
 import dev.detsim.net.model.Errno;
 import dev.detsim.net.model.ErrnoException;
@@ -19,6 +20,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -46,6 +48,8 @@ public final class OpenSockets {
     /** Made when it is needed first, then moved. */
     private @Nullable TimerEntry timer;
     private long armed = Long.MAX_VALUE;
+    /** The connection whose writer waits while a fault is injected. */
+    private @Nullable Endpoint current;
 
     /** Those of all hosts in {@code context}'s world. */
     public OpenSockets(DriverContext context, Network network) {
@@ -112,6 +116,26 @@ public final class OpenSockets {
     /** A scheduling point, to be passed before each effect. */
     void point() {
         context.point(Point.NETWORK);
+    }
+
+    /** Passes the operations of both ends before a process writes to a connection. */
+    void sending(Owner process, Endpoint end) {
+        current = end;
+        try {
+            context.operation(process.host(), Operation.SEND, () -> "send");
+            Host peer = hostAt(end.remote().getAddress());
+            if (peer != null && !peer.equals(process.host())) {
+                current = end;
+                context.operation(peer, Operation.REPLY, () -> "reply from " + process.host().name());
+            }
+        } finally {
+            current = null;
+        }
+    }
+
+    /** Returns the connection whose writer waits while a fault is injected. */
+    public Optional<Endpoint> current() {
+        return Optional.ofNullable(current);
     }
 
     /** What a call of the running thread returns that reads or writes. Who floods a network with datagrams never waits for it. */

@@ -130,6 +130,10 @@ final class TcpSocket implements InetSocket, StreamSocket {
 
     @Override
     public int tryWrite(byte[] from, int offset, int length) throws ErrnoException {
+        sockets.sending(process, connected());
+        if (closed) {
+            throw new ErrnoException(Errno.EPIPE); // Another thread has closed it while a fault was injected.
+        }
         int n = connected().write(sockets.now(), from, offset, length);
         sockets.arm();
         return n;

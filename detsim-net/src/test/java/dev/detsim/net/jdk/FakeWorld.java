@@ -1,11 +1,12 @@
 package dev.detsim.net.jdk;
 
 import dev.detsim.Node;
+import dev.detsim.core.driver.DiskStateLog;
 import dev.detsim.core.driver.DriverContext;
 import dev.detsim.core.driver.Host;
 import dev.detsim.core.driver.Owner;
 import dev.detsim.core.driver.WaitQueue;
-import dev.detsim.core.plan.EveryLoss;
+import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.random.Draws;
 import dev.detsim.core.time.EventQueue;
@@ -18,7 +19,6 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -100,8 +100,8 @@ public final class FakeWorld implements DriverContext {
     }
 
     @Override
-    public Optional<EveryLoss> losses() {
-        return Optional.empty();
+    public DiskStateLog diskStates() {
+        return new DiskStateLog(RunOptions.of(0), () -> true);
     }
 
     @Override

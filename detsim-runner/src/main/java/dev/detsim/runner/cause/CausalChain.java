@@ -183,8 +183,10 @@ public final class CausalChain {
                 left -= needed;
             }
         }
-        return shown.stream().map(index -> row(index, IntStream.range(Objects.requireNonNullElse(shown.lower(index), index) + 1, index)
-                .anyMatch(i -> ancestors.get(i) && isVisible(i)))).toList();
+        return shown.stream().map(
+                index -> row(index, IntStream.range(Objects.requireNonNullElse(shown.lower(index), index) + 1, index)
+                        .anyMatch(i -> ancestors.get(i) && isVisible(i))))
+                .toList();
     }
 
     private Row row(int index, boolean followsGap) {

@@ -25,6 +25,8 @@ record Roots(List<TraceEvent> events, Clues clues) {
                 last(event -> event.payload() instanceof Payload.Stuck && event.step() >= step, MOST),
                 ends.stream().flatMap(end -> readByCheck(events.get(end))).toList(),
                 last(this::hasQuotedValue, 2 * MOST),
+                last(event -> event.payload() instanceof Payload.Access access && access.isWrite()
+                        && clues.fields().contains(access.name()), MOST),
                 last(event -> event.kind() == Kind.WRITE, MOST),
                 last(event -> event.payload() instanceof Payload.Custom custom && custom.isHighlighted(), 1))
                 .flatMap(List::stream).toList();

@@ -61,8 +61,14 @@ public final class Codec {
 
     /** Returns the result in bytes from a file, which anybody may have written. Only the classes that a result consists of are accepted. */
     public static RunResult storedResult(byte[] bytes) throws IOException, ClassNotFoundException {
-        if (decoded(bytes, true) instanceof RunResult result) {
-            return result;
+        return stored(bytes, RunResult.class);
+    }
+
+    /** Returns a record of detsim from a file, under the same restrictions. */
+    public static <T> T stored(byte[] bytes, Class<T> type) throws IOException, ClassNotFoundException {
+        var value = decoded(bytes, true);
+        if (type.isInstance(value)) {
+            return type.cast(value);
         }
         throw new StreamCorruptedException("it is no result");
     }

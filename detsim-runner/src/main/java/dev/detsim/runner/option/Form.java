@@ -49,6 +49,8 @@ public enum Form {
     DELAYS("none, random or always", "none", List.of("none", "random", "drawn", "always")::contains),
     /** What a data race does. */
     RACES(RaceRules.EXPECTED, "fail", text -> RaceRules.parse(text).isPresent()),
+    /** The exhaustive searches. */
+    SEARCHES(Searches.EXPECTED, "faults", text -> Searches.parse(text).isPresent()),
     /** When a run is to wait for a debugger. */
     STOP(StopAt.EXPECTED, "1207", text -> StopAt.parse(text).isPresent()),
     /** Which shard of a sweep. */

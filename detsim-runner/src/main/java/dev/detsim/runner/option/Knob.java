@@ -53,6 +53,9 @@ public enum Knob {
     /** How often faults are injected. */
     FAULT_RATE("detsim.faultRate", Form.FACTOR, "1", true,
             "Makes random faults this many times as frequent"),
+    /** The exhaustive searches. */
+    ENUMERATE("detsim.enumerate", Form.SEARCHES, "from the annotation", false,
+            "Exhaustive searches: a fault before each operation, every disk state, or every schedule with few preemptions"),
     /** What a data race does. */
     RACES("detsim.races", Form.RACES, "from the annotation", true,
             "Effect of a data race: a warning, a failure, stale reads, or none"),

@@ -24,7 +24,7 @@ public record Settings(Mode mode, Overrides overrides, Execution execution, Outp
     /** Values that replace those of the test; each is empty if the test decides. */
     public record Overrides(OptionalInt seeds, OptionalLong base, OptionalInt failures, Optional<Duration> timeLimit,
             Optional<StartTime> date, OptionalInt processors, Optional<Delays> delays, Optional<RaceRules> races,
-            Optional<Sample> sample, Optional<String> faultRate) {
+            Optional<Sample> sample, Optional<String> faultRate, Optional<Searches> searches) {
     }
 
     /**

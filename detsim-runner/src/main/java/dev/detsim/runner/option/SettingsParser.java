@@ -47,7 +47,7 @@ record SettingsParser(Knobs given) {
                 given.duration(Knob.TIME_LIMIT), given.text(Knob.DATE).flatMap(StartTime::parse),
                 given.count(Knob.PROCESSORS), constant(Knob.DELAYS).map(Delays::valueOf),
                 given.text(Knob.RACES).flatMap(RaceRules::parse), given.text(Knob.SAMPLE).flatMap(Sample::parse),
-                given.text(Knob.FAULT_RATE));
+                given.text(Knob.FAULT_RATE), given.text(Knob.ENUMERATE).flatMap(Searches::parse));
     }
 
     private OptionalInt failures() {

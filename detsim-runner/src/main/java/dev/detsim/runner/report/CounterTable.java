@@ -15,7 +15,8 @@ final class CounterTable {
             "wakeups by real threads");
     /** Formats for the rest of a name. No prefix is the start of another, so their order does not matter. */
     private static final Map<String, String> PREFIXED_LABELS = Map.of(CounterNames.INJECTED, "fault %s: injected",
-            CounterNames.EFFECTIVE, "fault %s: effects", CounterNames.LEAKED_THREAD, "leaked thread %s");
+            CounterNames.EARLY, "fault %s: by operation", CounterNames.EFFECTIVE, "fault %s: effects",
+            CounterNames.LEAKED_THREAD, "leaked thread %s");
 
     private CounterTable() {
     }

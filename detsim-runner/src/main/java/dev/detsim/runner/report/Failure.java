@@ -133,7 +133,7 @@ public record Failure(Subject test, RunResult first, Again again, List<RunResult
     }
 
     /** What failed, in one line: the first of a message, and those after it as far as they belong to one sentence. */
-    static String headline(RunResult result) {
+    public static String headline(RunResult result) {
         return new FailureMessage(result).headline();
     }
 

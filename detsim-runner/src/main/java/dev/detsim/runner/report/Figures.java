@@ -20,7 +20,8 @@ public final class Figures {
         return count(number) + " " + noun + (number == 1 ? "" : "s");
     }
 
-    static String seconds(long nanos) {
+    /** {@code 1.500 s}. */
+    public static String seconds(long nanos) {
         return String.format(Locale.ROOT, "%,.3f s", nanos / NANOS);
     }
 

@@ -59,6 +59,16 @@ public final class IneffectiveFaults {
                 : Optional.of("these faults had no effect, so the sweep did not test them: " + spoken(tally, kinds));
     }
 
+    /** Returns the warning for a sweep in which most seeds were over before their first fault. */
+    static Optional<String> tooLate(Tally tally) {
+        long missed = total(tally, CounterNames.ENDED_BEFORE_FAULTS);
+        return 2 * missed <= tally.seeds() ? Optional.empty()
+                : Optional.of(
+                        ("%s of %s ended before their first fault. Use enumerate = \"faults\" to inject a fault before each"
+                                + " operation, or shorten the gaps with Faults.pace")
+                                .formatted(Figures.count(missed), Figures.count(tally.seeds(), "seed")));
+    }
+
     private static List<String> ineffective(Tally tally) {
         return tally.counters().keySet().stream().filter(name -> name.startsWith(DRAWN))
                 .map(name -> name.substring(DRAWN.length()))
@@ -66,7 +76,9 @@ public final class IneffectiveFaults {
     }
 
     private static Predicate<String> fails(Tally tally) {
-        return kind -> tally.seeds() >= LEAST && total(tally, DRAWN + kind) >= LEAST && hasWork(tally, kind);
+        return kind -> tally.seeds() >= LEAST
+                && total(tally, DRAWN + kind) - total(tally, CounterNames.EARLY + kind) >= LEAST
+                && hasWork(tally, kind);
     }
 
     /** Where nothing is written or sent, nothing can go wrong with disks or the network; and only connections are reset or silenced. */

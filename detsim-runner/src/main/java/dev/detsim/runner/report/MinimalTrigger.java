@@ -96,7 +96,8 @@ final class MinimalTrigger {
 
     private static String fault(NeededFault fault) {
         return fault.beforeCall().map(call -> fault.event().description() + "\n    just before " + Plain.line(call))
-                .orElseGet(() -> (fault.event().effect() == 0 ? "at " : "after ") + Durations.text(fault.event().at())
+                .orElseGet(() -> (fault.event().operation() > 0 ? "before operation " + fault.event().operation()
+                        : (fault.event().effect() == 0 ? "at " : "after ") + Durations.text(fault.event().at()))
                         + ": " + fault.event().description());
     }
 }

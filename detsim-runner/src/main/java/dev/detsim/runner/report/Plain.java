@@ -8,7 +8,7 @@ import java.util.stream.Stream;
  * Text of users as reports can have it. Surefire cuts a report at half a surrogate pair, and XML has no place for that, for control
  * characters, or for U+FFFE and U+FFFF.
  */
-final class Plain {
+public final class Plain {
     private static final Pattern COLOUR = Pattern.compile("\u001b\\[[0-9;]*m");
     private static final Pattern NO_CHARACTER = Pattern.compile("[\\p{Cs}\uFFFE\uFFFF]");
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}&&[^\n\t]]");
@@ -18,7 +18,7 @@ final class Plain {
     }
 
     /** Text of any length, without the colours that it may have for a terminal. */
-    static String text(String text) {
+    public static String text(String text) {
         var plain = COLOUR.matcher(text.replace("\r\n", "\n")).replaceAll("");
         return escaped(NO_CHARACTER.matcher(plain).replaceAll("\uFFFD"));
     }
@@ -29,7 +29,7 @@ final class Plain {
     }
 
     /** The beginning of a line that may have megabytes. */
-    static String line(String line) {
+    public static String line(String line) {
         return line.length() <= MOST_LETTERS ? line
                 : "%s … and %,d more characters".formatted(line.substring(0, MOST_LETTERS),
                         line.length() - MOST_LETTERS);

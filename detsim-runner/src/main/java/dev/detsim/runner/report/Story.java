@@ -1,6 +1,7 @@
 package dev.detsim.runner.report;
 
 import dev.detsim.RunResult;
+import dev.detsim.core.trace.FieldWrite;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.TraceEvent;
@@ -35,6 +36,7 @@ final class Story {
         pair = cause().pair().filter(_ -> failure.again().analysis().run().isPresent());
         var passing = twins().map(twins -> twins.passing().recording().evidence().history()).orElse(List.of());
         chain = new CausalChain(untilFailure(run), new Clues(run.failure().map(Failure::places).orElse(List.of()),
+                run.recording().writes().stream().map(FieldWrite::field).collect(Collectors.toSet()),
                 run.failure().map(RemoteThrowable::messageOf).flatMap(NamedValue::in), pair, passing,
                 cause().isDecidedByPair()));
     }

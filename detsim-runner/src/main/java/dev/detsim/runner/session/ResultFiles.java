@@ -38,6 +38,8 @@ final class ResultFiles {
     /** The unshrunk plans that the running sweep has added to the corpus, by test; empty if there was nothing to add. */
     private final Map<String, Optional<Path>> interimPlans = new HashMap<>();
     private Optional<Subject> unfinished = Optional.empty();
+    /** The entries of the latest sweep. */
+    private List<TestReport> latest = List.of();
 
     ResultFiles(Settings settings, Optional<Corpus> corpus, Consumer<String> console) {
         this.settings = settings;
@@ -80,6 +82,7 @@ final class ResultFiles {
         var steps = settings.files().steps();
         if (report.isPresent() || steps.isPresent() || corpusFor(trial).isPresent()) {
             var tests = reports.get();
+            latest = tests;
             attempt(() -> steps.ifPresent(file -> RunFiles.addSteps(file, trial.subject(), tests)));
             attempt(() -> report.ifPresent(file -> file.add(tests)));
             attempt(() -> corpusFor(trial).ifPresent(plans -> {
@@ -87,6 +90,12 @@ final class ResultFiles {
                 tests.forEach(test -> plans.add(test, trial).map(SAVED::formatted).ifPresent(console));
             }));
         }
+    }
+
+    /** Restores the results of the seeds after a search that was {@link #started} after them, and has found nothing. */
+    void searched() {
+        unfinished = Optional.empty();
+        attempt(() -> report.ifPresent(file -> file.add(latest)));
     }
 
     /** Records that a subject has failed without a verdict of its seeds, for example because of a bad annotation or plan. */
@@ -100,7 +109,8 @@ final class ResultFiles {
     /** A replayed plan already has a file, and a shard leaves its failures to the merge step. */
     private Optional<Corpus> corpusFor(Trial trial) {
         var mode = trial.settings().mode();
-        return mode instanceof Mode.PlanReplay || mode instanceof Mode.Shard ? Optional.empty() : corpus;
+        return (mode instanceof Mode.PlanReplay && !trial.isFound()) || mode instanceof Mode.Shard ? Optional.empty()
+                : corpus;
     }
 
     /** A file that cannot be written must not cost the verdict. */

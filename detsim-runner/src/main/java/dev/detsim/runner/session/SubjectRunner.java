@@ -103,17 +103,21 @@ public final class SubjectRunner implements AutoCloseable {
     private Verdicts run(Planner planner, Predicate<Tally> enough, Mode mode) {
         var trial = planner.trial(settings, around);
         Supplier<Verdicts> sweep = () -> new SweepRun(trial, resources, enough).run().verdicts();
+        var searches = new SearchRun(planner, trial, resources, enough);
         return switch (mode) {
             case Mode.SingleSeed _ -> sweep.get();
             case Mode.PlanReplay(Path file) -> new PlanRun(trial, file).replay(resources, enough);
             case Mode.FlakySearch _ -> counted(() -> search(trial, enough));
-            case Mode.Sweep _ -> afterCorpus(planner, trial, enough, sweep);
+            case Mode.Sweep _ -> afterCorpus(planner, trial, enough, () -> searches.around(sweep));
             case Mode.Shard shard ->
-                new Shards(trial, shard.sharding()).run(Shards.own(shard, around.environment()), resources, enough);
+                searches.around(() -> new Shards(trial, shard.sharding()).run(Shards.own(shard, around.environment()),
+                        resources, enough));
             case Mode.Merge merge ->
-                afterCorpus(planner, trial, enough, () -> new Shards(trial, merge.sharding()).merge(resources, enough));
+                afterCorpus(planner, trial, enough,
+                        () -> searches.around(() -> new Shards(trial, merge.sharding()).merge(resources, enough)));
             case Mode.FixVerification _ ->
-                afterCorpus(planner, trial, enough, () -> verifyFix(trial, enough).orElseGet(sweep));
+                afterCorpus(planner, trial, enough,
+                        () -> searches.around(() -> verifyFix(trial, enough).orElseGet(sweep)));
         };
     }
 

@@ -31,13 +31,12 @@ final class FaultIsolation {
     /** Tries the last fault at earlier times. The other faults may only slow the workload down, so that the last one meets it. */
     static Optional<Trigger> earlier(Trigger failing, Attempts attempts) {
         var faults = failing.faults();
-        if (faults.size() < 2 || faults.getLast().place().isPresent()) {
+        if (faults.size() < 2 || !faults.getLast().isTimed()) {
             return Optional.empty();
         }
         var last = faults.getLast();
         return attempts.firstFailing(IntStream.range(1, Attempts.TRIES)
-                .mapToObj(step -> new FaultEvent(last.kind(), last.at() - last.at() / Attempts.TRIES * step,
-                        last.duration(), last.targets(), last.strength(), last.effect()))
+                .mapToObj(step -> last.movedTo(last.at() - last.at() / Attempts.TRIES * step))
                 .map(earlier -> failing.withFaults(List.of(earlier))));
     }
 

@@ -2,6 +2,7 @@ package dev.detsim.runner.trial;
 
 import dev.detsim.Delays;
 import dev.detsim.core.race.RaceRules;
+import dev.detsim.runner.option.Searches;
 import dev.detsim.runner.option.StartTime;
 import dev.detsim.runner.sweep.Seeds;
 import java.time.Duration;
@@ -16,16 +17,21 @@ import java.util.Optional;
  * @param property the requirements on all seeds together, if the test is a property
  */
 public record Defaults(Seeds seeds, Duration timeLimit, Delays delays, int failures, RaceRules races,
-        Optional<StartTime> date, Optional<PropertyRules> property) {
+        Optional<StartTime> date, Optional<PropertyRules> property, Searches searches) {
     /** Creates the defaults of a test that is not a property. */
     public Defaults(Seeds seeds, Duration timeLimit, Delays delays, int failures, RaceRules races,
             Optional<StartTime> date) {
-        this(seeds, timeLimit, delays, failures, races, date, Optional.empty());
+        this(seeds, timeLimit, delays, failures, races, date, Optional.empty(), Searches.NONE);
     }
 
     /** Returns a copy for a property with these seeds and rules. */
     public Defaults ofProperty(Seeds others, PropertyRules rules) {
-        return new Defaults(others, timeLimit, delays, failures, races, date, Optional.of(rules));
+        return new Defaults(others, timeLimit, delays, failures, races, date, Optional.of(rules), searches);
+    }
+
+    /** Returns a copy with these exhaustive searches. */
+    public Defaults searching(Searches others) {
+        return new Defaults(seeds, timeLimit, delays, failures, races, date, property, others);
     }
 
     /** Returns the defaults for a plain test, which has no way to choose its own. */

@@ -27,9 +27,14 @@ import java.util.TreeMap;
  * @param body  the body of the subject, shared by all seeds in this JVM
  * @param races the effect of a data race
  * @param property the requirements on all seeds together, if the test is a property
+ * @param isFound  whether it replays a plan that an exhaustive search has just found, which is shrunk and saved like a new failing seed
  */
 public record Trial(Subject subject, SimBody body, SweepPlan plan, RaceRules races, Settings settings,
-        Surroundings around, Optional<PropertyRules> property) {
+        Surroundings around, Optional<PropertyRules> property, boolean isFound) {
+    /** Returns a copy whose plan an exhaustive search has just found. */
+    public Trial asFound() {
+        return new Trial(subject, body, plan, races, settings, around, property, true);
+    }
     /** Returns whether it runs one seed or plan. */
     public boolean isSingleSeed() {
         return plan.seeds().count() == 1;
@@ -94,11 +99,11 @@ public record Trial(Subject subject, SimBody body, SweepPlan plan, RaceRules rac
 
     /** Returns a copy that starts its JVMs through {@code jvms}. */
     public Trial with(SeedProcesses jvms) {
-        return new Trial(subject, body, plan, races, settings, around.with(jvms), property);
+        return new Trial(subject, body, plan, races, settings, around.with(jvms), property, isFound);
     }
 
     /** Returns a copy with other seeds. */
     public Trial with(SweepPlan others) {
-        return new Trial(subject, body, others, races, settings, around, property);
+        return new Trial(subject, body, others, races, settings, around, property, isFound);
     }
 }

@@ -9,6 +9,7 @@ import dev.detsim.core.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class CausalChainTest {
@@ -38,7 +39,8 @@ class CausalChainTest {
 
     private List<String> chain(int lines, List<TraceEvent> passing) {
         add("test/main", Kind.LINK, new Payload.Failing());
-        return new CausalChain(events, new Clues(List.of(CHECK), Optional.empty(), Optional.empty(), passing, false))
+        return new CausalChain(events,
+                new Clues(List.of(CHECK), Set.of(), Optional.empty(), Optional.empty(), passing, false))
                 .rows(lines, _ -> 1).stream()
                 .map(row -> (row.followsGap() ? "… " : "") + row.event().payload().text().replaceFirst(" at .*", ""))
                 .toList();

@@ -51,7 +51,8 @@ final class HintedDelays {
         List<Delay> due = new ArrayList<>();
         take(RUN, points++, due);
         take(t.state.id(), t.state.position(), due);
-        Moment here = placed.isEmpty() ? null : moments.next(t, called -> called.isEmpty() ? "access" : called);
+        Moment here = placed.isEmpty() ? null
+                : moments.next(t, t.process.host().name(), called -> called.isEmpty() ? "access" : called);
         if (here != null) {
             takePlaced(List.of(t.process.host().name()), here, due);
         }

@@ -60,14 +60,14 @@ final class Moments {
 
     /** The thread is about to have an effect, which is named by the method of the JDK that it calls; null if nobody wants to know where. */
     @Nullable
-    Moment next(SimThread t, UnaryOperator<String> what) {
+    Moment next(SimThread t, String node, UnaryOperator<String> what) {
         Call call = isWanted ? stacks.call(t).orElse(null) : null;
         if (call == null) {
             return null;
         }
         String effect = what.apply(call.called());
         Place place = new Place(effect.split(" ", 2)[0], call.method(), 1);
-        reached.computeIfAbsent(t.process.host().name(), _ -> new LinkedHashMap<>()).merge(place, 1, Integer::sum);
+        reached.computeIfAbsent(node, _ -> new LinkedHashMap<>()).merge(place, 1, Integer::sum);
         return new Moment(place, effect + " at " + call.by());
     }
 

@@ -32,6 +32,13 @@ final class Frames {
         return fits && file.getInt(position + 4) == checksum(file, position, length) ? length : -1;
     }
 
+    /** Returns whether the frame at {@code position} has all of its length, but not the right checksum. */
+    boolean isTorn(ByteBuffer file, int position) {
+        int space = file.limit() - position - HEADER;
+        return space > 0 && file.getInt(position) > 0 && file.getInt(position) <= space
+                && intactPayload(file, position) < 0;
+    }
+
     /** Whether an intact frame begins anywhere from {@code position} on. */
     boolean anyIntactFrom(ByteBuffer file, int position) {
         for (int p = position; p < file.limit() - HEADER; p++) {

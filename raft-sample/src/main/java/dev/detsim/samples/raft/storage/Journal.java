@@ -62,6 +62,9 @@ final class Journal implements Closeable {
             last = position;
         }
         checkTail(file, position);
+        if (frames.isTorn(file, position)) {
+            safeguards.dropsTornRecord(path, position);
+        }
         channel.truncate(position);
         end = position;
         rewrite(file.slice(last, position - last), last);

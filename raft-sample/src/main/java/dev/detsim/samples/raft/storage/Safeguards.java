@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
 import java.util.zip.Checksum;
+import org.slf4j.LoggerFactory;
 
 /** What keeps a journal's promises when the power fails. Not final: tests leave out one thing or another, and must find that. */
 class Safeguards {
@@ -24,5 +25,10 @@ class Safeguards {
     /** Shows whether all bytes of a frame got to the disk: its length may have without them. */
     Checksum checksum() {
         return new CRC32C();
+    }
+
+    /** Reports that recovery drops a last record whose checksum is wrong. */
+    void dropsTornRecord(Path file, int position) {
+        LoggerFactory.getLogger(Journal.class).warn("{}: dropping a torn record at byte {}", file, position);
     }
 }

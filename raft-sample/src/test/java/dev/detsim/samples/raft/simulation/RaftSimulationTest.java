@@ -6,7 +6,7 @@ import dev.detsim.FaultKind;
 import dev.detsim.Faults;
 import dev.detsim.Sim;
 import dev.detsim.junit.Simulation;
-import dev.detsim.samples.raft.storage.FileStorage;
+import dev.detsim.samples.raft.storage.ObservedStorage;
 
 /** The main job: whatever fails, a Raft cluster keeps its promises, and makes progress once all is well again. */
 class RaftSimulationTest {
@@ -16,7 +16,7 @@ class RaftSimulationTest {
     @Simulation(seeds = 20, timeLimit = "60s")
     void keepsPromises(Sim sim) throws Exception {
         RaftScenario raft =
-                RaftScenario.start(sim, Faults.swarm().with(FaultKind.DISK_ERROR).quorum(3), FileStorage::new);
+                RaftScenario.start(sim, Faults.swarm().with(FaultKind.DISK_ERROR).quorum(3), ObservedStorage::open);
         raft.suffer();
         raft.requireProgress();
         assertThat(raft.finish()).isGreaterThanOrEqualTo(OPERATIONS);

@@ -20,6 +20,8 @@ final class Workload {
     static final ClientTiming TIMING = new ClientTiming(Duration.ofSeconds(2), Duration.ofMillis(300),
             Duration.ofMillis(20));
     private static final int KEYS = 4;
+    /** A disk writes a sector of 512 bytes whole or not at all, so only a longer record is sure to be tearable. */
+    private static final String PADDING = ".".repeat(600);
     private static final long PAUSE_MILLIS = 20;
     private final History<KeyValueOp, Reply> history = new History<>();
     private final List<Thread> clients = new ArrayList<>();
@@ -46,7 +48,7 @@ final class Workload {
     private void runClient(String name) {
         try (RaftClient client = new RaftClient(servers, TIMING)) {
             for (int n = 0; !over; n++) {
-                KeyValueOp op = randomOp(name + "-" + n);
+                KeyValueOp op = randomOp(name + "-" + n + PADDING);
                 try {
                     history.run(name, op, () -> call(client, op), RaftClientException.NotApplied.class::isInstance);
                     completed();

@@ -97,7 +97,8 @@ class PositionsTest {
 
     @Test
     void shrunkPlansHaveOnlyPositionsAndSurviveUnrelatedEdits() throws IOException {
-        var reducer = new Reducer(PositionsTest::runOriginal, thrown -> thrown.getClass().getName(), () -> false);
+        var reducer =
+                new Reducer(PositionsTest::runOriginal, (one, other) -> one.getClass() == other.getClass(), () -> 0);
         var failures = LongStream.range(0, 200).mapToObj(seed -> Worlds.run(RunOptions.of(seed), ORIGINAL))
                 .filter(run -> !run.passed()).limit(8).toList();
         assertThat(failures).hasSize(8);

@@ -1,0 +1,52 @@
+package dev.detsim.core.trace;
+
+import dev.detsim.FaultKind;
+import java.util.List;
+
+/**
+ * The alternatives that a run has passed, from which an exhaustive search derives its next runs.
+ *
+ * @param targets       the operations of each node that gets faults, after the last fault of the plan
+ * @param powerFailures all power failures, in order
+ * @param branches      the scheduling choices after the last one that was prescribed
+ * @param isTruncated   whether the run had more scheduling choices than a survey lists
+ */
+public record Survey(List<Target> targets, List<PowerFailure> powerFailures, List<Branch> branches,
+        boolean isTruncated) {
+    /** The survey of a run that belongs to no search. */
+    public static final Survey NONE = new Survey(List.of(), List.of(), List.of(), false);
+
+    /**
+     * A node during one call of {@code Sim.faults}.
+     *
+     * @param kinds    the fault kinds that the test has asked for, and that its quorum allows
+     * @param duration the nanoseconds that a fault lasts
+     * @param first    the number of the first listed operation among all operations of the node, from 1
+     * @param visits   its consecutive operations; those at the same code location share one object
+     */
+    public record Target(String node, List<FaultKind> kinds, long duration, int first, List<Visit> visits) {
+    }
+
+    /** An operation at a code location, such as {@code fsync at Log.append(Log.java:12)}. */
+    public record Visit(Operation operation, String location) {
+    }
+
+    /**
+     * The states in which a power failure can leave a disk. Each is named by the choices that lead to it, such as {@code 3.0.1}.
+     *
+     * @param state      the state in this run
+     * @param others     other states, all different; empty unless the search has asked for them
+     * @param isComplete false if the search has asked for other states, and there are more than these
+     */
+    public record PowerFailure(String state, List<String> others, boolean isComplete) {
+    }
+
+    /**
+     * A scheduling choice of which the run has taken the first option.
+     *
+     * @param index        its place among the choices of the run, from 0
+     * @param isPreemption whether another option counts as a preemption
+     */
+    public record Branch(int index, int options, boolean isPreemption) {
+    }
+}

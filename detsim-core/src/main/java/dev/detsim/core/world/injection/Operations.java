@@ -1,0 +1,92 @@
+package dev.detsim.core.world.injection;
+
+import dev.detsim.FaultKind;
+import dev.detsim.core.plan.Exploration;
+import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.trace.Location;
+import dev.detsim.core.trace.Operation;
+import dev.detsim.core.trace.Survey;
+import dev.detsim.core.vm.SimThread;
+import dev.detsim.core.vm.StackFinder;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Counts the {@link Operation}s of each node, and lists them for an exhaustive search. */
+public final class Operations {
+    private final StackFinder stacks;
+    private final boolean isListing;
+    private final Map<String, int[]> counts = new HashMap<>(); // never iterated
+    private final Map<Survey.Visit, Survey.Visit> shared = new HashMap<>(); // never iterated
+    private final Map<String, Survey.Target> current = new HashMap<>(); // never iterated
+    private final List<Survey.Target> targets = new ArrayList<>();
+
+    Operations(RunOptions options, StackFinder stacks) {
+        this.stacks = stacks;
+        isListing = options.exploration().filter(Exploration::listsOperations).isPresent();
+    }
+
+    /** Counts an operation of a node, and returns its number. */
+    int count(String node) {
+        return ++counts.computeIfAbsent(node, _ -> new int[1])[0];
+    }
+
+    /** Returns the number of operations that a node has had. */
+    int reached(String node) {
+        int[] count = counts.get(node);
+        return count == null ? 0 : count[0];
+    }
+
+    /** Returns whether a search wants the operations of this run. */
+    public boolean isListing() {
+        return isListing;
+    }
+
+    /** Lists the operations of a node from now on. */
+    public void watch(String node, List<FaultKind> kinds, long duration) {
+        var target = new Survey.Target(node, kinds, duration, reached(node) + 1, new ArrayList<>());
+        current.put(node, target);
+        targets.add(target);
+    }
+
+    /** Ends all lists. */
+    void stopWatching() {
+        current.clear();
+    }
+
+    /** Forgets the operations so far, because a fault has just been injected. */
+    void restart() {
+        var watched = targets.stream().filter(target -> current.get(target.node()) == target).toList();
+        targets.clear();
+        watched.forEach(target -> watch(target.node(), target.kinds(), target.duration()));
+    }
+
+    /** Lists the operation that has just been counted, if its node is watched. Without {@code isLocated}, it is only a placeholder. */
+    void list(SimThread thread, String node, Operation operation, Supplier<String> what, boolean isLocated) {
+        Survey.Target target = isListing ? current.get(node) : null;
+        if (target != null) {
+            var visit = new Survey.Visit(operation, isLocated ? locate(thread, operation, what.get()) : "");
+            target.visits().add(shared.computeIfAbsent(visit, same -> same));
+        }
+    }
+
+    /** File names are left out, because they may be new for each visit. */
+    private String locate(SimThread thread, Operation operation, String what) {
+        if (operation == Operation.END) {
+            return "the end of the faults";
+        }
+        Location location = stacks.whereabouts(thread).locationWithCaller();
+        String call = what.isEmpty() ? location.jdkCall().orElse("a network call") : what.split(" ", 2)[0];
+        return new Location(Optional.empty(), location.frame(), location.caller()).after(call);
+    }
+
+    List<Survey.Target> surveyed() {
+        return targets.stream()
+                .map(target -> new Survey.Target(target.node(), target.kinds(), target.duration(), target.first(),
+                        List.copyOf(target.visits())))
+                .toList();
+    }
+}

@@ -1,0 +1,97 @@
+package dev.detsim.runner.search;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.detsim.FaultKind;
+import dev.detsim.core.plan.FaultEvent;
+import dev.detsim.core.trace.Survey;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The faults to try after a run: one for each listed operation and each kind that suits it. If there are too many, every code location
+ * gets its first case before any gets its second, and the cases of one location are spread over the run.
+ */
+final class FaultCases {
+    private final List<Case> chosen;
+    private final Map<String, Long> leftOut = new TreeMap<>();
+
+    /** A fault before the operation with this index in the list of a node. */
+    record Case(Survey.Target target, int index, FaultKind kind) {
+        FaultEvent fault() {
+            return FaultEvent.beforeOperation(kind, target.node(), target.first() + index, target.duration());
+        }
+
+        Survey.Visit visit() {
+            return target.visits().get(index);
+        }
+
+        /** Returns the kind and the code location, by which failures are grouped. */
+        String location() {
+            return FaultCoverage.noun(kind) + " before " + visit().location();
+        }
+    }
+
+    /** Chooses at most {@code limit} cases. With {@code coversLocations}, it takes one for each code location even beyond that. */
+    FaultCases(List<Survey.Target> targets, int limit, boolean coversLocations) {
+        Map<List<Object>, Group> groups = new LinkedHashMap<>();
+        all(targets).forEach(each -> groups.computeIfAbsent(key(each), _ -> new Group(each)).size++);
+        share(groups.values(), coversLocations ? Math.max(limit, groups.size()) : limit);
+        chosen = all(targets).filter(each -> requireNonNull(groups.get(key(each))).takesNext()).toList();
+        groups.values().stream().filter(group -> group.share < group.size)
+                .forEach(group -> leftOut.merge(group.first.location(), group.size - group.share, Long::sum));
+    }
+
+    /** The cases of one kind at one code location. */
+    private static final class Group {
+        private final Case first;
+        private long size;
+        private long share;
+        private long seen;
+
+        Group(Case first) {
+            this.first = first;
+        }
+
+        /** Takes the first case, and then others at equal distances. */
+        boolean takesNext() {
+            return seen++ * share % size < share;
+        }
+    }
+
+    private static List<Object> key(Case each) {
+        return List.of(each.kind(), each.visit());
+    }
+
+    private static Stream<Case> all(List<Survey.Target> targets) {
+        return targets.stream().flatMap(target -> IntStream.range(0, target.visits().size()).boxed()
+                .flatMap(index -> target.kinds().stream().filter(target.visits().get(index).operation()::takes)
+                        .map(kind -> new Case(target, index, kind))));
+    }
+
+    /** Gives all groups the same share, and passes on what the small ones do not need. */
+    private static void share(Collection<Group> groups, long limit) {
+        long left = limit;
+        int waiting = groups.size();
+        for (var group : groups.stream().sorted(Comparator.comparingLong(each -> each.size)).toList()) {
+            group.share = Math.min(group.size, Math.ceilDiv(left, waiting--));
+            left -= group.share;
+        }
+    }
+
+    /** Returns the cases to run, in the order of their operations. */
+    List<Case> chosen() {
+        return chosen;
+    }
+
+    /** Returns the number of cases that were left out, by {@link Case#location}. */
+    Map<String, Long> leftOut() {
+        return leftOut;
+    }
+}

@@ -1,0 +1,125 @@
+package dev.detsim.runner.search;
+
+import dev.detsim.FaultKind;
+import dev.detsim.core.plan.PlanText;
+import dev.detsim.core.trace.Operation;
+import dev.detsim.core.trace.Survey;
+import dev.detsim.runner.option.Searches;
+import dev.detsim.runner.report.Figures;
+import dev.detsim.runner.report.Plain;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** States what a fault search has covered, and what it has left out. */
+record FaultCoverage(Survey survey, FaultCases cases, Searches searches, FaultResults results) {
+    /** The number of code locations that a list names. */
+    private static final int MOST_NAMED = 5;
+
+    /** Returns the result, followed by indented details. */
+    List<String> lines() {
+        if (results.cases() == 0 && !results.findings().isEmpty() && results.runs() == 1) {
+            return List.of("the test fails without an injected fault, so nothing was enumerated");
+        }
+        long failed = results.findings().values().stream().mapToLong(Finding::cases).sum();
+        var verdict = failed == 0 ? "all pass" : Figures.count(failed) + " failed";
+        var details = Stream.of(kinds(), pairs(), states(), leftOut("first", cases.leftOut()),
+                leftOut("second", results.leftOut()), skippedKinds());
+        return Stream.concat(
+                Stream.of("%s, %s: %s, under one schedule".formatted(subject(), Figures.count(results.runs(), "run"),
+                        verdict)),
+                details.flatMap(lines -> lines).map("  "::concat)).toList();
+    }
+
+    private String subject() {
+        if (searches.faults() == 0) {
+            return results.sampled() == 0 ? "every disk state" : "a sample of the disk states";
+        }
+        long all = cases.chosen().size() + sum(cases.leftOut());
+        return results.cases() == all ? "a fault before each operation, " + Figures.count(all, "case")
+                : "a fault before some operations, %s of %s".formatted(Figures.count(results.cases()),
+                        Figures.count(all, "case"));
+    }
+
+    /** Returns a line for each kind, such as {@code connection reset: before 12 sends, 12 replies}. */
+    private Stream<String> kinds() {
+        var counts = cases.chosen().stream().collect(Collectors.groupingBy(FaultCases.Case::kind, TreeMap::new,
+                Collectors.groupingBy(FaultCoverage::category, TreeMap::new, Collectors.counting())));
+        return counts.entrySet().stream().filter(_ -> results.cases() == cases.chosen().size())
+                .map(kind -> noun(kind.getKey()) + ": "
+                        + kind.getValue().entrySet().stream().map(each -> moments(each.getKey(), each.getValue()))
+                                .collect(Collectors.joining(", ")));
+    }
+
+    private static Operation category(FaultCases.Case each) {
+        var operation = each.visit().operation();
+        return operation == Operation.TRANSFER || operation == Operation.FSYNC ? Operation.DISK : operation;
+    }
+
+    private static String moments(Operation operation, long count) {
+        return switch (operation) {
+            case NETWORK -> "before " + Figures.count(count, "network operation");
+            case SEND -> "before " + Figures.count(count, "send");
+            case REPLY -> "before " + Figures.count(count) + (count == 1 ? " reply" : " replies");
+            case DISK, TRANSFER, FSYNC -> "before " + Figures.count(count, "disk operation");
+            case END -> "after the last operation" + (count == 1 ? "" : " (" + Figures.count(count, "case") + ")");
+        };
+    }
+
+    private Stream<String> pairs() {
+        return searches.faults() < 2 ? Stream.empty()
+                : Stream.of("second fault: " + Figures.count(results.pairs(), "case"));
+    }
+
+    private Stream<String> states() {
+        var tried = "disk states: " + Figures.count(results.states()) + " tried";
+        if (results.states() == 0) {
+            return Stream.empty();
+        }
+        if (results.sampled() > 0) {
+            return Stream.of(
+                    "%s; only a sample for %s. %s".formatted(tried, Figures.count(results.sampled(), "power failure"),
+                            searches.diskStates() ? "Write less data between two fsyncs to try them all"
+                                    : "Add disk-states to try them all"));
+        }
+        return Stream
+                .of(tried + (results.findings().isEmpty() && (searches.diskStates() || survey.powerFailures().isEmpty())
+                        ? ", which is all of them" : ""));
+    }
+
+    private Stream<String> leftOut(String which, Map<String, Long> locations) {
+        if (locations.isEmpty()) {
+            return Stream.empty();
+        }
+        var named = locations.entrySet().stream().sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                .limit(MOST_NAMED)
+                .map(each -> "  %s: %s".formatted(Figures.count(each.getValue()), Plain.line(each.getKey())));
+        return Stream.concat(Stream.of("left out %s at %s, because of limit:%d. The most are:".formatted(
+                Figures.count(sum(locations), which + " fault"), Figures.count(locations.size(), "code location"),
+                searches.limit())), named);
+    }
+
+    private Stream<String> skippedKinds() {
+        var used = cases.chosen().stream().map(FaultCases.Case::kind).collect(Collectors.toSet());
+        var skipped = survey.targets().stream().flatMap(target -> target.kinds().stream()).distinct()
+                .filter(kind -> !used.contains(kind))
+                .sorted().map(PlanText::name).collect(Collectors.joining(", "));
+        return skipped.isEmpty() ? Stream.empty() : Stream.of("left to the seeds: " + skipped);
+    }
+
+    private static long sum(Map<String, Long> counts) {
+        return counts.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** Returns the name of a kind in a sentence. */
+    static String noun(FaultKind kind) {
+        return switch (kind) {
+            case POWER_OFF -> "power failure";
+            case RESET -> "connection reset";
+            case RESET_ONE_WAY -> "one-way connection reset";
+            default -> PlanText.name(kind).replace('-', ' ');
+        };
+    }
+}

@@ -1,0 +1,44 @@
+package dev.detsim.runner.search;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+
+/**
+ * The results of some or all cases of a fault search. Their size depends on the number of code locations, not on that of the cases.
+ *
+ * @param cases    the number of first faults that were tried
+ * @param pairs    the number of second faults that were tried
+ * @param states   the number of disk states that were tried
+ * @param sampled  the number of power failures of which only some states were tried
+ * @param leftOut  the number of second faults that were not tried, by kind and code location
+ * @param findings the failures, by code location and symptom
+ */
+public record FaultResults(long runs, long cases, long pairs, long states, long sampled, Map<String, Long> leftOut,
+        Map<String, Finding> findings) {
+    /** The results of no run. */
+    public static final FaultResults NONE = new FaultResults(0, 0, 0, 0, 0, Map.of(), Map.of());
+
+    /** Returns the results of both. */
+    public FaultResults plus(FaultResults other) {
+        return new FaultResults(runs + other.runs, cases + other.cases, pairs + other.pairs, states + other.states,
+                sampled + other.sampled,
+                merged(leftOut, other.leftOut, Long::sum), merged(findings, other.findings, Finding::plus));
+    }
+
+    /** Returns the findings in the order of their first cases. */
+    public List<Finding> inOrder() {
+        return findings.values().stream().sorted(Comparator.comparingInt(Finding::order)).toList();
+    }
+
+    private static <V> Map<String, V> merged(Map<String, V> one, Map<String, V> other, BinaryOperator<V> sum) {
+        if (other.isEmpty()) {
+            return one;
+        }
+        var all = new TreeMap<>(one);
+        other.forEach((key, value) -> all.merge(key, value, sum));
+        return all;
+    }
+}

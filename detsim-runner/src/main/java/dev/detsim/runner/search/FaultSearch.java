@@ -1,0 +1,102 @@
+package dev.detsim.runner.search;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.detsim.core.plan.DiskStates;
+import dev.detsim.core.plan.RunPlan;
+import dev.detsim.core.plan.SwitchRates;
+import dev.detsim.core.trace.Survey;
+import dev.detsim.runner.option.Searches;
+import dev.detsim.runner.report.Figures;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** Runs a test without faults, and then once for each of its operations and each kind of fault. */
+public final class FaultSearch {
+    /** The schedule has no preemptions, so scheduling points in memory would only take time. */
+    private static final SwitchRates FEW_POINTS = new SwitchRates(32, 0, 0);
+    /** The index of the run without faults, which comes before all cases. */
+    private static final int BASE = -1;
+
+    private final Workers workers;
+    private final Searches searches;
+    private final RunPlan base;
+    private final Survey survey;
+    private final FaultResults ofBase;
+    private final FaultCases cases;
+    private final List<RunPlan> ownStates;
+
+    /** Runs the test once, to list its operations and the states of its own power failures. */
+    public FaultSearch(Workers workers, Searches searches) {
+        this.workers = workers;
+        this.searches = searches;
+        base = workers.basePlan(FEW_POINTS);
+        var tree = new FaultTree(workers, searches, BASE, 0);
+        survey = tree.run(base, List.of(), searches.faults() > 0);
+        ofBase = tree.results();
+        cases = new FaultCases(survey.targets(), searches.limit(), false);
+        ownStates = DiskStates.alternatives(base, survey.powerFailures()).toList();
+    }
+
+    /** Returns the results of the run without faults. */
+    public FaultResults baseResults() {
+        return ofBase;
+    }
+
+    /** Returns why a test that passes without faults has nothing to enumerate, with the remedy. */
+    public Optional<String> whyEmpty() {
+        if (!ofBase.findings().isEmpty() || !cases.chosen().isEmpty()
+                || (searches.diskStates() && !survey.powerFailures().isEmpty())) {
+            return Optional.empty();
+        }
+        return Optional.of(searches.faults() == 0
+                ? "the test has no power failure. Call powerOff on a node, or enumerate faults as well: faults,disk-states"
+                : survey.targets().isEmpty()
+                        ? "the test does not call sim.faults. Call it to name the nodes and the fault kinds"
+                        : "no operation of the targets suits their fault kinds. Expected KILL or POWER_OFF, a RESET, RESET_ONE_WAY or"
+                                + " SILENT_CONNECTION of a node that uses TCP, or a DISK_ERROR of a node that uses files");
+    }
+
+    /** Returns the number of parts, each of which {@link #run} gives to one worker. */
+    public int parts() {
+        return ofBase.findings().isEmpty() ? ownStates.size() + cases.chosen().size() : 0;
+    }
+
+    /**
+     * Runs every {@code step}-th part from {@code first} on.
+     *
+     * @param mostFailures the number of failing cases after which no further one begins
+     */
+    public FaultResults run(int first, int step, int mostFailures) {
+        int count = Math.ceilDiv(Math.max(0, parts() - first), step);
+        var all = new AtomicReference<>(FaultResults.NONE);
+        var failed = new AtomicInteger();
+        long began = workers.nanos();
+        workers.forEach(count, index -> {
+            var tree = runPart(first + index * step);
+            all.accumulateAndGet(tree.results(), FaultResults::plus);
+            return !tree.isFatal() && failed.addAndGet(tree.results().findings().size()) < mostFailures;
+        }, done -> "%s of %s, %s, %s failed%s".formatted(Figures.count(done), Figures.count(count, "case"),
+                Figures.count(workers.runs(), "run"),
+                Figures.count(failed.get()), done == 0 ? ""
+                        : ", about " + Workers.roughly((workers.nanos() - began) / done * (count - done)) + " left"));
+        return requireNonNull(all.get());
+    }
+
+    private FaultTree runPart(int part) {
+        var tree = new FaultTree(workers, searches, part, searches.limit() / Math.max(1, cases.chosen().size()));
+        if (part < ownStates.size()) {
+            tree.visit(ownStates.get(part), List.of());
+        } else {
+            tree.inject(base, List.of(), cases.chosen().get(part - ownStates.size()));
+        }
+        return tree;
+    }
+
+    /** Returns the lines that state what these results cover. */
+    public List<String> summary(FaultResults results) {
+        return new FaultCoverage(survey, cases, searches, results).lines();
+    }
+}

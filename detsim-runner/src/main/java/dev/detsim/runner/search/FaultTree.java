@@ -1,0 +1,97 @@
+package dev.detsim.runner.search;
+
+import dev.detsim.RunResult;
+import dev.detsim.core.plan.DiskStates;
+import dev.detsim.core.plan.Exploration;
+import dev.detsim.core.plan.RunPlan;
+import dev.detsim.core.trace.Survey;
+import dev.detsim.runner.option.Searches;
+import dev.detsim.runner.report.FailureGroup;
+import dev.detsim.runner.sweep.Sweep;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The runs below one first fault, or below the run without faults: its disk states, and its second faults. They end at the first failure. */
+final class FaultTree {
+    /** The number of disk states of a power failure that are tried unless all are asked for. */
+    static final int SAMPLED_STATES = 4;
+
+    private final Workers workers;
+    private final Searches searches;
+    private final int order;
+    private final int pairLimit;
+    private FaultResults results = FaultResults.NONE;
+    private boolean isFatal;
+
+    /** Creates the tree of the case with this index. After each state of its first fault, it tries about {@code pairLimit} second ones. */
+    FaultTree(Workers workers, Searches searches, int order, int pairLimit) {
+        this.workers = workers;
+        this.searches = searches;
+        this.order = order;
+        this.pairLimit = pairLimit;
+    }
+
+    FaultResults results() {
+        return results;
+    }
+
+    /** Returns whether a run has hung or left a thread behind, so that the search must stop. */
+    boolean isFatal() {
+        return isFatal;
+    }
+
+    /** Runs a plan with one more fault, and everything below it. */
+    void inject(RunPlan plan, List<FaultCases.Case> before, FaultCases.Case next) {
+        var faults = Stream.concat(before.stream(), Stream.of(next)).toList();
+        count(new FaultResults(0, before.isEmpty() ? 1 : 0, before.size(), 0, 0, Map.of(), Map.of()));
+        visit(plan.struck(faults.stream().map(FaultCases.Case::fault).toList()), faults);
+    }
+
+    /** Runs a plan, its other disk states and its second faults. */
+    void visit(RunPlan plan, List<FaultCases.Case> faults) {
+        boolean hasSecond = faults.size() == 1 && searches.faults() > 1;
+        var survey = run(plan, faults, hasSecond);
+        if (hasSecond && isOpen()) {
+            var seconds = new FaultCases(survey.targets(), pairLimit, true);
+            count(new FaultResults(0, 0, 0, 0, 0, seconds.leftOut(), Map.of()));
+            seconds.chosen().stream().takeWhile(_ -> isOpen()).forEach(second -> inject(plan, faults, second));
+        }
+        DiskStates.alternatives(plan, survey.powerFailures()).takeWhile(_ -> isOpen())
+                .forEach(other -> visit(other, faults));
+    }
+
+    /** Runs a plan, and returns its survey. */
+    Survey run(RunPlan plan, List<FaultCases.Case> faults, boolean listsOperations) {
+        var run = workers.run(workers.options(plan).exploring(new Exploration(listsOperations,
+                searches.diskStates() ? Exploration.ALL_DISK_STATES : SAMPLED_STATES, searches.diskStates(),
+                Optional.empty())));
+        var survey = run.recording().evidence().survey();
+        long sampled = survey.powerFailures().stream().filter(failure -> !failure.isComplete()).count();
+        count(new FaultResults(1, 0, 0, survey.powerFailures().isEmpty() ? 0 : 1, sampled, Map.of(),
+                finding(plan, faults, run)));
+        isFatal |= run.tainted() || Sweep.isStuck(run);
+        return survey;
+    }
+
+    private Map<String, Finding> finding(RunPlan plan, List<FaultCases.Case> faults, RunResult run) {
+        if (!Workers.hasFailed(run)) {
+            return Map.of();
+        }
+        var location = faults.isEmpty() ? "no injected fault"
+                : faults.stream().map(FaultCases.Case::location).collect(Collectors.joining(", then "));
+        var key = (faults.isEmpty() ? "" : faults.getLast().location()) + "\n" + FailureGroup.signature(run);
+        return Map.of(key, Finding.of(order, location,
+                DiskStates.named(plan, run.recording().evidence().survey().powerFailures()), run));
+    }
+
+    private boolean isOpen() {
+        return results.findings().isEmpty() && !workers.isCanceled();
+    }
+
+    private void count(FaultResults more) {
+        results = results.plus(more);
+    }
+}
