@@ -60,7 +60,7 @@ public final class IneffectiveFaults {
     }
 
     /** Returns the warning for a sweep in which most seeds were over before their first fault. */
-    static Optional<String> tooLate(Tally tally) {
+    public static Optional<String> tooLate(Tally tally) {
         long missed = total(tally, CounterNames.ENDED_BEFORE_FAULTS);
         return 2 * missed <= tally.seeds() ? Optional.empty()
                 : Optional.of(

@@ -45,7 +45,7 @@ final class SearchRun {
         this.trial = trial;
         this.resources = resources;
         this.enough = enough;
-        searches = trial.settings().overrides().searches().orElse(planner.defaults().searches());
+        searches = trial.searches();
     }
 
     /** Runs the searches around the seeds, and stops at the first of them that fails. */

@@ -14,6 +14,7 @@ import dev.detsim.runner.option.Settings.NodeOutput;
 import dev.detsim.runner.report.CheckReport;
 import dev.detsim.runner.report.Failure;
 import dev.detsim.runner.report.FailureGroup;
+import dev.detsim.runner.report.IneffectiveFaults;
 import dev.detsim.runner.report.NeverHeld;
 import dev.detsim.runner.report.Summary;
 import dev.detsim.runner.shard.MergedUnits;
@@ -154,7 +155,10 @@ final class SweepRun {
 
     private void printSummary(SweepResult sweep) {
         trial.print(Summary.of(trial.subject(), trial.plan().seeds(), sweep, trial.settings().output().counters()));
-        var early = SharedStatics.loadedTooEarly();
+        if (sweep.passed() && trial.searches().faults() == 0) {
+IneffectiveFaults.tooLate(sweep.tally()).ifPresent(this::warn);
+}
+var early = SharedStatics.loadedTooEarly();
         if (!early.isEmpty()) {
             trial.print("detsim: " + early.size()
                     + " classes were loaded before the agent started, so all seeds and nodes share their static fields: "

@@ -11,6 +11,7 @@ import dev.detsim.runner.jvm.Conditions;
 import dev.detsim.runner.jvm.Forks;
 import dev.detsim.runner.jvm.SeedProcesses;
 import dev.detsim.runner.option.Mode;
+import dev.detsim.runner.option.Searches;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.report.FailureReport;
 import dev.detsim.runner.report.Fingerprint;
@@ -30,10 +31,10 @@ import java.util.TreeMap;
  * @param isFound  whether it replays a plan that an exhaustive search has just found, which is shrunk and saved like a new failing seed
  */
 public record Trial(Subject subject, SimBody body, SweepPlan plan, RaceRules races, Settings settings,
-        Surroundings around, Optional<PropertyRules> property, boolean isFound) {
+        Surroundings around, Optional<PropertyRules> property, Searches searches, boolean isFound) {
     /** Returns a copy whose plan an exhaustive search has just found. */
     public Trial asFound() {
-        return new Trial(subject, body, plan, races, settings, around, property, true);
+        return new Trial(subject, body, plan, races, settings, around, property, searches, true);
     }
     /** Returns whether it runs one seed or plan. */
     public boolean isSingleSeed() {
@@ -99,11 +100,11 @@ public record Trial(Subject subject, SimBody body, SweepPlan plan, RaceRules rac
 
     /** Returns a copy that starts its JVMs through {@code jvms}. */
     public Trial with(SeedProcesses jvms) {
-        return new Trial(subject, body, plan, races, settings, around.with(jvms), property, isFound);
+        return new Trial(subject, body, plan, races, settings, around.with(jvms), property, searches, isFound);
     }
 
     /** Returns a copy with other seeds. */
     public Trial with(SweepPlan others) {
-        return new Trial(subject, body, others, races, settings, around, property, isFound);
+        return new Trial(subject, body, others, races, settings, around, property, searches, isFound);
     }
 }

@@ -10,7 +10,8 @@ public final class Shown {
         return text.replaceAll("(?m)^(# environment fingerprint|Fingerprint:) .*$", "fingerprint")
                 .replaceAll("(?<= by detsim )\\S+", "")
                 .replaceAll("(?m)^(Fast replay|Node output|Full report|Trace viewer): .*/detsim/", "$1: ")
-                .replace(" \"-Dsurefire.failIfNoSpecifiedTests=false\"", "")
+                .replaceAll("(Twin plans: |-Ddetsim.plan=)\\S*/detsim/", "$1")
+.replace(" \"-Dsurefire.failIfNoSpecifiedTests=false\"", "")
                 .replaceAll("(hash |checksum )[0-9a-f]+", "$1#")
                 .replaceAll(" *[0-9][0-9,.]*", " #");
     }

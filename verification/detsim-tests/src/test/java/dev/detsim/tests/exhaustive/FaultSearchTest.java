@@ -129,6 +129,6 @@ class FaultSearchTest {
     @Test
     void aSweepSaysWhenMostSeedsHadNoFault() {
         assertThat(Outcome.of(StoragePrograms.class, "endsAtOnce").passed())
-                .contains("warning: 20 of 20 seeds ended before their first fault");
+                .contains("endsAtOnce: 20 of 20 seeds ended before their first fault");
     }
 }
