@@ -111,7 +111,7 @@ final class WorldSim implements Sim {
     private void finishFaults() {
         Nemesis current = nemesis;
         if (current != null) {
-            current.finish();
+            world.effects.finish();
             hasMissedFaults |= current.awaitsFirstFault();
             hasHadFaults |= !current.awaitsFirstFault();
         }

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Compares the history of a failing run with that of the nearest passing run. */
 final class Comparison {
@@ -66,6 +67,15 @@ final class Comparison {
             }
         }
         return found;
+    }
+
+    /** Returns the index of the second execution of each statement that the passing run executes exactly once, as after a retry. */
+    IntStream repeated(List<TraceEvent> failing) {
+        var expected = passing.stream().filter(event -> event.kind() == Kind.INTEGRATION)
+                .collect(Collectors.groupingBy(Comparison::text, Collectors.counting()));
+        var seen = new HashMap<String, Integer>();
+        return IntStream.range(0, failing.size()).filter(index -> failing.get(index).kind() == Kind.INTEGRATION
+                && expected.getOrDefault(text(failing.get(index)), 0L) == 1 && seen.merge(text(failing.get(index)), 1, Integer::sum) == 2);
     }
 
     private static boolean isCompared(TraceEvent event) {

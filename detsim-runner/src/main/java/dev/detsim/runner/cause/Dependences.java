@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <tr><td>a write<td>also the last read of its variable by another thread
  * <tr><td>a received message<td>its sending
  * <tr><td>a disk call, statement or process change<td>the previous one on its node, and for a statement its last execution
+ * <tr><td>a fault<td>the last event of any thread, which is the work that it interrupts
  * <tr><td>a failed call, a lost packet or the end of a fault<td>the last fault
  * </table>
  */
@@ -78,6 +79,9 @@ final class Dependences {
             case Payload.Packet _ -> addPacket(index, event);
             case Payload.Message message -> addMessage(index, event, message);
             default -> addOther(index, event);
+        }
+        if (!event.thread().isEmpty() && !event.isDisturbance()) {
+            latest.put(List.of("work"), index);
         }
     }
 
@@ -146,7 +150,8 @@ final class Dependences {
             link(index, latest.get(List.of("fault")));
         }
         if (event.isDisturbance() && event.kind() != Kind.HOLD_UP) {
-            latest.put(List.of("fault"), index);
+            link(index, latest.get(List.of("work")));
+latest.put(List.of("fault"), index);
         }
         if (event.thread().isEmpty()) {
             latest.put(List.of("at", event.node(), event.nanos()), index);

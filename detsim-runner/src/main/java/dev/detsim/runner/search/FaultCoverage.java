@@ -25,6 +25,7 @@ record FaultCoverage(Survey survey, FaultCases cases, Searches searches, FaultRe
         }
         long failed = results.findings().values().stream().mapToLong(Finding::cases).sum();
         var verdict = failed == 0 ? "all pass" : Figures.count(failed) + " failed";
+verdict += results.aborted() == 0 ? "" : ", but %s ended in a failed assumption".formatted(Figures.count(results.aborted(), "run"));
         var details = Stream.of(kinds(), pairs(), states(), leftOut("first", cases.leftOut()),
                 leftOut("second", results.leftOut()), skippedKinds());
         return Stream.concat(

@@ -13,18 +13,19 @@ import java.util.function.BinaryOperator;
  * @param pairs    the number of second faults that were tried
  * @param states   the number of disk states that were tried
  * @param sampled  the number of power failures of which only some states were tried
+ * @param aborted  the number of runs that ended in a failed assumption
  * @param leftOut  the number of second faults that were not tried, by kind and code location
  * @param findings the failures, by code location and symptom
  */
-public record FaultResults(long runs, long cases, long pairs, long states, long sampled, Map<String, Long> leftOut,
+public record FaultResults(long runs, long cases, long pairs, long states, long sampled, long aborted, Map<String, Long> leftOut,
         Map<String, Finding> findings) {
     /** The results of no run. */
-    public static final FaultResults NONE = new FaultResults(0, 0, 0, 0, 0, Map.of(), Map.of());
+    public static final FaultResults NONE = new FaultResults(0, 0, 0, 0, 0, 0, Map.of(), Map.of());
 
     /** Returns the results of both. */
     public FaultResults plus(FaultResults other) {
         return new FaultResults(runs + other.runs, cases + other.cases, pairs + other.pairs, states + other.states,
-                sampled + other.sampled,
+                sampled + other.sampled, aborted + other.aborted,
                 merged(leftOut, other.leftOut, Long::sum), merged(findings, other.findings, Finding::plus));
     }
 

@@ -46,7 +46,7 @@ final class FaultTree {
     /** Runs a plan with one more fault, and everything below it. */
     void inject(RunPlan plan, List<FaultCases.Case> before, FaultCases.Case next) {
         var faults = Stream.concat(before.stream(), Stream.of(next)).toList();
-        count(new FaultResults(0, before.isEmpty() ? 1 : 0, before.size(), 0, 0, Map.of(), Map.of()));
+        count(new FaultResults(0, before.isEmpty() ? 1 : 0, before.size(), 0, 0, 0, Map.of(), Map.of()));
         visit(plan.struck(faults.stream().map(FaultCases.Case::fault).toList()), faults);
     }
 
@@ -56,7 +56,7 @@ final class FaultTree {
         var survey = run(plan, faults, hasSecond);
         if (hasSecond && isOpen()) {
             var seconds = new FaultCases(survey.targets(), pairLimit, true);
-            count(new FaultResults(0, 0, 0, 0, 0, seconds.leftOut(), Map.of()));
+            count(new FaultResults(0, 0, 0, 0, 0, 0, seconds.leftOut(), Map.of()));
             seconds.chosen().stream().takeWhile(_ -> isOpen()).forEach(second -> inject(plan, faults, second));
         }
         DiskStates.alternatives(plan, survey.powerFailures()).takeWhile(_ -> isOpen())
@@ -70,7 +70,7 @@ final class FaultTree {
                 Optional.empty())));
         var survey = run.recording().evidence().survey();
         long sampled = survey.powerFailures().stream().filter(failure -> !failure.isComplete()).count();
-        count(new FaultResults(1, 0, 0, survey.powerFailures().isEmpty() ? 0 : 1, sampled, Map.of(),
+        count(new FaultResults(1, 0, 0, survey.powerFailures().isEmpty() ? 0 : 1, sampled, run.passed() || Workers.hasFailed(run) ? 0 : 1, Map.of(),
                 finding(plan, faults, run)));
         isFatal |= run.tainted() || Sweep.isStuck(run);
         return survey;

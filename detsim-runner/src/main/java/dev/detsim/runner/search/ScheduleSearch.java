@@ -87,7 +87,7 @@ public final class ScheduleSearch {
     }
 
     private static Result passed(String line) {
-        return new Result(Stream.concat(Stream.of(line), NOT_VARIED.lines()).toList(), Optional.empty());
+        return new Result(Stream.concat(Stream.of(line + " (within the limits below)"), NOT_VARIED.lines()).toList(), Optional.empty());
     }
 
     private boolean isOver() {

@@ -71,6 +71,10 @@ final class SearchRun {
 
     private Optional<Verdicts> faults(Workers workers) {
         var search = new FaultSearch(workers, searches);
+        if (search.baseResults().aborted() > 0) {
+            trial.print("detsim: warning: %s: nothing was enumerated, because an assumption fails with the first seed".formatted(trial.subject().spoken()));
+            return Optional.empty();
+        }
         var whyEmpty = search.whyEmpty();
         if (whyEmpty.isPresent()) {
             return nothingToEnumerate(whyEmpty.get());

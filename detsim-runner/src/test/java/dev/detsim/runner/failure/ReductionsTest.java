@@ -8,6 +8,7 @@ import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.race.RaceRules;
 import dev.detsim.core.trace.Recording;
+import dev.detsim.runner.option.Searches;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.sweep.Seeds;
 import dev.detsim.runner.sweep.Subject;
@@ -55,7 +56,7 @@ class ReductionsTest {
         var subject = new Shop("");
         var plan = new SweepPlan(Seeds.range(8, 1), RunOptions.of(8), 1, 1);
         var trial = new Trial(subject, _ -> {
-        }, plan, RaceRules.OFF, Settings.DEFAULT, Surroundings.real(ReductionsTest.class), Optional.empty());
+        }, plan, RaceRules.OFF, Settings.DEFAULT, Surroundings.real(ReductionsTest.class), Optional.empty(), Searches.NONE, false);
         var found = new Reductions(trial, RunOptions.of(8), ReductionsTest::run, () -> 0)
                 .of(new LinkedHashSet<>(List.of("first", "second")));
         assertThat(found).hasEntrySatisfying("first",

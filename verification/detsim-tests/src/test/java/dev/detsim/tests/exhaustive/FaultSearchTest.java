@@ -52,7 +52,7 @@ class FaultSearchTest {
     void aLostReplyIsGroupedByItsLocationAndItsPlanReplays() {
         var found = Outcome.of(PaymentPrograms.class, "paysTwice");
         assertThat(found.failed()).contains("3 failed",
-                "  3 failing cases, connection reset before reply at PaymentPrograms.serve(");
+                "  3 failing cases, connection reset before reply from bank at PaymentPrograms.serve(");
         assertThat(Outcome.of(PaymentPrograms.class, "paysTwice", "plan", found.plan()).failed())
                 .contains("the payments")
                 .doesNotContain("diverged");
@@ -119,6 +119,16 @@ class FaultSearchTest {
                 "nothing was enumerated");
         assertThat(Outcome.of(StoragePrograms.class, "isMisspelled").failed())
                 .contains("enumerate is [fault]: expected off, or");
+    }
+
+    @Test
+    void theLastFaultComesBeforeTheTeardown() {
+        assertThat(Outcome.of(StoragePrograms.WithTeardown.class, "idles").passed()).contains("kill: after the last operation");
+    }
+
+    @Test
+    void aFailedAssumptionIsNoPass() {
+        assertThat(Outcome.of(StoragePrograms.class, "assumesTooMuch").passed()).contains("an assumption fails").doesNotContain("all pass");
     }
 
     @Test

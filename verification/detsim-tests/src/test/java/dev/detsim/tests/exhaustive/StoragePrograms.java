@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
 
 /** Programs that keep data on a disk. */
 class StoragePrograms {
@@ -153,6 +155,31 @@ class StoragePrograms {
     void endsAtOnce(Sim sim) {
         sim.faults(Faults.swarm().only(FaultKind.PAUSE),
                 List.of(sim.node("idle").main(() -> Thread.sleep(Long.MAX_VALUE)).start()));
+    }
+
+    @Simulation(seeds = 1, enumerate = "faults")
+    void assumesTooMuch(Sim sim) {
+        Assumptions.assumeTrue(sim.seed() > 0);
+    }
+
+    /** Its node cannot start after the teardown. */
+    static class WithTeardown {
+        private volatile boolean isTornDown;
+
+        @Simulation(seeds = 1, enumerate = "faults")
+        void idles(Sim sim) throws InterruptedException {
+            Node node = sim.node("idle").main(() -> {
+                assertThat(isTornDown).isFalse();
+                Thread.sleep(Long.MAX_VALUE);
+            }).start();
+            Thread.sleep(1);
+            sim.faults(Faults.swarm().only(FaultKind.KILL), List.of(node));
+        }
+
+        @AfterEach
+        void tearDown() {
+            isTornDown = true;
+        }
     }
 
     @Simulation(enumerate = "fault")
