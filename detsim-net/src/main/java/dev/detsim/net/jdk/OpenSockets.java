@@ -50,6 +50,8 @@ public final class OpenSockets {
     private long armed = Long.MAX_VALUE;
     /** The connection whose writer waits while a fault is injected. */
     private @Nullable Endpoint current;
+    /** A field, so that a write allocates nothing. */
+    private final Supplier<String> reply = () -> "reply from " + process().host().name();
 
     /** Those of all hosts in {@code context}'s world. */
     public OpenSockets(DriverContext context, Network network) {
@@ -126,7 +128,7 @@ public final class OpenSockets {
             Host peer = hostAt(end.remote().getAddress());
             if (peer != null && !peer.equals(process.host())) {
                 current = end;
-                context.operation(peer, Operation.REPLY, () -> "reply from " + process.host().name());
+                context.operation(peer, Operation.REPLY, reply);
             }
         } finally {
             current = null;
