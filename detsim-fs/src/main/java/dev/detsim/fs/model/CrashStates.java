@@ -20,6 +20,9 @@ public final class CrashStates {
     /** The number of random draws for each state of a sample. */
     private static final int DRAWS_PER_STATE = 8;
     private static final int WORK_PER_PREVIEW = 20;
+    /** The share of a seed's power failures that look for a torn write, and how often they choose again. */
+    private static final double TEARING_SHARE = 0.25;
+    private static final int TEARING_TRIES = 32;
 
     private final Directory root;
     private final UnsyncedChanges changes;
@@ -35,39 +38,63 @@ public final class CrashStates {
     }
 
     /**
-     * Chooses a state, and lists others.
+     * Returns the name of a random state. A torn write needs four choices to coincide, which would be too rare to test a checksum. Some
+     * power failures therefore choose again until they tear a write.
+     */
+    public String choose(Chance first, Draws retries) {
+        var path = new ChoicePath();
+        boolean isTorn = tears(path.recording(first));
+        int tries = isTorn || changes.files().isEmpty() || !retries.chance(TEARING_SHARE) ? 0 : TEARING_TRIES;
+        for (int i = 0; i < tries; i++) {
+            var other = new ChoicePath();
+            if (tears(other.recording((low, high) -> low + retries.below(high - low + 1)))) {
+                return ChoicePath.name(other.offsets());
+            }
+        }
+        return ChoicePath.name(path.offsets());
+    }
+
+    private boolean tears(Chance chance) {
+        DiskLoss disk = changes.drawDisk(chance);
+        boolean tears = false;
+        for (int i = 0; i < changes.files().size(); i++) {
+            tears |= changes.drawFile(i, disk, chance).tearsAWrite();
+        }
+        return tears;
+    }
+
+    /**
+     * Lists the states that differ from one.
      *
-     * @param wanted the maximum number of states, with the chosen one; 0 for no list
+     * @param wanted the maximum number of states, with that one; 0 for no list
      * @param sample gives the choices for a sample, if there are more states than that
      */
-    public Survey.PowerFailure survey(Chance chosen, int wanted, Chance sample) {
-        most = wanted;
-        var path = new ChoicePath();
-        long own = draw(path.recording(chosen));
+    public Survey.PowerFailure survey(String state, int wanted, Chance sample) {
         if (wanted == 0) {
-            return new Survey.PowerFailure(ChoicePath.name(path.offsets()), List.of(), true);
+            return new Survey.PowerFailure(state, List.of(), true);
         }
+        most = wanted;
+        long own = draw(ChoicePath.named(state));
         work = WORK_PER_STATE * wanted;
         boolean isComplete = listAll();
         if (!isComplete) {
             found.clear();
-            found.put(own, path.offsets());
+            found.put(own, List.of());
             sample(sample);
         }
         found.remove(own);
-        return new Survey.PowerFailure(ChoicePath.name(path.offsets()),
-                found.values().stream().map(ChoicePath::name).toList(), isComplete);
+        return new Survey.PowerFailure(state, found.values().stream().map(ChoicePath::name).toList(), isComplete);
     }
 
-    /** Makes all choices of a power failure, and returns the signature of its state if a list is wanted. */
+    /** Makes all choices of a power failure, and returns the signature of its state. */
     private long draw(Chance chance) {
         DiskLoss disk = changes.drawDisk(chance);
-        NamesPreview names = most == 0 ? null : new NamesPreview(root, disk.undone());
-        long signature = names == null ? 0 : names.signature();
+        var names = new NamesPreview(root, disk.undone());
+        long signature = names.signature();
         for (int i = 0; i < changes.files().size(); i++) {
             LostBytes loss = changes.drawFile(i, disk, chance);
             RegularFile file = changes.files().get(i);
-            signature = combine(signature, names != null && names.has(file) ? file.unsynced().signature(loss) : 0);
+            signature = combine(signature, names.has(file) ? file.unsynced().signature(loss) : 0);
         }
         return signature;
     }

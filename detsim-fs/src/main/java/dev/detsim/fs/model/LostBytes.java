@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 
 /**
  * What a loss of power does to a file: its bytes are those after one of the steps, but for a run of sectors and any single pages that
@@ -98,6 +99,12 @@ final class LostBytes {
             }
         }
         return hash;
+    }
+
+    /** Returns whether a write survives only in part, although the file is long enough for the rest. */
+    boolean tearsAWrite() {
+        return from < to && steps.subList(older, newest).stream().anyMatch(step -> LongStream.of(from, to)
+                .anyMatch(edge -> step.from() < edge && edge < Math.min(step.to(), size)));
     }
 
     /** Returns the number of sectors that {@link #signature} looks at, and at least 1. */

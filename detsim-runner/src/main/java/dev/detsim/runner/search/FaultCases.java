@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  */
 final class FaultCases {
     private final List<Case> chosen;
+    private final long untried;
     private final Map<String, Long> leftOut = new TreeMap<>();
 
     /** A fault before the operation with this index in the list of a node. */
@@ -44,7 +45,8 @@ final class FaultCases {
         all(targets).forEach(each -> groups.computeIfAbsent(key(each), _ -> new Group(each)).size++);
         share(groups.values(), coversLocations ? Math.max(limit, groups.size()) : limit);
         chosen = all(targets).filter(each -> requireNonNull(groups.get(key(each))).takesNext()).toList();
-        groups.values().stream().filter(group -> group.share < group.size)
+        untried = groups.values().stream().filter(group -> group.share == 0).count();
+groups.values().stream().filter(group -> group.share < group.size)
                 .forEach(group -> leftOut.merge(group.first.location(), group.size - group.share, Long::sum));
     }
 
@@ -88,6 +90,11 @@ final class FaultCases {
     /** Returns the cases to run, in the order of their operations. */
     List<Case> chosen() {
         return chosen;
+    }
+
+    /** Returns the number of pairs of a kind and a code location that got no case. */
+    long untried() {
+        return untried;
     }
 
     /** Returns the number of cases that were left out, by {@link Case#location}. */

@@ -183,7 +183,7 @@ public final class ScheduleSearch {
             var run = workers.run(workers.options(listed));
             return Workers.hasFailed(run) && FailureGroup.signature(run).equals(FailureGroup.signature(failed.run()))
                     ? Finding.of(0, location, listed, run)
-                    : new Finding(0, 1, location, Failure.headline(failed.run()), PlanFile.read(file.name()));
+                    : new Finding(0, 1, location, FailureGroup.signature(failed.run()), Failure.headline(failed.run()), PlanFile.read(file.name()));
         }
     }
 }

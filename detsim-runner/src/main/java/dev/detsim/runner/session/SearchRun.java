@@ -4,9 +4,9 @@ import dev.detsim.runner.jvm.Forks;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Searches;
 import dev.detsim.runner.report.Figures;
-import dev.detsim.runner.report.Plain;
 import dev.detsim.runner.search.FaultSearch;
 import dev.detsim.runner.search.Finding;
+import dev.detsim.runner.search.FindingGroup;
 import dev.detsim.runner.search.ScheduleSearch;
 import dev.detsim.runner.search.Workers;
 import dev.detsim.runner.shard.Results;
@@ -31,8 +31,7 @@ import org.opentest4j.TestAbortedException;
 
 /** The exhaustive searches of one test. Faults are enumerated before the seeds, and schedules after them. */
 final class SearchRun {
-    /** The number of groups of failures that are printed, each with a plan. */
-    private static final int MOST_GROUPS = 10;
+    
 
     private final Planner planner;
     private final Trial trial;
@@ -133,17 +132,9 @@ final class SearchRun {
         if (findings.isEmpty()) {
             return Optional.empty();
         }
-        var plans = IntStream.range(0, Math.min(MOST_GROUPS, findings.size()))
-                .mapToObj(index -> save(findings.get(index), index + 1)).toList();
-        for (int i = 0; i < plans.size(); i++) {
-            var finding = findings.get(i);
-            trial.print(Plain.text("  %s, %s:%n    %s%n    plan: %s".formatted(
-                    Figures.count(finding.cases(), "failing case"), finding.location(),
-                    finding.headline(), plans.get(i))));
-        }
-        if (findings.size() > plans.size()) {
-            trial.print("  and %s".formatted(Figures.count(findings.size() - plans.size(), "more group")));
-        }
+        var groups = FindingGroup.of(findings);
+        var plans = IntStream.range(0, groups.size()).mapToObj(index -> save(groups.get(index).first(), index + 1)).toList();
+        IntStream.range(0, groups.size()).forEach(index -> trial.print(groups.get(index).text(plans.get(index))));
         var found = planner.trial(trial.settings().replaying(plans.getFirst()), trial.around()).asFound();
         var notReplayed = new AssertionFailedError(
                 ("the plan [%s] failed in the search, but not when it was replayed: %s. Run with"

@@ -39,8 +39,7 @@ class PlantedBugs {
         run(sim, CarelessStorage::withoutForceBeforeMove);
     }
 
-    /** Only one seed in a few hundred finds this bug, so 1,000 seeds could miss it by chance. */
-    @Simulation(seeds = 3000, timeLimit = "60s")
+    @Simulation(seeds = 1000, timeLimit = "60s")
     void noChecksum(Sim sim) throws Exception {
         run(sim, CarelessStorage::withoutChecksum);
     }

@@ -48,6 +48,15 @@ class DiskStatesTest {
     }
 
     @Test
+    void aFifthOfTheSeedsTearAPage() {
+        var states = new ConcurrentLinkedQueue<String>();
+        for (int seed = 0; seed < 200; seed++) {
+            Simulator.seed(seed).run(sim -> states.add(StoragePrograms.overwritten(sim, DiskProfile.ADVERSARY, 1)));
+        }
+        assertThat(states).filteredOn(state -> !state.matches("o+|n+")).hasSizeBetween(40, 120);
+    }
+
+    @Test
     void aPlanNamesTheFailingState(@TempDir Path directory) throws IOException {
         var plan = directory.resolve("plan.txt");
         SimBody body = sim -> new StoragePrograms().failsIfPagesAlternate(sim);

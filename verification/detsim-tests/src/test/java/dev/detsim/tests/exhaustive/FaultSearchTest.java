@@ -20,8 +20,8 @@ class FaultSearchTest {
         "snapshotNotFsynced | power failure before ",
         "truncatesBeforeRename | power failure before rename at Journal.snapshot(",
         "recoveryTruncatesFirst | , then power failure before ",
-        "confirmsWithoutFsync | 1 failing case, power failure before the end of the faults",
-        "trustsASynchronousWrite | 1 failing case, power failure before sync-write",
+        "confirmsWithoutFsync | 1 with power failure before the end of the faults",
+        "trustsASynchronousWrite | 1 with power failure before sync-write",
         "ignoresAWriteError | disk error before write"})
     void findsEachStorageBug(String program, String location) {
         assertThat(Outcome.of(StoragePrograms.class, program).failed()).contains(location, "-Ddetsim.plan=");
@@ -52,7 +52,7 @@ class FaultSearchTest {
     void aLostReplyIsGroupedByItsLocationAndItsPlanReplays() {
         var found = Outcome.of(PaymentPrograms.class, "paysTwice");
         assertThat(found.failed()).contains("3 failed",
-                "  3 failing cases, connection reset before reply from bank at PaymentPrograms.serve(");
+                "  3 with connection reset before reply from bank at PaymentPrograms.serve(");
         assertThat(Outcome.of(PaymentPrograms.class, "paysTwice", "plan", found.plan()).failed())
                 .contains("the payments")
                 .doesNotContain("diverged");
@@ -72,7 +72,8 @@ class FaultSearchTest {
                 "a fault before some operations, 2 of 6 cases",
                 "left out 4 first faults at 2 code locations, because of limit:2",
                 "    2: connection reset before send at PaymentPrograms.pay(",
-                "1 failing case, connection reset before reply");
+                "1 with connection reset before reply");
+assertThat(Outcome.of(PaymentPrograms.class, "paysOnce", "enumerate", "faults,limit:1").passed()).contains("no case at all for 1 code location");
     }
 
     @Test
