@@ -7,7 +7,7 @@ package dev.detsim.core.trace;
 public final class CounterNames {
     /** Prefix of the number of injected faults of a kind. */
     public static final String INJECTED = "drawn.";
-    /** Prefix of the number of injected faults of a kind that a seed has placed by operation. They also count as injected. */
+    /** Prefix of the number of injected faults of a kind that were placed by operation. They also count as injected. */
     public static final String EARLY = "early.";
     /** 1 if the run has asked for random faults, and ended before the first one; absent otherwise. */
     public static final String ENDED_BEFORE_FAULTS = "ended before the first fault";

@@ -16,9 +16,11 @@ class FaultPositionsTest {
     private static final String HEAD = "format 7\nfaults listed\n";
 
     @Property(seed = "1", tries = 200)
-    void aFaultBeforeAnOperationIsReadAsWritten(@ForAll @IntRange(min = 1, max = 999_999_999) int operation, @ForAll @IntRange(max = 1_000_000_000) int nanos,
+    void aFaultBeforeAnOperationIsReadAsWritten(@ForAll @IntRange(min = 1, max = 999_999_999) int operation,
+            @ForAll @IntRange(max = 1_000_000_000) int nanos,
             @ForAll boolean isDiskError) {
-        var plan = RunPlan.of(0).struck(List.of(FaultEvent.beforeOperation(isDiskError ? FaultKind.DISK_ERROR : FaultKind.RESET, "n1", operation, nanos)));
+        var plan = RunPlan.of(0).struck(List.of(FaultEvent
+                .beforeOperation(isDiskError ? FaultKind.DISK_ERROR : FaultKind.RESET, "n1", operation, nanos)));
         assertThat(PlanText.of(plan)).startsWith("format 7\n");
         assertThat(PlanText.parse(PlanText.of(plan))).isEqualTo(plan);
     }
@@ -30,7 +32,8 @@ class FaultPositionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"fault kill n1,n2 before operation 3 for 1s", "fault kill n1 before operation 0 for 1s", "option diskstates 3..1",
+    @ValueSource(strings = {"fault kill n1,n2 before operation 3 for 1s", "fault kill n1 before operation 0 for 1s",
+        "option diskstates 3..1",
         "option diskstates 99999999999", "option diskstates 1,"})
     void aMalformedLineIsNamed(String line) {
         assertThatThrownBy(() -> PlanText.parse(HEAD + line)).hasMessageContainingAll("line 3", line, "expected");

@@ -78,7 +78,8 @@ public final class CausalChain {
         var start = new Roots(events, clues);
         var injected = start.injected();
         var decisive = Stream.of(start.symptoms().stream(), differences.stream().flatMap(this::withWriteThatItRead),
-                IntStream.range(0, events.size()).filter(this::isRacing).boxed(), comparison.repeated(events).limit(1).boxed()).flatMap(all -> all).toList();
+                IntStream.range(0, events.size()).filter(this::isRacing).boxed(),
+                comparison.repeated(events).limit(1).boxed()).flatMap(all -> all).toList();
         Stream.concat(decisive.stream(), injected.stream()).forEach(roots::set);
         spread(decisive, 0, dependences::causesOf);
         spread(injected, INVISIBLE, dependences::causesOf);

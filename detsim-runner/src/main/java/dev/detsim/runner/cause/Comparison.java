@@ -75,7 +75,8 @@ final class Comparison {
                 .collect(Collectors.groupingBy(Comparison::text, Collectors.counting()));
         var seen = new HashMap<String, Integer>();
         return IntStream.range(0, failing.size()).filter(index -> failing.get(index).kind() == Kind.INTEGRATION
-                && expected.getOrDefault(text(failing.get(index)), 0L) == 1 && seen.merge(text(failing.get(index)), 1, Integer::sum) == 2);
+                && expected.getOrDefault(text(failing.get(index)), 0L) == 1
+                && seen.merge(text(failing.get(index)), 1, Integer::sum) == 2);
     }
 
     private static boolean isCompared(TraceEvent event) {

@@ -151,7 +151,7 @@ final class Dependences {
         }
         if (event.isDisturbance() && event.kind() != Kind.HOLD_UP) {
             link(index, latest.get(List.of("work")));
-latest.put(List.of("fault"), index);
+            latest.put(List.of("fault"), index);
         }
         if (event.thread().isEmpty()) {
             latest.put(List.of("at", event.node(), event.nanos()), index);

@@ -24,12 +24,18 @@ record Roots(List<TraceEvent> events, Clues clues) {
         return Stream.of(ends.isEmpty() ? lastOfEachThread() : List.of(thrownBefore(ends.getFirst())),
                 last(event -> event.payload() instanceof Payload.Stuck && event.step() >= step, MOST),
                 ends.stream().flatMap(end -> readByCheck(events.get(end))).toList(),
-                last(this::hasQuotedValue, 2 * MOST),
-                last(event -> event.payload() instanceof Payload.Access access && access.isWrite()
-                        && clues.fields().contains(access.name()), MOST),
+                checkedData(),
                 last(event -> event.kind() == Kind.WRITE, MOST),
                 last(event -> event.payload() instanceof Payload.Custom custom && custom.isHighlighted(), 1))
                 .flatMap(List::stream).toList();
+    }
+
+    /** Returns the events with the value that the failure quotes, or else the last changes of the collections that the check reads. */
+    private List<Integer> checkedData() {
+        var quoted = last(this::hasQuotedValue, 2 * MOST);
+        return !quoted.isEmpty() ? quoted
+                : last(event -> event.payload() instanceof Payload.Access access && access.isWrite()
+                        && clues.fields().contains(access.name()), MOST);
     }
 
     /** Returns the injected events. In a run that could not be shrunk, hundreds of delays must not push out the faults. */

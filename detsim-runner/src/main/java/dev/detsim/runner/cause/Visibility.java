@@ -47,8 +47,10 @@ final class Visibility {
             case Payload.Access access -> shared.contains(access.variable()) && !returnsAtOnce(index, access);
             case Payload.Thrown thrown ->
                 thrown.location().frame().filter(frame -> frame.getMethodName().equals("<clinit>")).isEmpty();
-            case Payload.Wakeup wakeup -> wakeup.location().frame().filter(frame -> !frame.getClassName().startsWith("dev.detsim.postgres.")).isPresent() && wakeup.location().caller().isEmpty()
-                    && wakeup.location().jdkCall().filter(call -> call.endsWith(".unlock")).isEmpty();
+            case Payload.Wakeup wakeup ->
+                wakeup.location().frame().filter(frame -> !frame.getClassName().startsWith("dev.detsim.postgres."))
+                        .isPresent() && wakeup.location().caller().isEmpty()
+                        && wakeup.location().jdkCall().filter(call -> call.endsWith(".unlock")).isEmpty();
             case Payload.DiskCall call -> call.effect() != Payload.DiskCall.Effect.DIRECTORY;
             case Payload.Routine _, Payload.Packet _, Payload.Failing _, Payload.Stuck _ -> false;
             case Payload.Text text when event.kind() == Kind.OUTPUT ->

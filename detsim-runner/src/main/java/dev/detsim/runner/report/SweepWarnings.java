@@ -20,7 +20,7 @@ final class SweepWarnings {
     static Stream<String> lines(Tally tally) {
         var impossible = suffixes(tally, CounterNames.IMPOSSIBLE_FAULTS, _ -> true).stream()
                 .map("these faults can never be injected into "::concat);
-        var others = Stream.of( IneffectiveFaults.forgiven(tally), neverFired(tally),
+        var others = Stream.of(IneffectiveFaults.forgiven(tally), neverFired(tally),
                 NeverHeld.line(tally),
                 escapes(tally), outsideWakeups(tally)).flatMap(Optional::stream);
         return Stream.concat(Stream.concat(impossible, others).map(PREFIX::concat), GapNotice.lines().stream());

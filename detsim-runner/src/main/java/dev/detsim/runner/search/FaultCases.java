@@ -46,7 +46,7 @@ final class FaultCases {
         share(groups.values(), coversLocations ? Math.max(limit, groups.size()) : limit);
         chosen = all(targets).filter(each -> requireNonNull(groups.get(key(each))).takesNext()).toList();
         untried = groups.values().stream().filter(group -> group.share == 0).count();
-groups.values().stream().filter(group -> group.share < group.size)
+        groups.values().stream().filter(group -> group.share < group.size)
                 .forEach(group -> leftOut.merge(group.first.location(), group.size - group.share, Long::sum));
     }
 

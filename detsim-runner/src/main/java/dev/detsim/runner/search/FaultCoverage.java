@@ -25,7 +25,8 @@ record FaultCoverage(Survey survey, FaultCases cases, Searches searches, FaultRe
         }
         long failed = results.findings().values().stream().mapToLong(Finding::cases).sum();
         var verdict = failed == 0 ? "all pass" : Figures.count(failed) + " failed";
-verdict += results.aborted() == 0 ? "" : ", but %s ended in a failed assumption".formatted(Figures.count(results.aborted(), "run"));
+        verdict += results.aborted() == 0 ? ""
+                : ", but %s ended in a failed assumption".formatted(Figures.count(results.aborted(), "run"));
         var details = Stream.of(kinds(), pairs(), states(), untried(), leftOut("first", cases.leftOut()),
                 leftOut("second", results.leftOut()), skippedKinds());
         return Stream.concat(
@@ -70,7 +71,8 @@ verdict += results.aborted() == 0 ? "" : ", but %s ended in a failed assumption"
     }
 
     private Stream<String> untried() {
-        return cases.untried() == 0 ? Stream.empty() : Stream.of("the limit leaves no case at all for " + Figures.count(cases.untried(), "code location"));
+        return cases.untried() == 0 ? Stream.empty()
+                : Stream.of("the limit leaves no case at all for " + Figures.count(cases.untried(), "code location"));
     }
 
     private Stream<String> pairs() {
@@ -79,7 +81,8 @@ verdict += results.aborted() == 0 ? "" : ", but %s ended in a failed assumption"
     }
 
     private Stream<String> states() {
-        var tried = "disk states: " + Figures.count(results.states()) + (results.findings().isEmpty() ? " tried" : " tried, for each case up to its first failure");
+        var tried = "disk states: " + Figures.count(results.states())
+                + (results.findings().isEmpty() ? " tried" : " tried, for each case up to its first failure");
         if (results.states() == 0) {
             return Stream.empty();
         }

@@ -17,7 +17,8 @@ import java.util.function.BinaryOperator;
  * @param leftOut  the number of second faults that were not tried, by kind and code location
  * @param findings the failures, by code location and symptom
  */
-public record FaultResults(long runs, long cases, long pairs, long states, long sampled, long aborted, Map<String, Long> leftOut,
+public record FaultResults(long runs, long cases, long pairs, long states, long sampled, long aborted,
+        Map<String, Long> leftOut,
         Map<String, Finding> findings) {
     /** The results of no run. */
     public static final FaultResults NONE = new FaultResults(0, 0, 0, 0, 0, 0, Map.of(), Map.of());

@@ -70,7 +70,8 @@ final class FaultTree {
                 Optional.empty())));
         var survey = run.recording().evidence().survey();
         long sampled = survey.powerFailures().stream().filter(failure -> !failure.isComplete()).count();
-        count(new FaultResults(1, 0, 0, survey.powerFailures().isEmpty() ? 0 : 1, sampled, run.passed() || Workers.hasFailed(run) ? 0 : 1, Map.of(),
+        count(new FaultResults(1, 0, 0, survey.powerFailures().isEmpty() ? 0 : 1, sampled,
+                run.passed() || Workers.hasFailed(run) ? 0 : 1, Map.of(),
                 finding(plan, faults, run)));
         isFatal |= run.tainted() || Sweep.isStuck(run);
         return survey;

@@ -18,7 +18,8 @@ import dev.detsim.runner.report.FailureGroup;
 public record Finding(int order, long cases, String location, String symptom, String headline, String plan) {
     /** Returns the finding of one failing run. */
     static Finding of(int order, String location, RunPlan plan, RunResult run) {
-        return new Finding(order, 1, location, FailureGroup.signature(run), Failure.headline(run), PlanText.of(plan, run));
+        return new Finding(order, 1, location, FailureGroup.signature(run), Failure.headline(run),
+                PlanText.of(plan, run));
     }
 
     /** Returns the finding that stands for the cases of both. */

@@ -18,7 +18,9 @@ public record FindingGroup(List<Finding> findings) {
 
     /** Groups findings that are in the order of their first cases. */
     public static List<FindingGroup> of(List<Finding> findings) {
-        return findings.stream().collect(Collectors.groupingBy(Finding::symptom, LinkedHashMap::new, Collectors.toList())).values().stream()
+        return findings.stream()
+                .collect(Collectors.groupingBy(Finding::symptom, LinkedHashMap::new, Collectors.toList())).values()
+                .stream()
                 .map(FindingGroup::new).toList();
     }
 
@@ -30,8 +32,10 @@ public record FindingGroup(List<Finding> findings) {
     /** Returns its indented lines in the summary of a search. */
     public String text(Path plan) {
         var text = new StringJoiner("\n    ", "  ", "");
-        text.add(Figures.count(findings.stream().mapToLong(Finding::cases).sum(), "failing case") + ": " + first().headline());
-        findings.stream().limit(MOST_LOCATIONS).forEach(finding -> text.add(Figures.count(finding.cases()) + " with " + finding.location()));
+        text.add(Figures.count(findings.stream().mapToLong(Finding::cases).sum(), "failing case") + ": "
+                + first().headline());
+        findings.stream().limit(MOST_LOCATIONS)
+                .forEach(finding -> text.add(Figures.count(finding.cases()) + " with " + finding.location()));
         if (findings.size() > MOST_LOCATIONS) {
             text.add("and others at " + Figures.count(findings.size() - MOST_LOCATIONS, "more location"));
         }

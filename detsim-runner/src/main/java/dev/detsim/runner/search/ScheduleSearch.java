@@ -87,7 +87,8 @@ public final class ScheduleSearch {
     }
 
     private static Result passed(String line) {
-        return new Result(Stream.concat(Stream.of(line + " (within the limits below)"), NOT_VARIED.lines()).toList(), Optional.empty());
+        return new Result(Stream.concat(Stream.of(line + " (within the limits below)"), NOT_VARIED.lines()).toList(),
+                Optional.empty());
     }
 
     private boolean isOver() {
@@ -183,7 +184,8 @@ public final class ScheduleSearch {
             var run = workers.run(workers.options(listed));
             return Workers.hasFailed(run) && FailureGroup.signature(run).equals(FailureGroup.signature(failed.run()))
                     ? Finding.of(0, location, listed, run)
-                    : new Finding(0, 1, location, FailureGroup.signature(failed.run()), Failure.headline(failed.run()), PlanFile.read(file.name()));
+                    : new Finding(0, 1, location, FailureGroup.signature(failed.run()), Failure.headline(failed.run()),
+                            PlanFile.read(file.name()));
         }
     }
 }

@@ -31,7 +31,6 @@ import org.opentest4j.TestAbortedException;
 
 /** The exhaustive searches of one test. Faults are enumerated before the seeds, and schedules after them. */
 final class SearchRun {
-    
 
     private final Planner planner;
     private final Trial trial;
@@ -71,7 +70,8 @@ final class SearchRun {
     private Optional<Verdicts> faults(Workers workers) {
         var search = new FaultSearch(workers, searches);
         if (search.baseResults().aborted() > 0) {
-            trial.print("detsim: warning: %s: nothing was enumerated, because an assumption fails with the first seed".formatted(trial.subject().spoken()));
+            trial.print("detsim: warning: %s: nothing was enumerated, because an assumption fails with the first seed"
+                    .formatted(trial.subject().spoken()));
             return Optional.empty();
         }
         var whyEmpty = search.whyEmpty();
@@ -133,7 +133,8 @@ final class SearchRun {
             return Optional.empty();
         }
         var groups = FindingGroup.of(findings);
-        var plans = IntStream.range(0, groups.size()).mapToObj(index -> save(groups.get(index).first(), index + 1)).toList();
+        var plans = IntStream.range(0, groups.size()).mapToObj(index -> save(groups.get(index).first(), index + 1))
+                .toList();
         IntStream.range(0, groups.size()).forEach(index -> trial.print(groups.get(index).text(plans.get(index))));
         var found = planner.trial(trial.settings().replaying(plans.getFirst()), trial.around()).asFound();
         var notReplayed = new AssertionFailedError(

@@ -156,9 +156,9 @@ final class SweepRun {
     private void printSummary(SweepResult sweep) {
         trial.print(Summary.of(trial.subject(), trial.plan().seeds(), sweep, trial.settings().output().counters()));
         if (sweep.passed() && trial.searches().faults() == 0) {
-IneffectiveFaults.tooLate(sweep.tally()).ifPresent(this::warn);
-}
-var early = SharedStatics.loadedTooEarly();
+            IneffectiveFaults.tooLate(sweep.tally()).ifPresent(this::warn);
+        }
+        var early = SharedStatics.loadedTooEarly();
         if (!early.isEmpty()) {
             trial.print("detsim: " + early.size()
                     + " classes were loaded before the agent started, so all seeds and nodes share their static fields: "

@@ -45,7 +45,8 @@ public record Planner(Subject subject, SimBody body, Defaults defaults, Instant 
         var races = settings.overrides().races().orElse(defaults.races());
         var plan = settings.mode() instanceof Mode.PlanReplay(Path file) ? replay(file, settings, races)
                 : sweep(settings, races);
-        var trial = new Trial(subject, body, plan, races, settings, around, defaults.property(), settings.overrides().searches().orElse(defaults.searches()), false);
+        var trial = new Trial(subject, body, plan, races, settings, around, defaults.property(),
+                settings.overrides().searches().orElse(defaults.searches()), false);
         subject.whyNotForkable().ifPresent(reason -> ForkRequirement.reject(trial, reason));
         return trial;
     }

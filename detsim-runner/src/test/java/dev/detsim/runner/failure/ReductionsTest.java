@@ -56,7 +56,8 @@ class ReductionsTest {
         var subject = new Shop("");
         var plan = new SweepPlan(Seeds.range(8, 1), RunOptions.of(8), 1, 1);
         var trial = new Trial(subject, _ -> {
-        }, plan, RaceRules.OFF, Settings.DEFAULT, Surroundings.real(ReductionsTest.class), Optional.empty(), Searches.NONE, false);
+        }, plan, RaceRules.OFF, Settings.DEFAULT, Surroundings.real(ReductionsTest.class), Optional.empty(),
+                Searches.NONE, false);
         var found = new Reductions(trial, RunOptions.of(8), ReductionsTest::run, () -> 0)
                 .of(new LinkedHashSet<>(List.of("first", "second")));
         assertThat(found).hasEntrySatisfying("first",

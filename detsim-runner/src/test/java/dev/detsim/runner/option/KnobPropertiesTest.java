@@ -35,7 +35,7 @@ class KnobPropertiesTest {
         return switch (knob.form()) {
             case SAMPLE -> knobs.text(knob).flatMap(Sample::parse).toString();
             case SEARCHES -> knobs.text(knob).flatMap(Searches::parse).toString();
-case SEED -> knobs.number(knob).toString();
+            case SEED -> knobs.number(knob).toString();
             case BASE -> knobs.randomBase() ? "random" : knobs.number(knob).toString();
             case COUNT, WORLDS, PROCESSES, PROCESSORS -> knobs.count(knob).toString();
             case DURATION, PERIOD -> knobs.duration(knob).toString();

@@ -79,7 +79,8 @@ public final class Operations {
             return "the end of the faults";
         }
         Location location = stacks.whereabouts(thread).locationWithCaller();
-        String call = what.isEmpty() ? location.jdkCall().orElse("a network call") : operation == Operation.REPLY ? what : what.split(" ", 2)[0].replace("look", "lookup");
+        String call = what.isEmpty() ? location.jdkCall().orElse("a network call")
+                : operation == Operation.REPLY ? what : what.split(" ", 2)[0].replace("look", "lookup");
         return new Location(Optional.empty(), location.frame(), location.caller()).after(call);
     }
 

@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Test;
 class TornRecordTest {
     @Test
     void oneOfAHundredSeedsMeetsATornRecord() {
-        var runs = LongStream.range(0, 100).mapToObj(seed -> Simulator.seed(seed).run(sim -> new RaftSimulationTest().keepsPromises(sim)));
-        assertThat(runs.anyMatch(run -> run.counters().getOrDefault("reachable recovery drops a torn record", 0L) > 0)).isTrue();
+        var runs = LongStream.range(0, 100)
+                .mapToObj(seed -> Simulator.seed(seed).run(sim -> new RaftSimulationTest().keepsPromises(sim)));
+        assertThat(runs.anyMatch(run -> run.counters().getOrDefault("reachable recovery drops a torn record", 0L) > 0))
+                .isTrue();
     }
 }

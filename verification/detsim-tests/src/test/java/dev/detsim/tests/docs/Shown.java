@@ -11,7 +11,7 @@ public final class Shown {
                 .replaceAll("(?<= by detsim )\\S+", "")
                 .replaceAll("(?m)^(Fast replay|Node output|Full report|Trace viewer): .*/detsim/", "$1: ")
                 .replaceAll("(Twin plans: |-Ddetsim.plan=)\\S*/detsim/", "$1")
-.replace(" \"-Dsurefire.failIfNoSpecifiedTests=false\"", "")
+                .replace(" \"-Dsurefire.failIfNoSpecifiedTests=false\"", "")
                 .replaceAll("(hash |checksum )[0-9a-f]+", "$1#")
                 .replaceAll(" *[0-9][0-9,.]*", " #");
     }

@@ -73,7 +73,8 @@ class FaultSearchTest {
                 "left out 4 first faults at 2 code locations, because of limit:2",
                 "    2: connection reset before send at PaymentPrograms.pay(",
                 "1 with connection reset before reply");
-assertThat(Outcome.of(PaymentPrograms.class, "paysOnce", "enumerate", "faults,limit:1").passed()).contains("no case at all for 1 code location");
+        assertThat(Outcome.of(PaymentPrograms.class, "paysOnce", "enumerate", "faults,limit:1").passed())
+                .contains("no case at all for 1 code location");
     }
 
     @Test
@@ -124,12 +125,14 @@ assertThat(Outcome.of(PaymentPrograms.class, "paysOnce", "enumerate", "faults,li
 
     @Test
     void theLastFaultComesBeforeTheTeardown() {
-        assertThat(Outcome.of(StoragePrograms.WithTeardown.class, "idles").passed()).contains("kill: after the last operation");
+        assertThat(Outcome.of(StoragePrograms.WithTeardown.class, "idles").passed())
+                .contains("kill: after the last operation");
     }
 
     @Test
     void aFailedAssumptionIsNoPass() {
-        assertThat(Outcome.of(StoragePrograms.class, "assumesTooMuch").passed()).contains("an assumption fails").doesNotContain("all pass");
+        assertThat(Outcome.of(StoragePrograms.class, "assumesTooMuch").passed()).contains("an assumption fails")
+                .doesNotContain("all pass");
     }
 
     @Test

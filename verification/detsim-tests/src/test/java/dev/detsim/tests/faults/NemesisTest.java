@@ -13,6 +13,8 @@ import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.run.Worlds;
 import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
@@ -21,6 +23,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +62,30 @@ class NemesisTest {
         return runs.stream().mapToLong(run -> run.counters().getOrDefault(counter + PlanText.name(kind), 0L)).sum();
     }
 
+    private static long timed(List<RunResult> runs, FaultKind kind) {
+        return total(runs, "drawn.", kind) - total(runs, "early.", kind);
+    }
+
+    /** The nodes have all the operations that an early fault can wait for, both before and after the call of faults. */
+    @Test
+    void threeQuartersOfTheSeedsInjectOneFaultByOperation() {
+        List<RunResult> runs = IntStream.range(0, 200).mapToObj(seed -> passed(seed, sim -> {
+            Node node = sim.node("n").main(() -> {
+                while (true) {
+                    Files.writeString(Path.of("file"), "text");
+                    Thread.sleep(1);
+                }
+            }).start();
+            Thread.sleep(200);
+            assertThat(node.isRunning()).isTrue();
+            sim.faults(Faults.swarm().only(FaultKind.KILL).pace(Duration.ofDays(1), Duration.ofMillis(1)),
+                    List.of(node));
+            Thread.sleep(1000);
+        })).toList();
+        assertThat(runs).allMatch(run -> run.counters().getOrDefault("drawn.kill", 0L) <= 1);
+        assertThat(total(runs, "early.", FaultKind.KILL)).isBetween(131L, 169L);
+    }
+
     @Tag("slow")
     @ParameterizedTest
     @EnumSource
@@ -78,11 +105,10 @@ class NemesisTest {
     @Test
     void kindsAreDrawnAsOftenAsOneAnother() {
         List<RunResult> runs = sweep(100, Faults.swarm().with(FaultKind.DISK_ERROR).quorum(QUORUM));
-        long all = IntStream.range(0, KINDS)
-                .mapToLong(i -> total(runs, "drawn.", FaultKind.values()[i])).sum();
+        long all = Stream.of(FaultKind.values()).mapToLong(kind -> timed(runs, kind)).sum();
         assertThat(all).isBetween(300L, 460L);
         for (FaultKind kind : FaultKind.values()) {
-            long drawn = total(runs, "drawn.", kind);
+            long drawn = timed(runs, kind);
             long least =
                     kind == FaultKind.POWER_OFF ? all / 5 : kind == FaultKind.REORDERING ? all / 8 : all / KINDS / 4;
             long most =
@@ -149,7 +175,7 @@ class NemesisTest {
         });
     }
 
-    /** Whatever the nodes do after their start-up, the same faults are injected. Without delays, both programs start at once. */
+    /** Whatever the nodes do after their start-up, the same timed faults are injected. Without delays, both programs start at once. */
     @Test
     void planIsAFunctionOfTheSeed() {
         List<SortedMap<String, Long>> busy = drawnFor(sim -> Echo.start(sim, NODES));
@@ -190,7 +216,7 @@ class NemesisTest {
         return nodes;
     }
 
-    /** Returns the number of injected faults of each kind, for each of ten seeds. */
+    /** Returns the number of timed faults of each kind, for each of ten seeds. */
     private static List<SortedMap<String, Long>> drawnFor(Cluster cluster) {
         return IntStream.range(0, 10).mapToObj(seed -> drawn(Simulator.seed(seed).delays(Delays.NONE).run(sim -> {
             sim.faults(Faults.swarm().quorum(QUORUM).pace(Duration.ofMillis(20), Duration.ofMillis(50)),
@@ -202,6 +228,9 @@ class NemesisTest {
     private static SortedMap<String, Long> drawn(RunResult run) {
         SortedMap<String, Long> drawn = new TreeMap<>(run.counters());
         drawn.keySet().removeIf(counter -> !counter.startsWith("drawn."));
+        drawn.replaceAll(
+                (counter, count) -> count - run.counters().getOrDefault(counter.replace("drawn.", "early."), 0L));
+        drawn.values().removeIf(count -> count == 0);
         return drawn;
     }
 }

@@ -81,6 +81,9 @@ class IntegrationTest {
     void theReportShowsTheLastHighlightAndTheLastEvents() {
         assertThatThrownBy(() -> SeedSweep.seeds(1).delays(Delays.NONE).run(sim -> {
             sim.integration().highlight("overlap", "an earlier suspect");
+            for (int i = 0; i < 20; i++) {
+                sim.integration().emit("query", "between " + i); // The causal chain also has what directly precedes a highlight.
+            }
             sim.integration().highlight("overlap", "the suspect:\n  one\n  two\n  three\n  four");
             for (int i = 0; i < 100; i++) {
                 sim.integration().emit("query", "query " + i);

@@ -142,7 +142,7 @@ class RunsFromPlansTest {
         List<String> lines = new ArrayList<>(Files.readAllLines(recorded(3)));
         List<String> faults = lines.stream().filter(l -> l.startsWith("fault ")).toList();
         assertThat(faults).isNotEmpty();
-        lines.remove(faults.get(0));
+        lines.remove(faults.getLast()); // Without an earlier one, the run could end before the others.
         Files.write(recorded(3), lines);
         RunResult less = Simulator.plan(recorded(3)).run(RunsFromPlansTest::body);
         assertThat(struck(less)).isEqualTo(faults.size() - 1);
