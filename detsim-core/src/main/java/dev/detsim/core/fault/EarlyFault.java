@@ -26,7 +26,8 @@ record EarlyFault(FaultEvent fault, Predicate<Operation> counted) {
 
     /** Chooses the early fault of a seed that uses these kinds. */
     static Optional<EarlyFault> of(Draws draws, List<FaultKind> kinds, List<String> nodes, long duration) {
-        var usable = kinds.stream().filter(kind -> Stream.of(Operation.values()).anyMatch(each -> each.takes(kind)))
+        var usable = kinds.stream()
+                .filter(kind -> Stream.of(Operation.values()).anyMatch(each -> FaultEvent.suits(kind, each)))
                 .toList();
         if (usable.isEmpty() || !draws.chance(SHARE)) {
             return Optional.empty();
@@ -36,7 +37,7 @@ record EarlyFault(FaultEvent fault, Predicate<Operation> counted) {
                 .before((int) StrictMath.pow(2, draws.unit() * DOUBLINGS));
         Operation direction = draws.chance(REPLIES) ? Operation.REPLY : Operation.SEND;
         return Optional.of(new EarlyFault(fault,
-                operation -> Operation.SEND.takes(kind) ? operation == direction
-                        : operation != Operation.END && operation.takes(kind)));
+                operation -> FaultEvent.suits(kind, Operation.SEND) ? operation == direction
+                        : operation != Operation.END && FaultEvent.suits(kind, operation)));
     }
 }

@@ -2,6 +2,7 @@ package dev.detsim.core.plan;
 
 import dev.detsim.FaultKind;
 import dev.detsim.core.trace.Disturbance;
+import dev.detsim.core.trace.Operation;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,7 +30,7 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
         EFFECT,
         /** Their fsyncs after its time. Just before an fsync, a power failure has the most data to lose or tear. */
         FSYNC,
-        /** Each {@link dev.detsim.core.trace.Operation} of its one target since the start of the run. Such a fault has no time. */
+        /** Each {@link Operation} of its one target since the start of the run. Such a fault has no time. */
         OPERATION
     }
     /** Returns a fault before an operation of one node. It lasts for so many nanoseconds, during which a disk error fails every call. */
@@ -111,6 +112,16 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
             case CLOCK_JUMP, SLOW_LINK, LOSS, REORDERING, CORRUPTION, BANDWIDTH, RESET, RESET_ONE_WAY,
                     SILENT_CONNECTION ->
                 false;
+        };
+    }
+
+    /** Returns whether a fault of this kind can be placed before such an operation. */
+    public static boolean suits(FaultKind kind, Operation operation) {
+        return switch (kind) {
+            case KILL, POWER_OFF -> operation != Operation.SEND;
+            case RESET, RESET_ONE_WAY, SILENT_CONNECTION -> operation == Operation.SEND || operation == Operation.REPLY;
+            case DISK_ERROR -> operation == Operation.TRANSFER || operation == Operation.FSYNC;
+            default -> false;
         };
     }
 

@@ -1,6 +1,5 @@
 package dev.detsim.core.trace;
 
-import dev.detsim.FaultKind;
 import java.util.List;
 
 /**
@@ -19,12 +18,12 @@ public record Survey(List<Target> targets, List<PowerFailure> powerFailures, Lis
     /**
      * A node during one call of {@code Sim.faults}.
      *
-     * @param kinds    the fault kinds that the test has asked for, and that its quorum allows
+     * @param kinds    the names of the fault kinds that the test has asked for, and that its quorum allows
      * @param duration the nanoseconds that a fault lasts
      * @param first    the number of the first listed operation among all operations of the node, from 1
      * @param visits   its consecutive operations; those at the same code location share one object
      */
-    public record Target(String node, List<FaultKind> kinds, long duration, int first, List<Visit> visits) {
+    public record Target(String node, List<String> kinds, long duration, int first, List<Visit> visits) {
     }
 
     /** An operation at a code location, such as {@code fsync at Log.append(Log.java:12)}. */

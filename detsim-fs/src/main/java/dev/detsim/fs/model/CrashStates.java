@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SequencedMap;
 import java.util.stream.Stream;
 
 /**
@@ -26,9 +25,9 @@ public final class CrashStates {
 
     private final Directory root;
     private final UnsyncedChanges changes;
-    /** The choices for each different state of a file, by {@link UnsyncedChanges#fileKey} and signature. */
-    private final Map<List<Integer>, SequencedMap<Long, List<Integer>>> ofFiles = new HashMap<>(); // never iterated
-    private final SequencedMap<Long, List<Integer>> found = new LinkedHashMap<>();
+    // The choices for each different state of a file, by its key and signature. The outer map is never iterated.
+    private final Map<List<Integer>, Map<Long, List<Integer>>> ofFiles = new HashMap<>();
+    private final Map<Long, List<Integer>> found = new LinkedHashMap<>();
     private long work;
     private int most;
 
@@ -148,7 +147,7 @@ public final class CrashStates {
             return Map.of(0L, path.offsets());
         }
         return ofFiles.computeIfAbsent(changes.fileKey(index, disk), _ -> {
-            SequencedMap<Long, List<Integer>> states = new LinkedHashMap<>();
+            Map<Long, List<Integer>> states = new LinkedHashMap<>();
             do {
                 LostBytes loss = changes.drawFile(index, disk, path);
                 states.computeIfAbsent(changes.files().get(index).unsynced().signature(loss), _ -> path.offsets());

@@ -73,7 +73,8 @@ final class FaultCases {
 
     private static Stream<Case> all(List<Survey.Target> targets) {
         return targets.stream().flatMap(target -> IntStream.range(0, target.visits().size()).boxed()
-                .flatMap(index -> target.kinds().stream().filter(target.visits().get(index).operation()::takes)
+                .flatMap(index -> target.kinds().stream().map(FaultKind::valueOf)
+                        .filter(kind -> FaultEvent.suits(kind, target.visits().get(index).operation()))
                         .map(kind -> new Case(target, index, kind))));
     }
 

@@ -111,9 +111,10 @@ record FaultCoverage(Survey survey, FaultCases cases, Searches searches, FaultRe
 
     private Stream<String> skippedKinds() {
         var used = cases.chosen().stream().map(FaultCases.Case::kind).collect(Collectors.toSet());
-        var skipped = survey.targets().stream().flatMap(target -> target.kinds().stream()).distinct()
-                .filter(kind -> !used.contains(kind))
-                .sorted().map(PlanText::name).collect(Collectors.joining(", "));
+        var skipped =
+                survey.targets().stream().flatMap(target -> target.kinds().stream()).map(FaultKind::valueOf).distinct()
+                        .filter(kind -> !used.contains(kind))
+                        .sorted().map(PlanText::name).collect(Collectors.joining(", "));
         return skipped.isEmpty() ? Stream.empty() : Stream.of("left to the seeds: " + skipped);
     }
 

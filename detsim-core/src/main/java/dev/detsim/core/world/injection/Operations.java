@@ -1,6 +1,5 @@
 package dev.detsim.core.world.injection;
 
-import dev.detsim.FaultKind;
 import dev.detsim.core.plan.Exploration;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.trace.Location;
@@ -46,7 +45,7 @@ public final class Operations {
     }
 
     /** Lists the operations of a node from now on. */
-    public void watch(String node, List<FaultKind> kinds, long duration) {
+    public void watch(String node, List<String> kinds, long duration) {
         var target = new Survey.Target(node, kinds, duration, reached(node) + 1, new ArrayList<>());
         current.put(node, target);
         targets.add(target);

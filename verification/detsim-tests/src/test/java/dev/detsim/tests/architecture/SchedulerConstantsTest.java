@@ -21,9 +21,9 @@ class SchedulerConstantsTest {
     @Test
     void shrinkingHasAtMostTenConstants() throws IOException {
         var runner = Repository.ROOT.resolve("detsim-runner/src/main/java/dev/detsim/runner");
-        try (var sources = Stream.concat(Files.list(runner.resolve("shrink")),
-                Stream.of("ShrinkingTime", "EpisodeSkipper")
-                        .map(name -> runner.resolve("failure/" + name + ".java")))) {
+        try (var passes = Files.list(runner.resolve("shrink"))) {
+            var sources = Stream.concat(passes, Stream.of("ShrinkingTime", "EpisodeSkipper")
+                    .map(name -> runner.resolve("failure/" + name + ".java")));
             assertThat(sources.mapToLong(SchedulerConstantsTest::constants).sum()).isBetween(1L, 10L);
         }
     }

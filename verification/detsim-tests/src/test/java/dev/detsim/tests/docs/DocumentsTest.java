@@ -72,7 +72,7 @@ class DocumentsTest {
         List<String> examples = Pattern.compile("(?s)```\n(.*?)```").matcher(Repository.text("docs/reference/plans.md"))
                 .results().map(block -> block.group(1)).toList();
 
-        assertThat(examples).hasSize(3);
+        assertThat(examples).hasSize(4);
         String plan = String.join("", examples);
         assertThat(PlanText.of(PlanText.parse(plan)).lines()).containsAll(plan.lines().toList());
     }
