@@ -21,7 +21,7 @@ public final class CrashStates {
     private static final int WORK_PER_PREVIEW = 20;
     /** The share of a seed's power failures that look for a torn write, and how often they choose again. */
     private static final double TEARING_SHARE = 0.25;
-    private static final int TEARING_TRIES = 32;
+    private static final int TEARING_TRIES = 128;
 
     private final Directory root;
     private final UnsyncedChanges changes;
@@ -40,13 +40,13 @@ public final class CrashStates {
      * Returns the name of a random state. A torn write needs four choices to coincide, which would be too rare to test a checksum. Some
      * power failures therefore choose again until they tear a write.
      */
-    public String choose(Chance first, Draws retries) {
+    public String choose(Chance first, Draws share, Chance retries) {
         var path = new ChoicePath();
         boolean isTorn = tears(path.recording(first));
-        int tries = isTorn || changes.files().isEmpty() || !retries.chance(TEARING_SHARE) ? 0 : TEARING_TRIES;
+        int tries = isTorn || changes.files().isEmpty() || !share.chance(TEARING_SHARE) ? 0 : TEARING_TRIES;
         for (int i = 0; i < tries; i++) {
             var other = new ChoicePath();
-            if (tears(other.recording((low, high) -> low + retries.below(high - low + 1)))) {
+            if (tears(other.recording(retries))) {
                 return ChoicePath.name(other.offsets());
             }
         }

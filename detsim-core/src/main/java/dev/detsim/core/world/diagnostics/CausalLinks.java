@@ -66,7 +66,10 @@ public final class CausalLinks {
         var payload = new Payload.Thrown(type.substring(type.lastIndexOf('.') + 1)
                 + (message == null ? "" : ": " + message.lines().findFirst().orElse("")), location);
         String node = thread.process.host().name();
-        if (location.frame().filter(ProgramFrames::isOfProgram).isEmpty()) {
+        // The network has its own events for the errors of sockets, but a library can also create such an exception itself.
+        boolean isOfNetwork = location.jdkCall().isPresent()
+                && (thrown instanceof SocketTimeoutException || thrown instanceof SocketException);
+        if (isOfNetwork || location.frame().filter(ProgramFrames::isOfProgram).isEmpty()) {
             return;
         }
         if (type.contains("Timeout")) {
@@ -76,10 +79,9 @@ public final class CausalLinks {
         }
     }
 
-    /** Leaves out errors, which fail the test by themselves, the JDK's routine probing, and what the network reports as an event. */
+    /** Leaves out errors, which fail the test by themselves, and the JDK's routine probing. */
     private static boolean isOfInterest(Throwable thrown) {
         return !(thrown instanceof Error || thrown instanceof ReflectiveOperationException
-                || thrown instanceof FileAlreadyExistsException || thrown instanceof MissingResourceException
-                || thrown instanceof SocketTimeoutException || thrown instanceof SocketException);
+                || thrown instanceof FileAlreadyExistsException || thrown instanceof MissingResourceException);
     }
 }
