@@ -5,6 +5,7 @@ import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.TraceEvent;
 import dev.detsim.runner.shrink.NeededFault;
 import dev.detsim.runner.shrink.Reduction;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -76,7 +77,9 @@ final class MinimalTrigger {
     }
 
     private static String items(Reduction minimal, int most) {
-        var delays = minimal.holdUps().stream().map(MinimalTrigger::delay);
+        var delays = minimal.holdUps().stream()
+                .collect(Collectors.groupingBy(MinimalTrigger::site, LinkedHashMap::new, Collectors.toList()))
+                .values().stream().map(MinimalTrigger::delay);
         var operations = minimal.operations().isEmpty() ? Stream.<String>empty()
                 : Stream.of((minimal.operations().size() == 1 ? "operation " : "operations ")
                         + Plain.line(String.join(", ", minimal.operations())));
@@ -87,11 +90,22 @@ final class MinimalTrigger {
         return Plain.first(all, most).stream().map(item -> "\n  " + item).collect(Collectors.joining());
     }
 
-    /** One line of a plan can delay every visit to a site. */
-    private static String delay(TraceEvent event) {
-        return "thread " + Plain.name(event.place()) + " " + event.payload().text()
-                + (event.times() > 1 && event.payload() instanceof Payload.Delay delay ? " (%s times, %s in total)"
-                        .formatted(Figures.count(event.times()), Durations.text(event.times() * delay.nanos())) : "");
+    /** One line of a plan can delay every visit to a site, by any thread and for any caller. */
+    private static Object site(TraceEvent event) {
+        return event.payload() instanceof Payload.Delay delay && delay.location().frame().isPresent()
+                ? List.of(event.node(), delay.nanos(), delay.location().frame().get()) : new Object();
+    }
+
+    private static String delay(List<TraceEvent> atSite) {
+        var first = atSite.getFirst();
+        long times = atSite.stream().mapToLong(TraceEvent::times).sum();
+        long threads = atSite.stream().map(TraceEvent::place).distinct().count();
+        return "thread " + Plain.name(first.place()) + " " + first.payload().text()
+                + (times > 1 && first.payload() instanceof Payload.Delay delay
+                        ? " (%s times%s, %s in total)".formatted(Figures.count(times),
+                                threads > 1 ? " in " + Figures.count(threads, "thread") : "",
+                                Durations.text(times * delay.nanos()))
+                        : "");
     }
 
     private static String fault(NeededFault fault) {

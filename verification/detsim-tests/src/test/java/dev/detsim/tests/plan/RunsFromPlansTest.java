@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.detsim.Delays;
+import dev.detsim.FaultKind;
 import dev.detsim.Faults;
 import dev.detsim.Node;
 import dev.detsim.RunResult;
 import dev.detsim.Sim;
+import dev.detsim.SimBody;
 import dev.detsim.Simulator;
 import dev.detsim.core.plan.PlanFit;
 import dev.detsim.core.plan.PlanText;
@@ -97,6 +99,24 @@ class RunsFromPlansTest {
             assertThat(written.hash()).isEqualTo(drawn.hash());
             assertThat(again.hash()).isEqualTo(drawn.hash());
             assertThat(happened(again)).isEqualTo(happened(drawn));
+        }
+    }
+
+    /** The first timed fault comes during the operations that the early one waits for, so the two often compete. */
+    @Test
+    void planIsTheSameRunWithAFaultByOperation() throws IOException {
+        SimBody busy = sim -> {
+            Node node = sim.node("n").main(() -> {
+                while (true) {
+                    Files.writeString(Path.of("file"), "text");
+                }
+            }).start();
+            sim.faults(Faults.swarm().only(FaultKind.KILL).pace(Duration.ZERO, Duration.ofMillis(1)), List.of(node));
+            Thread.sleep(2);
+        };
+        for (long seed = 0; seed < 200; seed++) {
+            long hash = Simulator.seed(seed).planTo(recorded(seed)).run(busy).hash();
+            assertThat(Simulator.plan(recorded(seed)).run(busy).hash()).as("seed " + seed).isEqualTo(hash);
         }
     }
 
