@@ -44,8 +44,8 @@ class FaultSearchTest {
     @Test
     void aPassStatesWhatWasCovered() {
         assertThat(Outcome.of(PaymentPrograms.class, "paysOnce").passed()).contains(
-                "PaymentPrograms.paysOnce: a fault before each operation, 6 cases, 7 runs: all pass, under one schedule\n"
-                        + "  connection reset: before 3 sends, before 3 replies\n");
+                "PaymentPrograms.paysOnce: a fault before each operation, 6 cases, 7 runs: all pass, under one schedule",
+                "  connection reset: before 3 sends, before 3 replies\n");
     }
 
     @Test

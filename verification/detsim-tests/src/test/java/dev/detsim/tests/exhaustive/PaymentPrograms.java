@@ -8,6 +8,7 @@ import dev.detsim.Node;
 import dev.detsim.Sim;
 import dev.detsim.junit.Simulation;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
@@ -54,7 +55,7 @@ class PaymentPrograms {
 
     private static int pay(int id, int timeoutMillis) throws InterruptedException {
         for (int attempts = 1;; attempts++) {
-            try (var socket = new Socket("bank", PORT)) {
+            try (var socket = new Socket(InetAddress.getAllByName("bank")[0], PORT)) {
                 socket.setSoTimeout(timeoutMillis);
                 socket.getOutputStream().write(id);
                 if (socket.getInputStream().read() == id) {

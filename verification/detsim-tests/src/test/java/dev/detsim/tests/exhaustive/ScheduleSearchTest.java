@@ -59,6 +59,7 @@ class ScheduleSearchTest {
     /** An order of two threads with three steps each needs one preemption less than it has switches. */
     @ParameterizedTest
     @CsvSource({"0, 2", "1, 6", "2, 14", "3, 18", "4, 20"})
+    @SuppressWarnings("JdkObsolete") // Each synchronized append is one step.
     void reachesEachOrderOfTwoThreads(int bound, int expected) {
         var orders = new ConcurrentSkipListSet<String>();
         var runs = schedules(_ -> {
