@@ -19,8 +19,7 @@ public final class CrashStates {
     /** The number of random draws for each state of a sample. */
     private static final int DRAWS_PER_STATE = 8;
     private static final int WORK_PER_PREVIEW = 20;
-    /** The share of a seed's power failures that look for a torn write, and how often they choose again. */
-    private static final double TEARING_SHARE = 0.25;
+    /** How often a power failure that looks for a torn write chooses again. */
     private static final int TEARING_TRIES = 128;
 
     private final Directory root;
@@ -37,13 +36,13 @@ public final class CrashStates {
     }
 
     /**
-     * Returns the name of a random state. A torn write needs four choices to coincide, which would be too rare to test a checksum. Some
-     * power failures therefore choose again until they tear a write.
+     * Returns the name of a random state. A torn write needs four choices to coincide, which would be too rare to test a checksum. With
+     * {@code seeksTear}, it therefore chooses again until it tears a write.
      */
-    public String choose(Chance first, Draws share, Chance retries) {
+    public String choose(Chance first, boolean seeksTear, Chance retries) {
         var path = new ChoicePath();
         boolean isTorn = tears(path.recording(first));
-        int tries = isTorn || changes.files().isEmpty() || !share.chance(TEARING_SHARE) ? 0 : TEARING_TRIES;
+        int tries = isTorn || changes.files().isEmpty() || !seeksTear ? 0 : TEARING_TRIES;
         for (int i = 0; i < tries; i++) {
             var other = new ChoicePath();
             if (tears(other.recording(retries))) {
