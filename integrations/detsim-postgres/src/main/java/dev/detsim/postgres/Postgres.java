@@ -1,14 +1,24 @@
 package dev.detsim.postgres;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import dev.detsim.Node;
 import dev.detsim.Sim;
+import dev.detsim.postgres.server.Cluster;
+import dev.detsim.postgres.server.Initdb;
+import dev.detsim.postgres.server.Settings;
+import dev.detsim.postgres.server.Template;
 import dev.detsim.postgres.server.Workspace;
+import java.net.URLEncoder;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A real PostgreSQL server as a node of a simulation:
@@ -28,7 +38,10 @@ import java.sql.SQLException;
  * then uses the {@code io.zonky.test.postgres} binaries on the class path.
  */
 public final class Postgres {
+    private final ServerNode server;
     private final Node node;
+    private final Cluster cluster;
+    private final List<String> notices;
 
     /** Code that fills a new database, for example by running Flyway. */
     @FunctionalInterface
@@ -37,8 +50,11 @@ public final class Postgres {
         void run(Postgres db) throws Exception;
     }
 
-    Postgres(Node node) {
+    Postgres(ServerNode server, Node node, Cluster cluster, List<String> notices) {
+        this.server = server;
         this.node = node;
+        this.cluster = cluster;
+        this.notices = notices;
     }
 
     /**
@@ -47,7 +63,17 @@ public final class Postgres {
      * @throws PostgresException if there is no supported server on this machine
      */
     public static Postgres start(Sim sim, String name) throws InterruptedException {
-        return start(sim, name, new RealCalls(checked(sim)).get(() -> Workspace.get().emptyTemplate()));
+        return start(sim, name, Map.of());
+    }
+
+    /**
+     * Starts a server with settings, as {@code postgres -c name=value} does. The additional setting {@code locale} selects the locale of the
+     * database: {@code C} (the default), {@code C.UTF-8}, or a name such as {@code en_US.utf8}, which gets ICU's rules for that language.
+     *
+     * @throws PostgresException if there is no supported server on this machine, or a simulation cannot honor a setting
+     */
+    public static Postgres start(Sim sim, String name, Map<String, String> settings) throws InterruptedException {
+        return start(sim, name, Cluster.DEFAULT, settings);
     }
 
     /**
@@ -57,16 +83,51 @@ public final class Postgres {
      * @throws PostgresException if there is no supported server on this machine, or the migration fails
      */
     public static Postgres start(Sim sim, String name, Migration migration) throws InterruptedException {
+        return start(sim, name, Map.of(), migration);
+    }
+
+    /**
+     * Starts a server with {@linkplain #start(Sim, String, Map) settings}, whose database was prepared by a
+     * {@linkplain #start(Sim, String, Migration) migration}. The migration runs with these settings, once for each distinct map.
+     *
+     * @throws PostgresException if there is no supported server on this machine, a simulation cannot honor a setting, or the migration fails
+     */
+    public static Postgres start(Sim sim, String name, Map<String, String> settings, Migration migration)
+            throws InterruptedException {
         requireNonNull(migration, "migration is [null]: expected code that prepares the database");
-        return start(sim, name, new RealCalls(checked(sim)).get(() -> Templates.of(migration)));
+        return launch(sim, name, checked(sim, Cluster.DEFAULT, settings), migration);
     }
 
-    private static Postgres start(Sim sim, String name, Path template) throws InterruptedException {
-        return new Postgres(new ServerNode(sim, template).start(name));
+    /** Starts a server with an empty database, as the official Docker image would create it. */
+    static Postgres start(Sim sim, String name, Cluster cluster, Map<String, String> settings)
+            throws InterruptedException {
+        return launch(sim, name, checked(sim, cluster, settings), null);
     }
 
-    private static Sim checked(Sim sim) {
-        return requireNonNull(sim, "sim is [null]: expected the Sim parameter of a @Simulation test");
+    private static Postgres launch(Sim sim, String name, Settings settings, @Nullable Migration migration)
+            throws InterruptedException {
+        var real = new RealCalls(sim);
+        Template empty = real.get(() -> Initdb.template(settings.cluster()));
+        Path files = migration == null ? empty.directory() : real.get(() -> Templates.of(migration, settings));
+        var server = new ServerNode(sim, files, settings);
+        return new Postgres(server, server.start(name), settings.cluster(), empty.notices());
+    }
+
+    private static Settings checked(Sim sim, Cluster cluster, Map<String, String> settings) {
+        requireNonNull(sim, "sim is [null]: expected the Sim parameter of a @Simulation test");
+        requireNonNull(settings, "settings is [null]: expected a map from names to values, which may be empty");
+        var copy = new LinkedHashMap<>(settings); // the test's map may run simulated code
+        return new RealCalls(sim).get(() -> Settings.of(cluster, copy));
+    }
+
+    /** Returns how the server differs from the requested cluster, one sentence each, without a final period. */
+    List<String> notices() {
+        return notices;
+    }
+
+    /** Returns the major version of the server, such as 17. */
+    int majorVersion() {
+        return server.real.get(() -> Workspace.get().majorVersion());
     }
 
     /** Returns the server's node, for faults. Its name is the server's host name. */
@@ -81,22 +142,22 @@ public final class Postgres {
 
     /** Returns the name of the database. */
     public String database() {
-        return Workspace.DATABASE;
+        return cluster.database();
     }
 
     /** Returns the name of the superuser. */
     public String user() {
-        return Workspace.USER;
+        return cluster.user();
     }
 
     /** Returns the password of the superuser. */
     public String password() {
-        return Workspace.PASSWORD;
+        return cluster.password();
     }
 
     /** Returns the JDBC URL of the database, without credentials. */
     public String jdbcUrl() {
-        return "jdbc:postgresql://" + node.name() + ":" + port() + "/" + database();
+        return "jdbc:postgresql://" + node.name() + ":" + port() + "/" + URLEncoder.encode(database(), UTF_8);
     }
 
     /** Opens a connection from the caller's node as the superuser. The JDBC driver must be on the class path. */

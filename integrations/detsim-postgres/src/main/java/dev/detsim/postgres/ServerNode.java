@@ -4,6 +4,7 @@ import dev.detsim.Node;
 import dev.detsim.Sim;
 import dev.detsim.postgres.events.Overlaps;
 import dev.detsim.postgres.server.Server;
+import dev.detsim.postgres.server.Settings;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -31,10 +32,10 @@ final class ServerNode {
     private final List<Session> sessions = new ArrayList<>();
     private int accepted;
 
-    ServerNode(Sim sim, Path template) {
+    ServerNode(Sim sim, Path template, Settings settings) {
         this.sim = sim;
         real = new RealCalls(sim);
-        server = real.get(() -> new Server(template));
+        server = real.get(() -> new Server(template, settings));
         sim.onEnd(server::close);
     }
 

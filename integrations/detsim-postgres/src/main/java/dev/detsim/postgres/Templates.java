@@ -5,8 +5,10 @@ import dev.detsim.Node;
 import dev.detsim.Sim;
 import dev.detsim.Simulator;
 import dev.detsim.postgres.Postgres.Migration;
+import dev.detsim.postgres.server.Initdb;
 import dev.detsim.postgres.server.ServerException;
-import dev.detsim.postgres.server.Workspace;
+import dev.detsim.postgres.server.Settings;
+import dev.detsim.postgres.server.Template;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,15 +25,18 @@ import org.jspecify.annotations.Nullable;
  * timestamps, IDs and random values are the same in the JVM that replays a failure.
  */
 final class Templates {
-    private static final Map<Class<?>, FutureTask<Path>> KNOWN = new HashMap<>(); // never iterated
+    private static final Map<Key, FutureTask<Path>> KNOWN = new HashMap<>(); // never iterated
+
+    private record Key(Class<?> migration, Settings settings) {
+    }
 
     private Templates() {
     }
 
     /** Returns the result of a migration. To be called outside the simulation. */
-    static Path of(Migration migration) throws ServerException, InterruptedException {
+    static Path of(Migration migration, Settings settings) throws ServerException, InterruptedException {
         try {
-            return task(migration).get();
+            return task(migration, settings).get();
         } catch (ExecutionException e) {
             if (e.getCause() instanceof ServerException cause) {
                 throw cause;
@@ -41,14 +46,14 @@ final class Templates {
     }
 
     @SuppressWarnings("UnnamedVariable") // this module is compiled for Java 17
-    private static synchronized FutureTask<Path> task(Migration migration) {
+    private static synchronized FutureTask<Path> task(Migration migration, Settings settings) {
         Class<?> type = migration.getClass();
         if (Stream.of(type.getDeclaredFields()).anyMatch(field -> !Modifier.isStatic(field.getModifiers()))) {
             throw new IllegalArgumentException("the migration [" + type.getName().replaceFirst("\\$\\$Lambda.*", "")
                     + "] captures variables, but runs only once for all seeds: expected a static method, or a lambda that captures nothing");
         }
-        return KNOWN.computeIfAbsent(type, unused -> {
-            var task = new FutureTask<>(() -> simulate(migration));
+        return KNOWN.computeIfAbsent(new Key(type, settings), unused -> {
+            var task = new FutureTask<>(() -> simulate(migration, settings));
             var thread = new Thread(task, "detsim-postgres-migration"); // a simulation cannot start on the thread of another one
             thread.setDaemon(true);
             thread.start();
@@ -56,10 +61,9 @@ final class Templates {
         });
     }
 
-    private static Path simulate(Migration migration) throws Exception {
-        Path empty = Workspace.get().emptyTemplate();
+    private static Path simulate(Migration migration, Settings settings) throws Exception {
         var result = new AtomicReference<@Nullable Path>();
-        var failure = Simulator.seed(0).delays(Delays.NONE).result(sim -> result.set(migrate(sim, empty, migration)))
+        var failure = Simulator.seed(0).delays(Delays.NONE).result(sim -> result.set(migrate(sim, migration, settings)))
                 .failure();
         Path template = result.get();
         if (failure.isPresent() || template == null) {
@@ -68,9 +72,10 @@ final class Templates {
         return template;
     }
 
-    private static Path migrate(Sim sim, Path empty, Migration migration) throws Exception {
-        var server = new ServerNode(sim, empty);
-        var db = new Postgres(server.start("db"));
+    private static Path migrate(Sim sim, Migration migration, Settings settings) throws Exception {
+        Template empty = new RealCalls(sim).get(() -> Initdb.template(settings.cluster()));
+        var server = new ServerNode(sim, empty.directory(), settings);
+        var db = new Postgres(server, server.start("db"), settings.cluster(), empty.notices());
         Node client = sim.node("migration").main(() -> Thread.sleep(Long.MAX_VALUE)).start();
         client.call(() -> {
             migration.run(db);

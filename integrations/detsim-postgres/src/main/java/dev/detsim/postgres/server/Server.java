@@ -18,41 +18,24 @@ import java.util.stream.Collectors;
 
 /** A real server with a data directory of its own. The script {@code server.sh} owns both, and removes them even if the JVM is killed. */
 public final class Server {
-    /** Options take precedence over the configuration files, so {@code ALTER SYSTEM} cannot undo them. */
-    private static final List<String> SETTINGS = List.of(
-            // Only the simulation can reach the server.
-            "listen_addresses=", "port=5432",
-            // Nothing works in the background.
-            "autovacuum=off", "max_worker_processes=0", "max_parallel_workers=0", "max_parallel_workers_per_gather=0",
-            "max_parallel_maintenance_workers=0", "max_logical_replication_workers=0", "max_wal_senders=0",
-            "checkpoint_timeout=1d", "max_wal_size=100GB", "restart_after_crash=off", "logging_collector=off",
-            // Only processes crash, so the operating system keeps all that was written.
-            "fsync=off", "full_page_writes=off", "wal_level=minimal", "wal_init_zero=off",
-            // A start is cheap, and leaves nothing outside the directory.
-            "shared_buffers=8MB", "huge_pages=off", "jit=off", "dynamic_shared_memory_type=mmap",
-            "update_process_title=off",
-            "log_min_messages=log",
-            // The defaults of PostgreSQL, where initdb writes something else.
-            "max_connections=100", "password_encryption=scram-sha-256");
-    private static final int FIRST_VERSION_WITH_IO_WORKERS = 18;
     private static final long START_SECONDS = 300;
     private static final int LOG_LINES = 10;
 
     private final Path directory;
     private final Process script;
     private final Set<SocketChannel> channels = ConcurrentHashMap.newKeySet();
+    /** The template until the first start, before which its copy may be incomplete. */
+    private Path latestFiles;
 
     /** Begins to copy a data directory. */
-    public Server(Path template) throws IOException, InterruptedException {
+    public Server(Path template, Settings settings) throws IOException, InterruptedException {
         var workspace = Workspace.get();
         directory = workspace.newDirectory();
+        latestFiles = template;
         var command =
                 new ArrayList<>(List.of("sh", workspace.script().toString(), template.toString(), directory.toString(),
                         workspace.library().toString(), workspace.installation().program("postgres")));
-        SETTINGS.forEach(setting -> command.add("--" + setting));
-        if (workspace.installation().major() >= FIRST_VERSION_WITH_IO_WORKERS) {
-            command.add("--io_method=sync");
-        }
+        command.addAll(settings.options(workspace.majorVersion()));
         script = workspace.start(command);
     }
 
@@ -62,6 +45,8 @@ public final class Server {
      * @param started the simulated time, in microseconds since 1970
      */
     public Server start(long seed, long started) throws IOException {
+        Settings.checkAltered(latestFiles);
+        latestFiles = directory;
         String processId = command("start " + seed + " " + started);
         disconnectAll();
         if (!processId.matches("\\d+")) {

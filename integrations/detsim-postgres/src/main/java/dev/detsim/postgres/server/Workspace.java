@@ -14,12 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The private directory of this JVM, with the library, the script, the templates and the data directory of each server. */
 public final class Workspace {
-    /** The database that clients use. */
-    public static final String DATABASE = "postgres";
-    /** The superuser. */
-    public static final String USER = "postgres";
-    /** The superuser's password. It protects nothing: the directory's permissions keep other users from the server's socket. */
-    public static final String PASSWORD = "postgres";
     static final String SOCKET = ".s.PGSQL.5432";
     /** Linux allows 107 bytes in the path of a socket. The rest is for the names of a data directory and of the socket. */
     private static final int LONGEST_ROOT = 80;
@@ -50,7 +44,10 @@ public final class Workspace {
             installation = source.install(root);
             copy(libraryName(), library());
             copy("server.sh", script());
-            initialize();
+            if (isRoot) {
+                await(new ProcessBuilder("chown", "-R", UNPRIVILEGED + ":" + UNPRIVILEGED, root.toString())
+                        .redirectErrorStream(true).start());
+            }
         } catch (IOException | InterruptedException | RuntimeException e) {
             janitor.getOutputStream().close();
             janitor.waitFor();
@@ -58,7 +55,7 @@ public final class Workspace {
         }
     }
 
-    /** Returns the workspace of this JVM. The first call creates it, which takes seconds. */
+    /** Returns the workspace of this JVM. The first call creates it, which can take seconds. */
     public static synchronized Workspace get() throws IOException, InterruptedException {
         if (instance == null) {
             requirePlatform(System.getProperty("os.name"));
@@ -99,21 +96,8 @@ public final class Workspace {
         }
     }
 
-    /** MD5 is the one method whose stored password has no random salt, so that a login is the same in every JVM. */
-    private void initialize() throws IOException, InterruptedException {
-        Files.writeString(root.resolve("password"), PASSWORD);
-        Files.writeString(root.resolve("detsim-token"), token);
-        if (isRoot) {
-            run(new ProcessBuilder("chown", "-R", UNPRIVILEGED + ":" + UNPRIVILEGED, root.toString())
-                    .redirectErrorStream(true).start());
-        }
-        run(start(List.of(installation.program("initdb"), "--pgdata=" + emptyTemplate(), "--username=" + USER,
-                "--pwfile=password",
-                "--auth=md5", "--encoding=UTF8", "--locale=C", "--wal-segsize=1", "--no-sync", "--no-instructions")));
-        run(start(List.of("mv", "detsim-token", emptyTemplate().toString())));
-    }
-
-    private void run(Process process) throws IOException, InterruptedException {
+    /** Waits for a program that prepares a data directory, and throws if it has failed. */
+    void await(Process process) throws IOException, InterruptedException {
         String output = Installation.output(process);
         if (process.exitValue() != 0) {
             throw new ServerException("cannot create a database with the PostgreSQL in [" + installation.bin() + "]. "
@@ -138,9 +122,14 @@ public final class Workspace {
         return builder.start();
     }
 
-    /** Returns a data directory with an empty database. */
-    public Path emptyTemplate() {
-        return root.resolve("empty");
+    /** Returns the major version of the server, such as 17. */
+    public int majorVersion() {
+        return installation.major();
+    }
+
+    /** Returns the text that a data directory must hold for the library to accept it. */
+    String token() {
+        return token;
     }
 
     Path newDirectory() {

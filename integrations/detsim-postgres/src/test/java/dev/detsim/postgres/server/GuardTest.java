@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The library's random bytes are predictable, so it must not work outside of detsim's own servers. */
@@ -15,7 +16,8 @@ class GuardTest {
         var workspace = Workspace.get();
         Path foreign = workspace.newDirectory();
         Installation
-                .output(workspace.start(List.of("cp", "-R", workspace.emptyTemplate().toString(), foreign.toString())));
+                .output(workspace.start(List.of("cp", "-R", Initdb.template(Cluster.DEFAULT).directory().toString(),
+                        foreign.toString())));
 
         Files.writeString(foreign.resolve("detsim-token"), "another token");
         assertRefused(foreign);
@@ -24,7 +26,7 @@ class GuardTest {
     }
 
     private static void assertRefused(Path template) throws Exception {
-        var server = new Server(template);
+        var server = new Server(template, Settings.of(Cluster.DEFAULT, Map.of()));
         try {
             assertThatThrownBy(() -> server.start(0, 0)).hasMessageContainingAll("PostgreSQL did not start",
                     "detsim did not create the data directory");

@@ -1,0 +1,38 @@
+package dev.detsim.postgres.server;
+
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * A way to provide a locale. The C library's language locales are never used, because few machines have the same ones installed.
+ *
+ * @param options the options for {@code initdb}
+ * @param notices how the result differs from the requested locale
+ */
+record LocaleChoice(List<String> options, List<String> notices) {
+    private static final Pattern LANGUAGE = Pattern.compile("([a-z]{2,3})[_-]([A-Z]{2})(\\.(?i:utf-?8))?");
+    private static final String UNICODE = "--locale=C.UTF-8";
+
+    /** Returns the ways to provide a locale, the closest first. */
+    static List<LocaleChoice> of(String locale) throws ServerException {
+        if (locale.equals("C") || locale.equals("POSIX")) {
+            return List.of(new LocaleChoice(List.of("--locale=C"), List.of()));
+        }
+        if (locale.matches("C\\.(?i:utf-?8)")) {
+            return List.of(new LocaleChoice(List.of(UNICODE), List.of()));
+        }
+        var language = LANGUAGE.matcher(locale);
+        if (!language.matches()) {
+            throw new ServerException(
+                    "the locale is [" + locale + "]: expected C, C.UTF-8 or a UTF-8 locale such as en_US.utf8");
+        }
+        String tag = language.group(1) + "-" + language.group(2);
+        String replaced = "the locale " + locale + " is replaced by ";
+        return List.of(
+                new LocaleChoice(List.of(UNICODE, "--locale-provider=icu", "--icu-locale=" + tag),
+                        List.of(replaced + "ICU's " + tag + ", so punctuation can sort differently."
+                                + " Messages and the formats of money, numbers and dates are those of C.UTF-8")),
+                new LocaleChoice(List.of(UNICODE), List.of(
+                        replaced + "C.UTF-8, because this PostgreSQL has no ICU, so text sorts by code point")));
+    }
+}
