@@ -33,9 +33,10 @@ REPLACES time_t time(time_t *copy) {
     return copy ? *copy = seconds : seconds;
 }
 
+/* Postgres sets the timer to the remaining time of its next timeout, which can be a little less than ENDLESS_MILLIS. */
 REPLACES int setitimer(__itimer_which_t which, const struct itimerval *restrict value, struct itimerval *restrict old) {
     if (!backend_id || which != ITIMER_REAL) return REAL(setitimer)(which, value, old);
     int64_t micros = value->it_value.tv_sec * 1000000LL + value->it_value.tv_usec;
-    alarm_at = micros ? now.mono + micros : NEVER;
+    alarm_at = micros && micros < ENDLESS_MILLIS * 900LL ? now.mono + micros : NEVER;
     return 0;
 }

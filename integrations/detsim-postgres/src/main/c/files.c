@@ -53,9 +53,11 @@ static int is_open_refused(const char *path, int writes) {
     }
 
 REPLACE_OPEN(open)
-REPLACE_OPEN(open64)
 REPLACE_FOPEN(fopen)
+#ifdef __GLIBC__
+REPLACE_OPEN(open64)
 REPLACE_FOPEN(fopen64)
+#endif
 
 REPLACES int truncate(const char *path, off_t length) { return is_refused(path) ? -1 : REAL(truncate)(path, length); }
 REPLACES int chmod(const char *path, mode_t mode) { return is_refused(path) ? -1 : REAL(chmod)(path, mode); }

@@ -20,11 +20,15 @@ static const char *in_environment(const char *name) {
     return value;
 }
 
+/* With the headers of glibc 2.38, a call of strtoll would tie the library to that version. */
 int64_t number_in_environment(const char *name) {
-    return strtoll(in_environment(name), NULL, 10);
+    return REAL(strtoll)(in_environment(name), NULL, 10);
 }
 
 __attribute__((constructor)) static void check_program(void) {
+#ifndef __GLIBC__
+    refuse("it was built with another C library, as on Alpine. Build and run detsim on a Linux with", "glibc");
+#endif
     postgres_symbol("DataDir");
     in_environment("LOCKSTEP_TOKEN");
     if (!dlsym(RTLD_NEXT, "RAND_bytes")) refuse("the server was built without OpenSSL, so it lacks the symbol", "RAND_bytes");

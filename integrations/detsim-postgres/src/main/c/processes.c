@@ -26,8 +26,17 @@ __attribute__((destructor)) static void report_exit(void) {
     report(EXITED, 0, "", 0);
 }
 
+/* A backend whose client sends no startup packet in time leaves with status 1, without running destructors. */
+REPLACES void _exit(int status) {
+    if (status == 1) report_exit();
+    REAL(_exit)(status);
+    __builtin_unreachable();
+}
+
 REPLACES int accept(int listener, __SOCKADDR_ARG address, socklen_t *length) {
-    return accepted = REAL(accept)(listener, address, length);
+    accepted = REAL(accept)(listener, address, length);
+    if (accepted >= 0) read_ends(accepted, SOCKET_ADDRESS(address), length);
+    return accepted;
 }
 
 static void become_backend(int index, int client) {
@@ -35,7 +44,7 @@ static void become_backend(int index, int client) {
     backend_id = FIRST_ID + index;
     seed_random(index);
     set_start_time();
-    install_yield_hook();
+    install_statement_hooks();
     open_channel(client);
 }
 

@@ -7,7 +7,7 @@
 #include <time.h>
 
 enum helper { WAL_WRITER = 1, BACKGROUND_WRITER = 2, CHECKPOINTER = 4, ALL_HELPERS = 7 };
-enum { YIELD_MICROS = 200, WAIT_CLASS_MASK = 0x7F000000, WAIT_CLASS_LOCK = 0x03000000 };
+enum { WAIT_CLASS_MASK = 0x7F000000, WAIT_CLASS_LOCK = 0x03000000 };
 
 /* The helpers that have finished their start-up. Shared by all processes of the server. */
 static atomic_int *idle_helpers;
@@ -65,8 +65,11 @@ static int rings_alarm(void) {
     return 1;
 }
 
+static int count_check(void);
+
 REPLACES int epoll_wait(int set, struct epoll_event *events, int most, int millis) {
     if (!backend_id) return wait_outside_backend(set, events, most, millis);
+    if (!millis && count_check()) return 0;
     int is_lock;
     const char *event = wait_event(&is_lock);
     /* The checkpointer is not part of the lockstep, so the whole world waits for it. */
@@ -106,16 +109,89 @@ REPLACES int select(int count, fd_set *reads, fd_set *writes, fd_set *errors, st
     return 0;
 }
 
-/* A statement has taken its snapshot but has read nothing. If others run here, races within one statement can happen. */
-static void (*start_executor)(void *query, int flags);
+/* The rest of this file interrupts statements. It needs only exported symbols of postgres, and no layouts of its structures. */
+enum { XACT_EVENT_PRE_COMMIT = 5 };
 
-static void yield_then_start(void *query, int flags) {
-    if (now.flags & YIELD) sleep_for(YIELD_MICROS);
+static void (*start_executor)(void *query, int flags);
+static void (*run_executor)(void *query, int direction, uint64_t count, _Bool once); /* version 18 ignores the last argument */
+static volatile sig_atomic_t *interrupt_pending, *check_pending;
+static int *check_interval;
+static int checks_left;
+
+/* The statement has taken its snapshot but has read nothing. */
+static void on_start(void *query, int flags) {
+    if (now.preemption == AFTER_SNAPSHOT) sleep_for(now.pause);
     start_executor(query, flags);
 }
 
-void install_yield_hook(void) {
-    void (**hook)(void *, int) = postgres_symbol("ExecutorStart_hook");
-    start_executor = *hook ? *hook : postgres_symbol("standard_ExecutorStart");
-    *hook = yield_then_start;
+/*
+ * Postgres checks for interrupts about once per row, and never while it holds a lightweight lock, so other backends can run there. With
+ * these variables set, the next check polls the client's connection, and thus calls epoll_wait.
+ */
+static void request_check(void) {
+    if (!*check_interval) *check_interval = ENDLESS_MILLIS;
+    *check_pending = *interrupt_pending = 1;
+}
+
+static void end_checks(void) {
+    checks_left = 0;
+    if (*check_interval == ENDLESS_MILLIS) *check_interval = 0;
+}
+
+/* Returns whether only this library has asked for the poll. A check can poll twice, and the second poll finds the next request pending. */
+static int count_check(void) {
+    if (checks_left && !*check_pending) {
+        if (--checks_left) request_check();
+        else sleep_for(now.pause);
+    }
+    return *check_interval == ENDLESS_MILLIS;
+}
+
+/* The statement has done its work and holds its locks. Statements inside a function have the start time of the outer one. */
+static void delay_statement(void) {
+    static int64_t delayed;
+    int64_t started = ((int64_t(*)(void))postgres_symbol("GetCurrentStatementStartTimestamp"))();
+    if (started == delayed) return;
+    delayed = started;
+    int64_t micros = ask_for_delay();
+    for (int64_t until = now.mono + micros;;) {
+        rings_alarm();
+        if (*interrupt_pending) ((void (*)(void))postgres_symbol("ProcessInterrupts"))(); /* a timeout or cancel does not return */
+        if (now.mono >= until) return;
+        exchange();
+        park(earlier(until, alarm_at), "");
+    }
+}
+
+static void on_run(void *query, int direction, uint64_t count, _Bool once) {
+    int counts = now.preemption == INSIDE && !checks_left;
+    if (counts) checks_left = now.checks, request_check();
+    run_executor(query, direction, count, once);
+    if (counts) end_checks();
+    if (now.flags & MAY_BE_SLOW) delay_statement();
+}
+
+/* A transaction that has written something holds its locks, and its changes are still invisible. */
+static void on_transaction(int event, void *unused) {
+    (void)unused;
+    end_checks(); /* an error skips the end of on_run */
+    if (event != XACT_EVENT_PRE_COMMIT || now.preemption != BEFORE_COMMIT) return;
+    if (((uint32_t(*)(void))postgres_symbol("GetTopTransactionIdIfAny"))()) sleep_for(now.pause);
+}
+
+/* Installs a hook, and returns the function that it must call. */
+static void *chain(const char *hook, const char *standard, void *ours) {
+    void **slot = postgres_symbol(hook);
+    void *next = *slot ? *slot : postgres_symbol(standard);
+    *slot = ours;
+    return next;
+}
+
+void install_statement_hooks(void) {
+    interrupt_pending = postgres_symbol("InterruptPending");
+    check_pending = postgres_symbol("CheckClientConnectionPending");
+    check_interval = postgres_symbol("client_connection_check_interval");
+    start_executor = chain("ExecutorStart_hook", "standard_ExecutorStart", on_start);
+    run_executor = chain("ExecutorRun_hook", "standard_ExecutorRun", on_run);
+    ((void (*)(void (*)(int, void *), void *))postgres_symbol("RegisterXactCallback"))(on_transaction, NULL);
 }

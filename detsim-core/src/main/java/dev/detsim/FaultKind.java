@@ -44,5 +44,10 @@ public enum FaultKind {
      * One connection of a node goes silent for good, while new connections work: see {@link Traffic#silence}. Only a timeout or a
      * heartbeat can detect this.
      */
-    SILENT_CONNECTION
+    SILENT_CONNECTION,
+    /**
+     * Some statements of a database server, such as that of {@code detsim-postgres}, take until the fault ends. They keep their locks, and
+     * the server's timeouts apply. {@link Faults#swarm} leaves it out.
+     */
+    SLOW_STATEMENT
 }

@@ -1,6 +1,7 @@
 package dev.detsim;
 
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 
 /**
@@ -36,4 +37,23 @@ public interface Integration {
 
     /** Returns the name of the node with this address, or else the address as text. It makes no simulated lookup. */
     String nodeName(InetAddress address);
+
+    /** Declares that a node is a database server, so that {@link FaultKind#SLOW_STATEMENT} can be injected into it, and returns its faults. */
+    SlowStatements slowStatements(Node server);
+
+    /** The faults that make the statements of one database server slow. */
+    interface SlowStatements {
+        /** Returns whether such a fault is in force. Otherwise, the server need not call {@link #nextDelay}. */
+        boolean arePossible();
+
+        /** Chooses how much longer the current statement takes. Call it once for each statement. */
+        Duration nextDelay();
+
+        /**
+         * Delays every statement until the fault is closed.
+         *
+         * @throws IllegalArgumentException if the delay is negative
+         */
+        Fault inject(Duration delay);
+    }
 }

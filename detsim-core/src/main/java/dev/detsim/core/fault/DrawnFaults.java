@@ -36,6 +36,7 @@ public final class DrawnFaults implements Iterator<FaultEvent> {
     private final Faults wishes;
     private final Quorum quorum;
     private final List<String> names;
+    private final List<String> databases;
     private final int targets;
     private final List<FaultKind> kinds;
     private final List<FaultEvent> active = new ArrayList<>();
@@ -43,6 +44,12 @@ public final class DrawnFaults implements Iterator<FaultEvent> {
 
     /** Faults for the nodes of these names, from a time on. */
     public DrawnFaults(Draws draws, Faults wishes, List<String> names, long begin) {
+        this(draws, wishes, names, names, begin);
+    }
+
+    /** Creates faults for nodes of which only {@code databases} run statements. */
+    DrawnFaults(Draws draws, Faults wishes, List<String> names, List<String> databases, long begin) {
+        this.databases = databases;
         this.draws = draws;
         this.wishes = wishes;
         this.names = names;
@@ -59,7 +66,8 @@ public final class DrawnFaults implements Iterator<FaultEvent> {
 
     /** Chooses a fault of this seed's kinds that comes before all others. */
     Optional<EarlyFault> early(Draws own) {
-        return EarlyFault.of(own, kinds, names, Math.max(SHORTEST, wishes.meanFault().toNanos()));
+        return EarlyFault.of(own, kinds, kind -> kind == FaultKind.SLOW_STATEMENT ? databases : names,
+                Math.max(SHORTEST, wishes.meanFault().toNanos()));
     }
 
     /** A seed that has some kinds only finds what a mix of all kinds hides. */
@@ -119,6 +127,8 @@ public final class DrawnFaults implements Iterator<FaultEvent> {
             case REORDERING -> reordering(duration);
             case DISK_STALL -> new FaultEvent(kind, time, duration, some(1), 0);
             case DISK_ERROR -> new FaultEvent(kind, time, duration, some(1), 10 + draws.below(91));
+            case SLOW_STATEMENT -> new FaultEvent(kind, time, duration,
+                    List.of(databases.get(draws.below(databases.size()))), 10 + draws.below(91));
             case CLOCK_JUMP -> new FaultEvent(kind, time, duration, some(1), jump());
             case BANDWIDTH -> new FaultEvent(kind, time, duration, List.of(), 20 + draws.below(181));
             case BRIDGE, MAJORITIES_RING -> new FaultEvent(kind, time, duration, shuffled(), 0);

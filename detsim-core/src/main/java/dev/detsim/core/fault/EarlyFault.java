@@ -6,6 +6,7 @@ import dev.detsim.core.random.Draws;
 import dev.detsim.core.trace.Operation;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -24,8 +25,9 @@ record EarlyFault(FaultEvent fault, Predicate<Operation> counted) {
     /** The share of the connection faults that hit a reply. To lose a request has the same effect as a timed fault on an idle connection. */
     private static final double REPLIES = 0.75;
 
-    /** Chooses the early fault of a seed that uses these kinds. */
-    static Optional<EarlyFault> of(Draws draws, List<FaultKind> kinds, List<String> nodes, long duration) {
+    /** Chooses the early fault of a seed that uses these kinds. {@code targets} gives the nodes that a kind can affect. */
+    static Optional<EarlyFault> of(Draws draws, List<FaultKind> kinds, Function<FaultKind, List<String>> targets,
+            long duration) {
         var usable = kinds.stream()
                 .filter(kind -> Stream.of(Operation.values()).anyMatch(each -> FaultEvent.suits(kind, each)))
                 .toList();
@@ -33,6 +35,7 @@ record EarlyFault(FaultEvent fault, Predicate<Operation> counted) {
             return Optional.empty();
         }
         FaultKind kind = usable.get(draws.below(usable.size()));
+        List<String> nodes = targets.apply(kind);
         var fault = FaultEvent.beforeOperation(kind, nodes.get(draws.below(nodes.size())), 0, duration)
                 .before((int) StrictMath.pow(2, draws.unit() * DOUBLINGS));
         Operation direction = draws.chance(REPLIES) ? Operation.REPLY : Operation.SEND;

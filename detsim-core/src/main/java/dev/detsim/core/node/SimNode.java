@@ -43,6 +43,7 @@ public final class SimNode implements Node {
     private final Processes processes;
     private final InstalledDrivers drivers;
     private final RunLog log;
+    private Optional<StatementFaults> statements = Optional.empty();
 
     SimNode(Machine machine, Supervisor supervisor, Clock time, Threads threads, Processes processes,
             InstalledDrivers drivers, RunLog log) {
@@ -279,6 +280,16 @@ public final class SimNode implements Node {
     @Override
     public <T> T call(Callable<T> function) throws Exception {
         return supervisor.call(function);
+    }
+
+    /** Returns the faults of its statements; empty unless it is a database server. */
+    public Optional<StatementFaults> statements() {
+        return statements;
+    }
+
+    /** Makes it a database server. */
+    public void runsStatements(StatementFaults faults) {
+        statements = Optional.of(faults);
     }
 
     /** Returns the start-up of its running process. */

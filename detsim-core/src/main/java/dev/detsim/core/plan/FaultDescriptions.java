@@ -42,6 +42,7 @@ final class FaultDescriptions {
             case RESET -> "all connections of " + names + " are reset";
             case RESET_ONE_WAY -> "all connections of " + names + " are reset, but only its peers are notified";
             case SILENT_CONNECTION -> "one connection of " + names + " goes silent for good";
+            case SLOW_STATEMENT -> strength + "% of the statements on " + names + " stall" + lasts;
         };
     }
 

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param targets  names of the nodes that it strikes, in the order in which the nemesis was given them, in which they stand
  *                 around a bridge or in a ring, or from the sender to the receiver of a slow link, who may be missing: then
  *                 all that the sender sends is slow
- * @param strength percent of packets or of calls on a disk that it strikes, milliseconds by which a link is slow or a clock ahead, or
+ * @param strength percent of packets, of statements or of calls on a disk that it strikes, milliseconds by which a link is slow or a clock ahead, or
  *                 kilobytes a second that fit through a link; 0 for other kinds
  * @param effect   0 if it strikes at that time; else it waits for the so-many-th effect of its targets on network or disk after it,
  *                 and strikes just before that, or when half of its time is over
@@ -35,7 +35,8 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
     }
     /** Returns a fault before an operation of one node. It lasts for so many nanoseconds, during which a disk error fails every call. */
     public static FaultEvent beforeOperation(FaultKind kind, String node, int operation, long duration) {
-        return new FaultEvent(kind, 0, duration, List.of(node), kind == FaultKind.DISK_ERROR ? 100 : 0, operation,
+        int strength = kind == FaultKind.DISK_ERROR || kind == FaultKind.SLOW_STATEMENT ? 100 : 0;
+        return new FaultEvent(kind, 0, duration, List.of(node), strength, operation,
                 Optional.empty(), Counting.OPERATION);
     }
 
@@ -110,7 +111,7 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
                     DISK_ERROR ->
                 true;
             case CLOCK_JUMP, SLOW_LINK, LOSS, REORDERING, CORRUPTION, BANDWIDTH, RESET, RESET_ONE_WAY,
-                    SILENT_CONNECTION ->
+                    SILENT_CONNECTION, SLOW_STATEMENT ->
                 false;
         };
     }
@@ -121,6 +122,7 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
             case KILL, POWER_OFF -> operation != Operation.SEND;
             case RESET, RESET_ONE_WAY, SILENT_CONNECTION -> operation == Operation.SEND || operation == Operation.REPLY;
             case DISK_ERROR -> operation == Operation.TRANSFER || operation == Operation.FSYNC;
+            case SLOW_STATEMENT -> operation == Operation.REPLY;
             default -> false;
         };
     }

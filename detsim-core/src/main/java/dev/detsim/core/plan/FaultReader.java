@@ -97,7 +97,7 @@ final class FaultReader {
         return switch (kind) {
             case SLOW_LINK -> Strength.DELAY;
             case CLOCK_JUMP -> Strength.JUMP;
-            case LOSS, REORDERING, CORRUPTION, DISK_ERROR -> Strength.SHARE;
+            case LOSS, REORDERING, CORRUPTION, DISK_ERROR, SLOW_STATEMENT -> Strength.SHARE;
             case BANDWIDTH -> Strength.RATE;
             case KILL, PAUSE, PARTITION, PARTITION_ONE_WAY, HOLD, BRIDGE, MAJORITIES_RING, POWER_OFF, DISK_STALL,
                     RESET, RESET_ONE_WAY, SILENT_CONNECTION ->
@@ -110,7 +110,8 @@ final class FaultReader {
             case LOSS, CORRUPTION, BANDWIDTH ->
                 check(kind, targets, 0, 0, "no node, because this fault affects all packets");
             case REORDERING -> check(kind, targets, 0, Integer.MAX_VALUE, "the receivers, or no node for all packets");
-            case PAUSE, HOLD, CLOCK_JUMP, DISK_STALL, DISK_ERROR, RESET, RESET_ONE_WAY, SILENT_CONNECTION ->
+            case PAUSE, HOLD, CLOCK_JUMP, DISK_STALL, DISK_ERROR, RESET, RESET_ONE_WAY, SILENT_CONNECTION,
+                    SLOW_STATEMENT ->
                 check(kind, targets, 1, 1, "one node");
             case SLOW_LINK -> check(kind, targets, 1, 2, "the sender, or sender and receiver as in n1,n2");
             case KILL, POWER_OFF, PARTITION, PARTITION_ONE_WAY ->

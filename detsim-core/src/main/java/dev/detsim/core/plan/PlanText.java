@@ -115,8 +115,9 @@ public final class PlanText {
         return plan.threads().cut().isPresent() || plan.settings().get(PlanSettings.Option.LOCALE).isPresent()
                 || !DiskStates.of(plan).isEmpty()
                 || plan.faults().orElse(List.of()).stream()
-                        .anyMatch(fault -> fault.counting() != FaultEvent.Counting.EFFECT)
-                                ? PlanReader.FORMAT : PlanReader.FORMAT - 1;
+                        .anyMatch(fault -> fault.counting() != FaultEvent.Counting.EFFECT
+                                || fault.kind() == FaultKind.SLOW_STATEMENT)
+                                        ? PlanReader.FORMAT : PlanReader.FORMAT - 1;
     }
 
     /** Nothing if there is no list: most tests have none. */
@@ -189,7 +190,7 @@ public final class PlanText {
         String targets = e.targets().isEmpty() ? "" : " " + String.join(",", e.targets());
         String strength = switch (e.kind()) {
             case SLOW_LINK, CLOCK_JUMP -> " by " + e.strength() + "ms";
-            case LOSS, REORDERING, CORRUPTION, DISK_ERROR -> " of " + e.strength() + "%";
+            case LOSS, REORDERING, CORRUPTION, DISK_ERROR, SLOW_STATEMENT -> " of " + e.strength() + "%";
             case BANDWIDTH -> " to " + e.strength() + "kB/s";
             case KILL, PAUSE, PARTITION, PARTITION_ONE_WAY, HOLD, BRIDGE, MAJORITIES_RING, POWER_OFF, DISK_STALL,
                     RESET, RESET_ONE_WAY, SILENT_CONNECTION ->

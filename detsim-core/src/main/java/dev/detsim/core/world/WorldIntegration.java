@@ -3,29 +3,37 @@ package dev.detsim.core.world;
 import static java.util.Objects.requireNonNull;
 
 import dev.detsim.Integration;
+import dev.detsim.Node;
 import dev.detsim.core.driver.Host;
+import dev.detsim.core.node.SimNode;
 import dev.detsim.core.node.SimNodes;
+import dev.detsim.core.node.StatementFaults;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Threads;
 import dev.detsim.core.world.diagnostics.EventLog;
 import java.net.InetAddress;
+import java.util.Collections;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 
 /** The implementation of {@link Integration}. */
 final class WorldIntegration implements Integration {
     private final Threads threads;
     private final EventLog events;
     private final SimNodes nodes;
+    private final Function<String, StatementFaults> newStatementFaults;
     /** The number of calls in progress, which the watchdog reads from another thread. */
     private final AtomicInteger calls = new AtomicInteger();
 
-    WorldIntegration(Threads threads, EventLog events, SimNodes nodes) {
+    WorldIntegration(Threads threads, EventLog events, SimNodes nodes,
+            Function<String, StatementFaults> newStatementFaults) {
         this.threads = threads;
         this.events = events;
         this.nodes = nodes;
+        this.newStatementFaults = newStatementFaults;
     }
 
     @Override
@@ -70,6 +78,14 @@ final class WorldIntegration implements Integration {
         SimThread thread = requireNonNull(threads.running());
         events.add(Kind.INTEGRATION, thread.process.host().name(), thread,
                 () -> new Payload.Custom(type, text, isHighlighted));
+    }
+
+    @Override
+    public SlowStatements slowStatements(Node server) {
+        SimNode node = nodes.checked(Collections.singletonList(server)).getFirst();
+        StatementFaults faults = node.statements().orElseGet(() -> newStatementFaults.apply(node.name()));
+        node.runsStatements(faults);
+        return faults;
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.detsim.postgres;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import dev.detsim.Fault;
 import dev.detsim.Node;
 import dev.detsim.Sim;
 import dev.detsim.postgres.server.Cluster;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,9 +52,9 @@ public final class Postgres {
         void run(Postgres db) throws Exception;
     }
 
-    Postgres(ServerNode server, Node node, Cluster cluster, List<String> notices) {
+    Postgres(ServerNode server, Cluster cluster, List<String> notices) {
         this.server = server;
-        this.node = node;
+        node = server.node;
         this.cluster = cluster;
         this.notices = notices;
     }
@@ -109,8 +111,9 @@ public final class Postgres {
         var real = new RealCalls(sim);
         Template empty = real.get(() -> Initdb.template(settings.cluster()));
         Path files = migration == null ? empty.directory() : real.get(() -> Templates.of(migration, settings));
-        var server = new ServerNode(sim, files, settings);
-        return new Postgres(server, server.start(name), settings.cluster(), empty.notices());
+        var server = new ServerNode(sim, name, files, settings);
+        server.start();
+        return new Postgres(server, settings.cluster(), empty.notices());
     }
 
     private static Settings checked(Sim sim, Cluster cluster, Map<String, String> settings) {
@@ -138,6 +141,17 @@ public final class Postgres {
     /** Returns the TCP port on the simulated network. */
     public int port() {
         return ServerNode.PORT;
+    }
+
+    /**
+     * Makes each query, {@code INSERT}, {@code UPDATE}, {@code DELETE} and {@code MERGE} take {@code delay} longer, until the fault is closed.
+     * A slow statement keeps its locks, and a timeout or a cancel request can end it. To let the seed choose the statements, enable
+     * {@link dev.detsim.FaultKind#SLOW_STATEMENT} instead.
+     *
+     * @throws IllegalArgumentException if the delay is negative
+     */
+    public Fault slowStatements(Duration delay) {
+        return server.slowStatements.inject(delay);
     }
 
     /** Returns the name of the database. */

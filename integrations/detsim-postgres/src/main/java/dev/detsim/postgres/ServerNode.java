@@ -1,5 +1,6 @@
 package dev.detsim.postgres;
 
+import dev.detsim.Integration.SlowStatements;
 import dev.detsim.Node;
 import dev.detsim.Sim;
 import dev.detsim.postgres.events.Overlaps;
@@ -7,6 +8,7 @@ import dev.detsim.postgres.server.Server;
 import dev.detsim.postgres.server.Settings;
 import java.io.IOException;
 import java.net.ServerSocket;
+import java.net.SocketException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -17,13 +19,16 @@ import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * The simulated side of a server. When its node is killed, the real backends simply get no further steps. The node's next process then
- * stops the real server without a checkpoint, and starts it again.
+ * stops the real server without a checkpoint, and starts it again. A stop of the node is a fast shutdown, as in the official
+ * Docker image.
  */
 final class ServerNode {
     static final int PORT = 5432;
     private static final int BACKLOG = 200;
 
     final Sim sim;
+    final Node node;
+    final SlowStatements slowStatements;
     final RealCalls real;
     final Server server;
     final Overlaps overlaps = new Overlaps();
@@ -32,33 +37,69 @@ final class ServerNode {
     private final List<Session> sessions = new ArrayList<>();
     private int accepted;
 
-    ServerNode(Sim sim, Path template, Settings settings) {
+    ServerNode(Sim sim, String name, Path template, Settings settings) {
         this.sim = sim;
         real = new RealCalls(sim);
+        node = sim.node(name);
+        slowStatements = real.world().slowStatements(node);
         server = real.get(() -> new Server(template, settings));
         sim.onEnd(server::close);
     }
 
-    /** Starts the server on a new node, and waits until it listens. */
-    Node start(String name) throws InterruptedException {
-        Node node = sim.node(name).main(this::serve).start();
+    /** Starts the server, and waits until it listens. */
+    void start() throws InterruptedException {
+        node.main(this::serve).start();
         listening.await();
-        return node;
     }
 
-    private void serve() throws IOException {
+    private void serve() throws IOException, InterruptedException {
         sessions.clear();
         long seed = ThreadLocalRandom.current().nextLong();
         long started = wallMicros();
         real.get(() -> server.start(seed, started));
         try (var listener = new ServerSocket(PORT, BACKLOG)) {
+            closeOnStop(listener);
             listening.countDown();
+            accept(listener);
+        }
+        List<Session> open = List.copyOf(sessions);
+        open.forEach(Session::terminate);
+        for (Session session : open) {
+            session.join();
+        }
+        real.get(server::stop);
+    }
+
+    /** Makes a stop of the node close the listener, and wait for the calling thread. */
+    private static void closeOnStop(ServerSocket listener) throws IOException {
+        Thread main = Thread.currentThread();
+        try {
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+                try {
+                    listener.close();
+                    main.join();
+                } catch (IOException | InterruptedException e) {
+                    throw new IllegalStateException("PostgreSQL cannot shut down", e);
+                }
+            }, "shutdown"));
+        } catch (IllegalStateException alreadyStopping) {
+            listener.close();
+        }
+    }
+
+    /** Starts a session for each client, until the listener is closed. */
+    private void accept(ServerSocket listener) throws IOException {
+        try {
             while (true) {
                 var client = listener.accept();
                 var session =
                         new Session(this, client, real.world().nodeName(client.getInetAddress()) + "#" + ++accepted);
                 sessions.add(session);
                 session.start();
+            }
+        } catch (SocketException e) {
+            if (!listener.isClosed()) {
+                throw e;
             }
         }
     }

@@ -3,39 +3,46 @@ package dev.detsim.postgres;
 import dev.detsim.postgres.events.Event;
 import dev.detsim.postgres.events.SessionLog;
 import dev.detsim.postgres.server.Backend;
+import dev.detsim.postgres.server.Backend.Flag;
 import dev.detsim.postgres.server.Backend.Go;
+import dev.detsim.postgres.server.Backend.KeepAlive;
 import dev.detsim.postgres.server.Backend.Step;
+import dev.detsim.postgres.server.Preemption;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
 
 /** One client connection. A simulated thread takes the steps of the real backend, so the scheduler decides which backend runs next. */
 final class Session {
-    /** In one of this many steps, a statement lets other backends run after it has taken its snapshot. */
-    private static final int YIELDS_ONE_IN = 4;
-    private static final Input NOTHING = new Input(new byte[0], false);
+    private static final Input NOTHING = new Input(new byte[0], Set.of());
 
     private final ServerNode node;
     private final Socket client;
     private final String name;
     private final BlockingQueue<Input> inputs = new LinkedBlockingQueue<>();
     private final @Nullable SessionLog log;
+    private final Thread runner;
     private int processId;
 
     /** A reason for the backend to run. */
     private static final class Input {
         final byte[] bytes;
-        final boolean isEnd;
+        final Set<Flag> flags;
 
-        Input(byte[] bytes, boolean isEnd) {
+        Input(byte[] bytes, Set<Flag> flags) {
             this.bytes = bytes;
-            this.isEnd = isEnd;
+            this.flags = flags;
         }
     }
 
@@ -44,11 +51,12 @@ final class Session {
         this.client = client;
         this.name = name;
         log = node.real.world().isRecording() ? node.real.get(() -> new SessionLog(name, node.overlaps)) : null;
+        runner = new Thread(this::run, name);
     }
 
     void start() {
         new Thread(this::read, name + " reader").start();
-        new Thread(this::run, name).start();
+        runner.start();
     }
 
     int processId() {
@@ -59,6 +67,15 @@ final class Session {
         inputs.add(NOTHING);
     }
 
+    /** Ends the backend as a fast shutdown does. Its client gets the error 57P01. */
+    void terminate() {
+        inputs.add(new Input(NOTHING.bytes, Set.of(Flag.TERMINATE)));
+    }
+
+    void join() throws InterruptedException {
+        runner.join();
+    }
+
     private void read() {
         try {
             client.setTcpNoDelay(true);
@@ -66,19 +83,21 @@ final class Session {
             var in = client.getInputStream();
             byte[] buffer = new byte[8192];
             for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
-                inputs.add(new Input(Arrays.copyOf(buffer, length), false));
+                inputs.add(new Input(Arrays.copyOf(buffer, length), Set.of()));
             }
         } catch (IOException reset) {
             // The backend treats a reset like any other end of its input.
         }
-        inputs.add(new Input(NOTHING.bytes, true));
+        inputs.add(new Input(NOTHING.bytes, Set.of(Flag.END_OF_INPUT)));
     }
 
     private void run() {
-        Backend backend = node.server.backend();
+        Backend backend = node.server.backend(client.getLocalAddress(),
+                new InetSocketAddress(client.getInetAddress(), client.getPort()));
         try {
-            for (Step step = step(backend, NOTHING); !step.hasExited();) {
-                step = step(backend, await(step.deadline()));
+            for (Step step = step(backend, NOTHING, Duration.ZERO); !step.hasExited();) {
+                step = step.asksForDelay() ? step(backend, NOTHING, delay())
+                        : step(backend, await(step.deadline()), Duration.ZERO);
             }
             node.ended(this);
             client.close();
@@ -93,14 +112,29 @@ final class Session {
         return input == null ? NOTHING : input;
     }
 
-    private Step step(Backend backend, Input input) {
-        boolean yields = ThreadLocalRandom.current().nextInt(YIELDS_ONE_IN) == 0;
-        var go = new Go(ServerNode.wallMicros(), micros(), input.isEnd, yields);
+    /** Returns how much longer the current statement takes. */
+    private Duration delay() {
+        Duration delay = node.slowStatements.nextDelay();
+        if (log != null && !delay.isZero()) {
+            show(node.real.get(() -> log.delayed(delay)));
+        }
+        return delay;
+    }
+
+    private Step step(Backend backend, Input input, Duration delay) {
+        var flags = EnumSet.noneOf(Flag.class);
+        flags.addAll(input.flags);
+        if (node.slowStatements.arePossible()) {
+            flags.add(Flag.MAY_BE_SLOW);
+        }
+        var go = new Go(ServerNode.wallMicros(), micros(), TimeUnit.MICROSECONDS.convert(delay),
+                Preemption.choose(ThreadLocalRandom.current()), flags);
         Step step = node.real.get(() -> backend.step(go, input.bytes));
         processId = step.processId();
         if (log != null) {
-            describe(log, input, step);
+            show(node.real.get(() -> log.step(input.bytes, step.output(), step.awaitedLock())));
         }
+        step.keepAlive().ifPresent(this::configure);
         for (int signaled : step.signaled()) {
             node.wake(signaled);
         }
@@ -108,8 +142,17 @@ final class Session {
         return step;
     }
 
-    private void describe(SessionLog sessionLog, Input input, Step step) {
-        List<Event> events = node.real.get(() -> sessionLog.step(input.bytes, step.output(), step.awaitedLock()));
+    private void configure(KeepAlive options) {
+        try {
+            client.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, options.idle());
+            client.setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, options.interval());
+            client.setOption(ExtendedSocketOptions.TCP_KEEPCOUNT, options.count());
+        } catch (IOException gone) {
+            // The reader sees that the connection is broken, and ends the input.
+        }
+    }
+
+    private void show(List<Event> events) {
         for (Event event : events) {
             if (event.isHighlighted()) {
                 node.real.world().highlight(event.type(), event.text());

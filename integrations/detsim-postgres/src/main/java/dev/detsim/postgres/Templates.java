@@ -74,8 +74,9 @@ final class Templates {
 
     private static Path migrate(Sim sim, Migration migration, Settings settings) throws Exception {
         Template empty = new RealCalls(sim).get(() -> Initdb.template(settings.cluster()));
-        var server = new ServerNode(sim, empty.directory(), settings);
-        var db = new Postgres(server, server.start("db"), settings.cluster(), empty.notices());
+        var server = new ServerNode(sim, "db", empty.directory(), settings);
+        server.start();
+        var db = new Postgres(server, settings.cluster(), empty.notices());
         Node client = sim.node("migration").main(() -> Thread.sleep(Long.MAX_VALUE)).start();
         client.call(() -> {
             migration.run(db);

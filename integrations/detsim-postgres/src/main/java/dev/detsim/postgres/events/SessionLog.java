@@ -1,6 +1,7 @@
 package dev.detsim.postgres.events;
 
 import dev.detsim.postgres.events.Messages.Message;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -64,6 +65,13 @@ public final class SessionLog {
                     "has a message that cannot be decoded, so its later statements are not shown"));
         }
         return List.copyOf(events);
+    }
+
+    /** Returns the event of a statement that a fault makes slow. */
+    public List<Event> delayed(Duration delay) {
+        List<Statement> candidates = unfinished();
+        return List.of(new Event("slow statement", "takes " + delay.toMillis() + " ms longer"
+                + (isBroken || candidates.isEmpty() ? "" : " in " + describe(candidates))));
     }
 
     private void readClient(byte[] input) {
@@ -197,18 +205,26 @@ public final class SessionLog {
         }
     }
 
-    /** The server sends its results only at the end of a batch, so the exact statement is known only if the batch has just one. */
     private void noteWait(String lock) {
+        List<Statement> candidates = unfinished();
+        if (!lock.isEmpty() && !candidates.isEmpty() && candidates.get(0) != waiting) {
+            waiting = candidates.get(0);
+            events.add(new Event("lock wait", "waits for a lock (" + lock + ") in " + describe(candidates)));
+        }
+    }
+
+    /** The server sends its results only at the end of a batch, so the exact statement is known only if the batch has just one. */
+    private static String describe(List<Statement> candidates) {
+        return candidates.get(0).sql() + (candidates.size() > 1 ? " or a later statement of its batch" : "");
+    }
+
+    private List<Statement> unfinished() {
         var candidates = new ArrayList<Statement>();
         for (Request request : pending) {
             if (request.statement != null && !request.statement.sql().equalsIgnoreCase("BEGIN")) {
                 candidates.add(request.statement);
             }
         }
-        if (!lock.isEmpty() && !candidates.isEmpty() && candidates.get(0) != waiting) {
-            waiting = candidates.get(0);
-            events.add(new Event("lock wait", "waits for a lock (" + lock + ") in " + waiting.sql()
-                    + (candidates.size() > 1 ? " or a later statement of its batch" : "")));
-        }
+        return candidates;
     }
 }

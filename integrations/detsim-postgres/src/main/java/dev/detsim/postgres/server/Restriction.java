@@ -31,6 +31,8 @@ record Restriction(String names, String allowed, String reason) {
             new Restriction("port", "5432", "the server listens on port 5432"),
             new Restriction("ssl", OFF, "the server has no TLS"),
             new Restriction("ssl_.*", NO_VALUE, "the server has no TLS"),
+            new Restriction("tcp_user_timeout", "0", "the simulated network lacks that option"),
+            new Restriction("commit_delay", "0", "a backend would sleep while it holds a lightweight lock"),
             new Restriction("log_hostname|bonjour", OFF, "the server would use the real machine's name service"),
             new Restriction("autovacuum|archive_mode|summarize_wal|restart_after_crash", OFF, BACKGROUND),
             new Restriction("max_worker_processes|max_parallel_.*|max_logical_replication_workers", "0", BACKGROUND),

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
@@ -89,8 +91,8 @@ public final class Server {
     }
 
     /** Returns a backend that has not started yet. This method does nothing real. */
-    public Backend backend() {
-        return new Backend(this);
+    public Backend backend(InetAddress local, InetSocketAddress client) {
+        return new Backend(this, local, client);
     }
 
     SocketChannel connect() throws IOException {
@@ -132,12 +134,19 @@ public final class Server {
         }
     }
 
-    /** Shuts the server down cleanly, and returns its data directory, which stays until the JVM ends. No backend may be alive. */
-    public Path keep() throws IOException, InterruptedException {
-        command("keep");
-        if (script.waitFor() != 0) {
+    /** Shuts the server down cleanly. No backend may be alive. */
+    public Server stop() throws IOException {
+        if (!command("stop").equals("0")) {
             throw new ServerException("PostgreSQL did not shut down cleanly. Fix the problem in its log:\n" + log());
         }
+        return this;
+    }
+
+    /** Shuts the server down cleanly, and returns its data directory, which stays until the JVM ends. No backend may be alive. */
+    public Path keep() throws IOException, InterruptedException {
+        stop();
+        command("keep");
+        script.waitFor();
         return directory;
     }
 

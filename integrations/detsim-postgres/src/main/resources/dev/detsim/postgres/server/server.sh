@@ -3,7 +3,8 @@
 #
 # Runs postgres on a copy of TEMPLATE in DIRECTORY, as its input says:
 #   start SEED TIME  starts the server, after an immediate shutdown if it runs; prints its process ID
-#   keep             shuts it down cleanly, and exits without deleting DIRECTORY
+#   stop             shuts it down cleanly; prints its exit status
+#   keep             exits without deleting DIRECTORY
 # The input also ends if the JVM dies. The script then stops the server and deletes DIRECTORY.
 template=$1 directory=$2 library=$3 server=
 shift 3
@@ -17,9 +18,12 @@ stop() {
 
 if cp -R "$template" "$directory" && cd "$directory"; then
     while read -r command seed started; do
-        if [ "$command" = keep ]; then
+        [ "$command" = keep ] && exit
+        if [ "$command" = stop ]; then
             stop INT
-            exit
+            echo "$?"
+            server=
+            continue
         fi
         stop QUIT
         rm -f postmaster.pid log

@@ -16,7 +16,9 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -33,7 +35,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 class NemesisTest {
     private static final int NODES = 5;
     private static final int QUORUM = 3;
-    private static final int KINDS = FaultKind.values().length;
+    /** No node of these tests is a database server. */
+    private static final Set<FaultKind> APPLICABLE = EnumSet.complementOf(EnumSet.of(FaultKind.SLOW_STATEMENT));
+    private static final int KINDS = APPLICABLE.size();
     private static final Duration FAULTY = Duration.ofSeconds(3);
     /** Threads that are held up at each turn have started and answered by then. */
     private static final Duration HEALTHY = Duration.ofSeconds(1);
@@ -88,7 +92,7 @@ class NemesisTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = "SLOW_STATEMENT", mode = EnumSource.Mode.EXCLUDE)
     void kindThatIsAskedForIsTheOnlyOneAndIsFelt(FaultKind kind) {
         List<RunResult> runs = sweep(10, Faults.swarm().only(kind).quorum(QUORUM));
         for (FaultKind other : FaultKind.values()) {
@@ -107,7 +111,7 @@ class NemesisTest {
         List<RunResult> runs = sweep(100, Faults.swarm().with(FaultKind.DISK_ERROR).quorum(QUORUM));
         long all = Stream.of(FaultKind.values()).mapToLong(kind -> timed(runs, kind)).sum();
         assertThat(all).isBetween(300L, 460L);
-        for (FaultKind kind : FaultKind.values()) {
+        for (FaultKind kind : APPLICABLE) {
             long drawn = timed(runs, kind);
             long least =
                     kind == FaultKind.POWER_OFF ? all / 5 : kind == FaultKind.REORDERING ? all / 8 : all / KINDS / 4;
