@@ -39,8 +39,8 @@ public record Faults(Set<FaultKind> kinds, Duration meanQuiet, Duration meanFaul
      * average; a {@link #MAJORITY} stays up.
      */
     public static Faults swarm() {
-        return new Faults(EnumSet.complementOf(EnumSet.of(FaultKind.DISK_ERROR, FaultKind.SLOW_STATEMENT)), Duration.ofMillis(400),
-                Duration.ofMillis(600), MAJORITY);
+        return new Faults(EnumSet.complementOf(EnumSet.of(FaultKind.DISK_ERROR, FaultKind.SLOW_STATEMENT)),
+                Duration.ofMillis(400), Duration.ofMillis(600), MAJORITY);
     }
 
     /** The same with these kinds only. */

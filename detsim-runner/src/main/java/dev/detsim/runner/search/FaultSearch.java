@@ -56,7 +56,8 @@ public final class FaultSearch {
                 : survey.targets().isEmpty()
                         ? "the test does not call sim.faults. Call it to name the nodes and the fault kinds"
                         : "no operation of the targets suits their fault kinds. Expected KILL or POWER_OFF, a RESET, RESET_ONE_WAY or"
-                                + " SILENT_CONNECTION of a node that uses TCP, or a DISK_ERROR of a node that uses files");
+                                + " SILENT_CONNECTION of a node that uses TCP, a DISK_ERROR of a node that uses files, or a"
+                                + " SLOW_STATEMENT of a database server");
     }
 
     /** Returns the number of parts, each of which {@link #run} gives to one worker. */

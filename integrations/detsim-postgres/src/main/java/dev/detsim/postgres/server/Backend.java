@@ -38,9 +38,9 @@ public final class Backend {
     /**
      * The conditions of a step.
      *
-     * @param wall       the wall clock, in microseconds since 1970
-     * @param mono       the monotonic clock, in microseconds
-     * @param delay      the answer to {@link Step#asksForDelay}, in microseconds
+     * @param wall  the wall clock, in microseconds since 1970
+     * @param mono  the monotonic clock, in microseconds
+     * @param delay the answer to {@link Step#asksForDelay}, in microseconds
      */
     public record Go(long wall, long mono, long delay, Preemption preemption, Set<Flag> flags) {
     }
@@ -80,6 +80,7 @@ public final class Backend {
     }
 
     /** Passes the client's bytes to the backend, and lets it run until it waits or exits. The first step starts the process. */
+    @SuppressWarnings("EnumOrdinal") // the enums follow the order of lockstep.h
     public Step step(Go go, byte[] input) throws IOException {
         try {
             SocketChannel open = channel == null ? connect() : channel;
@@ -130,7 +131,8 @@ public final class Backend {
             int kind = header.getInt();
             int processId = header.getInt();
             ByteBuffer content = read(open, header.getInt());
-            byte[] body = content.array();
+            byte[] body = new byte[content.remaining()];
+            content.get(0, body);
             switch (kind) {
                 case OUTPUT -> output.write(body);
                 case SIGNALED -> signaled.add((int) value);
