@@ -1,5 +1,6 @@
 package dev.detsim.postgres.server;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** The library's random bytes are predictable, so it must not work outside of detsim's own servers. */
@@ -23,6 +25,14 @@ class GuardTest {
         assertRefused(foreign);
         Files.delete(foreign.resolve("detsim-token"));
         assertRefused(foreign);
+    }
+
+    /** A jar that was built on a recent distribution must also run on an older one. */
+    @Test
+    void theLibraryNeedsNoRecentCLibrary() throws Exception {
+        String bytes = Files.readString(Workspace.get().library(), ISO_8859_1);
+        assertThat(Pattern.compile("GLIBC_2\\.(\\d+)").matcher(bytes).results()
+                .map(version -> Integer.parseInt(version.group(1)))).isNotEmpty().allMatch(minor -> minor <= 17);
     }
 
     private static void assertRefused(Path template) throws Exception {

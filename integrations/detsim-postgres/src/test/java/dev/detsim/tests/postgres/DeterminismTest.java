@@ -3,6 +3,7 @@ package dev.detsim.tests.postgres;
 import static dev.detsim.tests.postgres.Sql.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.FaultKind;
 import dev.detsim.Faults;
 import dev.detsim.Sim;
 import dev.detsim.Simulator;
@@ -10,6 +11,7 @@ import dev.detsim.junit.Simulation;
 import dev.detsim.postgres.Postgres;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -37,8 +39,13 @@ class DeterminismTest {
 
     private static void storm(Sim sim) throws Exception {
         var db = Postgres.start(sim, "db", DeterminismTest::createTables);
-        new Workload(sim, db).underFaults(Faults.swarm(), (c, _, _) -> anyTransaction(c));
+        new Workload(sim, db).underFaults(Faults.swarm().with(FaultKind.SLOW_STATEMENT),
+                (c, _, _) -> anyTransaction(c));
 
+        db.node().stop(Duration.ofMinutes(1));
+        sim.eventually("a clean shutdown", Duration.ofSeconds(30), () -> !db.node().isRunning());
+        db.node().start();
+        Thread.sleep(10_000);
         run(db, "select string_agg(ctid::text || xmin::text || event::text, ',') || pg_current_wal_insert_lsn() from event");
         assertThat(run(db, "select sum(balance) from account")).isEqualTo("0");
         assertThat(run(db, "select count(*) - count(distinct id) from sent")).isEqualTo("0");
@@ -57,7 +64,7 @@ class DeterminismTest {
     }
 
     private static void anyTransaction(Connection c) throws SQLException, InterruptedException {
-        switch (random(8)) {
+        switch (random(9)) {
             case 0, 1 -> {
                 c.setAutoCommit(false);
                 run(c, "set local lock_timeout = " + (random(2) == 0 ? 20 : 2000));
@@ -76,6 +83,7 @@ class DeterminismTest {
             }
             case 6 -> run(c, random(4) == 0 ? "checkpoint"
                     : random(3) == 0 ? "vacuum analyze account" : "select 'account'::regclass::oid");
+            case 7 -> run(c, "update account set balance = balance + id - 1 returning clock_timestamp()");
             default -> {
                 c.setAutoCommit(false);
                 run(c, "set local statement_timeout = 30");

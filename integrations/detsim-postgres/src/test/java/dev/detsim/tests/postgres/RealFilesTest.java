@@ -47,14 +47,32 @@ class RealFilesTest {
     }
 
     @Test
+    void aSettingThatWouldWriteOneFailsTheRestart() {
+        var result = Simulator.seed(0).result(sim -> {
+            var db = Postgres.start(sim, "db");
+            run(db, "alter system set external_pid_file = '" + directory.resolve("pid") + "'");
+            db.node().restart();
+            sim.eventually("the restart", Duration.ofMinutes(1), () -> acceptsConnections(db));
+        });
+
+        assertThat(result.failure().orElseThrow()).cause().isInstanceOf(PostgresException.class)
+                .hasMessageContaining("[external_pid_file=");
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    /** The start does not check an edited {@code postgresql.conf}, so the library itself must stop the postmaster. */
+    @Test
     void aSettingCannotWriteOneAfterARestart() {
         var file = directory.resolve("pid");
 
         Simulator.seed(0).run(sim -> {
             var db = Postgres.start(sim, "db");
-            run(db, "alter system set external_pid_file = '" + file + "'");
+            run(db, "select lo_from_bytea(7, pg_read_binary_file('postgresql.conf') || $$external_pid_file = '" + file
+                    + "'$$)");
+            run(db, "select lo_export(7, 'postgresql.conf')");
             db.node().restart();
             sim.eventually("the restart", Duration.ofMinutes(1), () -> acceptsConnections(db));
+            assertThat(run(db, "show external_pid_file")).isEqualTo(file.toString());
             assertThat(run(db, "select pg_stat_file('" + file + "', true) is null")).isEqualTo("t");
         });
     }
