@@ -2,7 +2,6 @@ package dev.detsim.core.node;
 
 import dev.detsim.Fault;
 import dev.detsim.Integration.SlowStatements;
-import dev.detsim.core.random.Draws;
 import dev.detsim.core.time.Clock;
 import dev.detsim.core.time.Span;
 import dev.detsim.core.trace.CounterNames;
@@ -15,22 +14,21 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /** The slow-statement faults that are in force on one database server. If several apply to a statement, the longest delay counts. */
 public final class StatementFaults implements SlowStatements {
     private final String node;
-    private final Draws draws;
     private final Clock clock;
     private final RunLog log;
     private final EventLog events;
     /** Each rule chooses the nanoseconds for one statement. */
     private final List<LongSupplier> rules = new ArrayList<>();
 
-    /** Creates the faults of a node in the run with this key. */
-    public StatementFaults(String node, long key, Clock clock, RunLog log, EventLog events) {
+    /** Creates the faults of a node. */
+    public StatementFaults(String node, Clock clock, RunLog log, EventLog events) {
         this.node = node;
-        draws = new Draws(key, "slow statements of " + node);
         this.clock = clock;
         this.log = log;
         this.events = events;
@@ -57,10 +55,11 @@ public final class StatementFaults implements SlowStatements {
         return add(() -> nanos, "each takes " + Durations.text(nanos) + " longer");
     }
 
-    /** Makes a percentage of the statements last until {@code nanos} from now. */
-    public Fault stall(int percent, long nanos) {
+    /** Makes a percentage of the statements last until {@code nanos} from now. {@code percentiles} gives each statement a number from 0 to 99. */
+    public Fault stall(int percent, long nanos, IntSupplier percentiles) {
         long began = clock.now();
-        return add(() -> draws.below(100) < percent ? nanos - (clock.now() - began) : 0, percent + "% of statements");
+        return add(() -> percentiles.getAsInt() < percent ? nanos - (clock.now() - began) : 0,
+                percent + "% of statements");
     }
 
     private Fault add(LongSupplier rule, String detail) {

@@ -15,8 +15,8 @@ import java.util.Optional;
  * @param targets  names of the nodes that it strikes, in the order in which the nemesis was given them, in which they stand
  *                 around a bridge or in a ring, or from the sender to the receiver of a slow link, who may be missing: then
  *                 all that the sender sends is slow
- * @param strength percent of packets, of statements or of calls on a disk that it strikes, milliseconds by which a link is slow or a clock ahead, or
- *                 kilobytes a second that fit through a link; 0 for other kinds
+ * @param strength percent of packets, of statements or of calls on a disk that it strikes, milliseconds by which a link is slow or a
+ *                 clock ahead, or kilobytes a second that fit through a link; 0 for other kinds
  * @param effect   0 if it strikes at that time; else it waits for the so-many-th effect of its targets on network or disk after it,
  *                 and strikes just before that, or when half of its time is over
  * @param place    where the program is when it strikes, in place of its time and effect

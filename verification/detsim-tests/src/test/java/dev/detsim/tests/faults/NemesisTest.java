@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.detsim.Delays;
 import dev.detsim.FaultKind;
 import dev.detsim.Faults;
+import dev.detsim.Integration.SlowStatements;
 import dev.detsim.Node;
 import dev.detsim.RunResult;
 import dev.detsim.Sim;
@@ -35,7 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class NemesisTest {
     private static final int NODES = 5;
     private static final int QUORUM = 3;
-    /** No node of these tests is a database server. */
+    /** No node of a sweep runs statements. {@link SlowStatementsTest} covers that kind. */
     private static final Set<FaultKind> APPLICABLE = EnumSet.complementOf(EnumSet.of(FaultKind.SLOW_STATEMENT));
     private static final int KINDS = APPLICABLE.size();
     private static final Duration FAULTY = Duration.ofSeconds(3);
@@ -168,10 +169,12 @@ class NemesisTest {
     private static void assertHealed(long seed, Faults faults) {
         passed(seed, sim -> {
             List<Node> nodes = Echo.start(sim, NODES);
+            var statements = nodes.stream().map(sim.integration()::slowStatements).toList();
             sim.faults(faults.pace(Duration.ofMillis(20), Duration.ofSeconds(5)).quorum(1), nodes);
             Thread.sleep(FAULTY);
             sim.heal();
             assertThat(nodes).allMatch(Node::isRunning);
+            assertThat(statements).noneMatch(SlowStatements::arePossible);
             for (int i = 0; i < 10; i++) {
                 Thread.sleep(HEALTHY);
                 assertThat(nodes).allMatch(Node::isRunning).allMatch(node -> Echo.answers(node.name(), HEALTHY));
