@@ -2,6 +2,7 @@ package dev.detsim.kafka;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.detsim.Exit;
 import dev.detsim.Node;
 import dev.detsim.RestartPolicy;
 import dev.detsim.Sim;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
@@ -35,6 +37,9 @@ public final class Kafka {
     private static final int PORT = 9092;
     private static final int CONTROLLER_PORT = 9093;
     private static final int MOST_REPLICAS = 3;
+    private static final Set<Integer> STATUSES_AFTER_SIGNALS = Set.of(137, 143);
+    /** The real machine's files are visible on a node's disk, so this must be a directory that nothing else uses. */
+    private static final String LOG_DIRECTORY = "/var/lib/detsim-kafka";
 
     private final List<Node> nodes;
 
@@ -81,9 +86,9 @@ public final class Kafka {
             Map<String, String> settings = settings(i);
             settings.putAll(overrides);
             CountDownLatch isUp = started.get(i);
-            nodes.get(i).classPath(classPath)
-                    .restarts(RestartPolicy.ALWAYS, Duration.ofSeconds(1)).main(() -> runBroker(settings, isUp))
-                    .start();
+            Node node = nodes.get(i);
+            node.classPath(classPath).restarts(RestartPolicy.ALWAYS, Duration.ofSeconds(1))
+                    .main(() -> runBroker(node, settings, isUp)).start();
         }
         for (CountDownLatch isUp : started) {
             isUp.await();
@@ -91,7 +96,12 @@ public final class Kafka {
         return this;
     }
 
-    private static void runBroker(Map<String, String> settings, CountDownLatch isUp) throws Exception {
+    private static void runBroker(Node node, Map<String, String> settings, CountDownLatch isUp) throws Exception {
+        Exit last = node.exit().orElse(null);
+        if (isUp.getCount() > 0 && last != null && !STATUSES_AFTER_SIGNALS.contains(last.status())) {
+            throw new IllegalStateException("Kafka did not start: it exited with status [" + last.status()
+                    + "]. Check its output, and its settings " + settings);
+        }
         try {
             Class.forName(BrokerJars.MAIN, true, Thread.currentThread().getContextClassLoader())
                     .getMethod("run", Map.class, CountDownLatch.class).invoke(null, settings, isUp);
@@ -112,7 +122,7 @@ public final class Kafka {
                 .collect(Collectors.joining(",")));
         settings.put("controller.listener.names", "CONTROLLER");
         settings.put("listeners", "PLAINTEXT://" + host + ":" + PORT + ",CONTROLLER://" + host + ":" + CONTROLLER_PORT);
-        settings.put("log.dirs", "/tmp/kafka");
+        settings.put("log.dirs", LOG_DIRECTORY);
         settings.put("default.replication.factor", Integer.toString(replicas));
         settings.put("offsets.topic.replication.factor", Integer.toString(replicas));
         settings.put("min.insync.replicas", Integer.toString(replicas / 2 + 1));

@@ -7,7 +7,10 @@ import dev.detsim.Faults;
 import dev.detsim.Sim;
 import dev.detsim.Simulator;
 import dev.detsim.junit.Simulation;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +26,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 class KafkaTest {
@@ -77,6 +81,13 @@ class KafkaTest {
         assertThat(Simulator.seed(0).result(sim -> Kafka.start(sim, "kafka", 1, Map.of("num.partitions", "many")))
                 .failure()).get().asString()
                 .contains("Kafka did not start", "Invalid value many for configuration num.partitions");
+    }
+
+    @Test
+    void aBrokerThatExitsDuringItsFirstStartFailsTheRun(@TempDir Path logs) throws IOException {
+        Files.createDirectory(logs.resolve("stray"));
+        assertThat(Simulator.seed(0).result(sim -> Kafka.start(sim, "kafka", 1, Map.of("log.dirs", logs.toString())))
+                .failure()).get().asString().contains("Kafka did not start: it exited with status [1]");
     }
 
     /** Run it with {@code -Ddetsim.check=all} to compare each seed with its replay in another JVM. */
