@@ -120,7 +120,13 @@ public final class Postgres {
         requireNonNull(sim, "sim is [null]: expected the Sim parameter of a @Simulation test");
         requireNonNull(settings, "settings is [null]: expected a map from names to values, which may be empty");
         var copy = new LinkedHashMap<>(settings); // the test's map may run simulated code
-        return new RealCalls(sim).get(() -> Settings.of(cluster, copy));
+        var real = new RealCalls(sim);
+        Settings checked = real.get(() -> Settings.of(cluster, copy));
+        // A container's default locale only causes a notice, but a setting must be honored.
+        if (!checked.cluster().equals(cluster)) {
+            real.get(() -> Initdb.exactTemplate(checked.cluster()));
+        }
+        return checked;
     }
 
     /** Returns how the server differs from the requested cluster, one sentence each, without a final period. */

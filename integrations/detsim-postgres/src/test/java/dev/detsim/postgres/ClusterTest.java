@@ -25,15 +25,18 @@ class ClusterTest {
     void theUserIsTheOnlySuperuserAndTextSortsByLanguage(Sim sim) throws Exception {
         var cluster = new Cluster("My \"shop\"", "test", "it's secret", "en_US.utf8");
         var db = Postgres.start(sim, "db", cluster, Map.of("fsync", "off"));
+        boolean hasIcu;
         try (var c = db.connect()) {
+            hasIcu = value(c, "select bool_or(collname = 'en-x-icu') from pg_collation").equals("t");
             assertThat(value(c, "select current_user || '@' || current_database()")).isEqualTo("test@My \"shop\"");
             assertThat(value(c, "select string_agg(rolname, ',') from pg_roles where rolcanlogin")).isEqualTo("test");
             assertThat(value(c, "select count(*) from pg_database where datname = 'postgres'")).isEqualTo("1");
             assertThat(value(c, "select string_agg(lower(s), ' ' order by s) from unnest(array['b', 'C', 'Ä']) s"))
-                    .isEqualTo("ä b c");
+                    .isEqualTo(hasIcu ? "ä b c" : "c b ä");
             assertThat(db.majorVersion()).isEqualTo(c.getMetaData().getDatabaseMajorVersion());
         }
-        assertThat(db.notices()).singleElement().asString().contains("en_US.utf8 is replaced by ICU's en-US");
+        assertThat(db.notices()).singleElement().asString()
+                .contains("en_US.utf8 is replaced by " + (hasIcu ? "ICU's en-US" : "C.UTF-8"));
         assertThatThrownBy(() -> DriverManager.getConnection(db.jdbcUrl(), "test", "wrong"))
                 .hasMessageContaining("password authentication failed");
     }

@@ -35,6 +35,17 @@ public final class Initdb {
         return template;
     }
 
+    /** Returns the template of a cluster, or throws if the installation lacks the language of its locale. */
+    public static Template exactTemplate(Cluster cluster) throws IOException, InterruptedException {
+        Template template = template(cluster);
+        if (template.lacksLanguage()) {
+            throw new ServerException(
+                    "the locale [" + cluster.locale() + "] needs a PostgreSQL that was built with ICU."
+                            + " Use C.UTF-8, or select another server with " + Installations.PROPERTY);
+        }
+        return template;
+    }
+
     private Template create() throws IOException, InterruptedException {
         LocaleChoice locale = initialize(LocaleChoice.of(cluster.locale()));
         Files.write(directory.resolve("postgresql.conf"), Settings.DEFAULTS, APPEND);
@@ -45,7 +56,8 @@ public final class Initdb {
                     "create database \"" + cluster.database().replace("\"", "\"\"") + "\" strategy file_copy");
         }
         write(directory.resolve("detsim-token"), workspace.token());
-        return new Template(directory, locale.notices());
+        return new Template(directory, locale.notices(),
+                LocaleChoice.isLanguage(cluster.locale()) && !locale.usesIcu());
     }
 
     /** Runs {@code initdb} with the first of the locales that the installation supports. */

@@ -12,6 +12,17 @@ import java.util.regex.Pattern;
 record LocaleChoice(List<String> options, List<String> notices) {
     private static final Pattern LANGUAGE = Pattern.compile("([a-z]{2,3})[_-]([A-Z]{2})(\\.(?i:utf-?8))?");
     private static final String UNICODE = "--locale=C.UTF-8";
+    private static final String ICU = "--locale-provider=icu";
+
+    /** Returns whether text sorts by the rules of a language. */
+    boolean usesIcu() {
+        return options.contains(ICU);
+    }
+
+    /** Returns whether a locale names a language. */
+    static boolean isLanguage(String locale) {
+        return LANGUAGE.matcher(locale).matches();
+    }
 
     /** Returns the ways to provide a locale, the closest first. */
     static List<LocaleChoice> of(String locale) throws ServerException {
@@ -29,7 +40,7 @@ record LocaleChoice(List<String> options, List<String> notices) {
         String tag = language.group(1) + "-" + language.group(2);
         String replaced = "the locale " + locale + " is replaced by ";
         return List.of(
-                new LocaleChoice(List.of(UNICODE, "--locale-provider=icu", "--icu-locale=" + tag),
+                new LocaleChoice(List.of(UNICODE, ICU, "--icu-locale=" + tag),
                         List.of(replaced + "ICU's " + tag + ", so punctuation can sort differently."
                                 + " Messages and the formats of money, numbers and dates are those of C.UTF-8")),
                 new LocaleChoice(List.of(UNICODE), List.of(

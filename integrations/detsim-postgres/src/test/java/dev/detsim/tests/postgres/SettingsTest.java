@@ -46,6 +46,19 @@ class SettingsTest {
         assertThat(run(db, "select s from t")).isEqualTo("ä9MB");
     }
 
+    @Tag("slow")
+    @Simulation(seeds = 1, races = "off")
+    void aLanguageIsHonoredOrRefused(Sim sim) throws Exception {
+        var swedish = Map.of("locale", "sv_SE.UTF-8");
+        if (run(Postgres.start(sim, "plain"), "select bool_or(collname = 'sv-x-icu') from pg_collation").equals("t")) {
+            assertThat(run(Postgres.start(sim, "db", swedish),
+                    "select string_agg(s, '' order by s) from unnest(array['ä', 'Z', 'a']) s")).isEqualTo("aZä");
+        } else {
+            assertThatThrownBy(() -> Postgres.start(sim, "db", swedish))
+                    .hasMessageContaining("[sv_SE.UTF-8] needs a PostgreSQL that was built with ICU");
+        }
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             autovacuum | on | [autovacuum=on], because the server's background processes do not run. Remove the setting
