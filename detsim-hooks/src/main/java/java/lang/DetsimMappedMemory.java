@@ -1,6 +1,7 @@
 package java.lang;
 
 import jdk.internal.misc.Unsafe;
+import jdk.internal.util.ArraysSupport;
 
 /**
  * Native memory that stands for a mapped file of a world. It is kept for the next world and never given back: the JDK unmaps when
@@ -11,6 +12,7 @@ public final class DetsimMappedMemory {
     private static final long PAGE = 4096;
     /** Address space, of which only what is touched becomes memory. */
     private static final long LEAST = 1L << 26;
+    private static final byte[] ZEROS = new byte[(int) PAGE];
     private static volatile DetsimMappedMemory all;
     /** The number of mapped files that are shorter than they were. While it is 0, an access needs no check. */
     static int truncated;
@@ -99,6 +101,13 @@ public final class DetsimMappedMemory {
     /** How many bytes it has. */
     public long capacity() {
         return capacity;
+    }
+
+    /** Returns whether the page that contains this position has only zeros. Does not copy the page. */
+    public boolean isZeroPage(long position) {
+        // The result is the complement of the number of trailing bytes that were not compared, if all others are equal.
+        return ArraysSupport.vectorizedMismatch(null, address + (position & -PAGE), ZEROS,
+                Unsafe.ARRAY_BYTE_BASE_OFFSET, ZEROS.length, 0) == ~0;
     }
 
     /** Copies bytes from {@code position} on. */

@@ -3,6 +3,7 @@ package dev.detsim.fs.jdk;
 import dev.detsim.core.driver.Owner;
 import dev.detsim.fs.model.Inode;
 import dev.detsim.fs.model.OpenFile;
+import dev.detsim.fs.model.RegularFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -103,13 +104,25 @@ final class MappedFiles {
 
     /** Behind the end of the file there are zeros. */
     private static void copy(OpenFile file, long position, long length, DetsimMappedMemory to, long at) {
-        byte[] bytes = new byte[(int) Math.min(length, 1 << 16)];
-        for (long done = 0; done < length; done += bytes.length) {
-            int n = (int) Math.min(bytes.length, length - done);
-            Arrays.fill(bytes, (byte) 0);
-            file.read(ByteBuffer.wrap(bytes, 0, n), position + done);
-            to.write(at + done, bytes, n);
+        byte[] bytes = new byte[(int) Math.min(length, PAGE)];
+        for (long done = 0; done < length;) {
+            int n = (int) Math.min(PAGE - (position + done) % PAGE, length - done);
+            if (!areBothEmpty(file, position + done, to, at + done)) {
+                Arrays.fill(bytes, (byte) 0);
+                file.read(ByteBuffer.wrap(bytes, 0, n), position + done);
+                to.write(at + done, bytes, n);
+            }
+            done += n;
         }
+    }
+
+    /**
+     * Returns whether a page is a hole in the file and has only zeros in memory. Preallocated files, such as Kafka's indexes, consist
+     * mostly of such pages. Skipping them saves two copies, and the operating system need not allocate memory for them.
+     */
+    private static boolean areBothEmpty(OpenFile file, long position, DetsimMappedMemory memory, long at) {
+        return position % PAGE == at % PAGE && file.inode() instanceof RegularFile regular && regular.isHole(position)
+                && memory.isZeroPage(at);
     }
 
     /** Writes what was stored into the memory of a file. To be called before anybody reads, forces or changes the file. */
@@ -126,9 +139,11 @@ final class MappedFiles {
         long end = Math.min(m.to, m.file.inode().size());
         for (long at = m.from; at < end;) {
             int n = (int) Math.min(PAGE - at % PAGE, end - at);
-            m.memory.read(at, stored, n);
-            m.file.read(ByteBuffer.wrap(kept, 0, n), at);
-            settle(m.file, at, Arrays.mismatch(stored, 0, n, kept, 0, n), ByteBuffer.wrap(stored, 0, n));
+            if (!areBothEmpty(m.file, at, m.memory, at)) {
+                m.memory.read(at, stored, n);
+                m.file.read(ByteBuffer.wrap(kept, 0, n), at);
+                settle(m.file, at, Arrays.mismatch(stored, 0, n, kept, 0, n), ByteBuffer.wrap(stored, 0, n));
+            }
             at += n;
         }
     }

@@ -64,6 +64,12 @@ final class Content {
         return total;
     }
 
+    /** Returns whether the page that contains this position was never written, and so reads as zeros. */
+    boolean isHole(long position) {
+        long page = position / PAGE;
+        return page * PAGE >= originSize && (page >= pages.length || pages[(int) page] == null);
+    }
+
     private int give(int page, int from, int n, ByteBuffer to) {
         int error = load(page);
         byte[] bytes = page < pages.length ? pages[page] : null;

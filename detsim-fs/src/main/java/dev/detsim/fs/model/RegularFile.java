@@ -38,6 +38,11 @@ public final class RegularFile extends Inode {
         return content.read(position, to);
     }
 
+    /** Returns whether the page that contains this position was never written, and so reads as zeros. */
+    public boolean isHole(long position) {
+        return content.isHole(position);
+    }
+
     /** What has happened to its bytes since they were last durable; they change through this only. */
     UnsyncedBytes unsynced() {
         return unsynced;
