@@ -136,6 +136,8 @@ public final class Kafka {
                 "log.index.size.max.bytes", "65536", "num.network.threads", "1", "num.io.threads", "2",
                 "background.threads", "2",
                 "group.coordinator.threads", "1", "group.initial.rebalance.delay.ms", "0"));
+        // An idle controller would write and fsync an empty record twice a second, which serves only the metrics of metadata lag.
+        settings.put("metadata.max.idle.interval.ms", "0");
         return settings;
     }
 }
