@@ -72,7 +72,7 @@ final class Rewriting implements ClassFileTransformer {
         }
         try {
             return CachedModules.contains(module) ? ofJdk(name, redefined != null, classFile)
-                    : ofApplication(new Origin(loader, OwnClasses.contain(domain)), name, redefined != null,
+                    : ofApplication(Origins.of(loader, domain), name, redefined != null,
                             classFile);
         } catch (Throwable e) {
             Failure.record(name, e);

@@ -56,8 +56,9 @@ public final class StaticsTransformer {
      *
      * @param loader the loader, or null for that of the JVM
      * @param isOwn  whether it is one of the project itself, and of none of its libraries
+     * @param isUnderTest false for a class of a server that the test only uses, which gets no scheduling points
      */
-    public record Origin(@Nullable ClassLoader loader, boolean isOwn) {
+    public record Origin(@Nullable ClassLoader loader, boolean isOwn, boolean isUnderTest) {
     }
 
     /**
@@ -118,7 +119,7 @@ public final class StaticsTransformer {
             return byTable(name, classFile);
         }
         Loader known = of(loader);
-        AccessLevel level = levels.of(name, from.isOwn());
+        AccessLevel level = levelOf(from, name);
         if (redefined && loadedBefore.contains(name)) {
             return rewriteEarly(from, known, level, name, classFile);
         }
@@ -129,6 +130,10 @@ public final class StaticsTransformer {
         entry.gaps().forEach(gaps);
         siteNames.add(entry.siteNames());
         return entry.classFile();
+    }
+
+    private AccessLevel levelOf(Origin from, String name) {
+        return from.isUnderTest() ? levels.of(name, from.isOwn()) : AccessLevel.NONE;
     }
 
     /**
@@ -216,7 +221,7 @@ public final class StaticsTransformer {
     /** Returns the class that the JDK has generated for a lambda or proxy of {@code host} with scheduling points, or null if it needs none. */
     public byte @Nullable [] rewriteLambda(Origin from, String host, byte[] classFile) {
         ClassLoader loader = Objects.requireNonNullElse(from.loader(), ClassLoader.getPlatformClassLoader());
-        AccessLevel level = ignored.test(host) ? AccessLevel.NONE : levels.of(host, from.isOwn());
+        AccessLevel level = ignored.test(host) ? AccessLevel.NONE : levelOf(from, host);
         return level == AccessLevel.NONE || isTooEarly(from, of(loader), level, host) ? null
                 : LambdaPoints.insert(classFile, level, of(loader).facts().classes(), siteNames::add);
     }

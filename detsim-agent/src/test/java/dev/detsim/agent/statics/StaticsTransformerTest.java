@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.agent.rewrite.AccessLevel;
 import dev.detsim.agent.rewrite.Gap;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,11 +45,38 @@ class StaticsTransformerTest {
                             throw new MethodTooLargeException(name, "large", "()V", 70_000);
                         }
                         return new byte[] {9};
-                    }, gaps::add).rewrite(new StaticsTransformer.Origin(null, false), "a/B", false, PROXY);
+                    }, gaps::add).rewrite(new StaticsTransformer.Origin(null, false, true), "a/B", false, PROXY);
             stored.store();
         }
         assertThat(rewritten).containsExactly("a/B");
         assertThat(gaps).containsExactly(Gap.COMPACT.in("a/B", "large"), Gap.COMPACT.in("a/B", "large"));
+    }
+
+    /** The name and the class file are the same, as for a class that both a server and its client use. */
+    @Test
+    void onlyAClassUnderTestGetsPoints() throws IOException {
+        assertThat(pointsInAVolatileRead(true)).contains("isDone");
+        assertThat(pointsInAVolatileRead(false)).isEmpty();
+    }
+
+    static final class Flag {
+        volatile boolean done;
+
+        boolean isDone() {
+            return done;
+        }
+    }
+
+    private String pointsInAVolatileRead(boolean isUnderTest) throws IOException {
+        var transformer = new StaticsTransformer(n -> false,
+                new StaticsTransformer.Wishes(Set.of(), Set.of(), n -> false, (n, isOwn) -> AccessLevel.SHARED), cache,
+                (n, bytes, fallbacks) -> null, gap -> {});
+        String name = Flag.class.getName().replace('.', '/');
+        try (var in = Flag.class.getResourceAsStream("/" + name + ".class")) {
+            transformer.rewrite(new StaticsTransformer.Origin(Flag.class.getClassLoader(), false, isUnderTest), name,
+                    false, in.readAllBytes());
+        }
+        return String.join("", transformer.siteNames());
     }
 
     /** By another JVM's rewriter: all that they share is the cache. The boot loader's classes keep their static state. */
@@ -58,6 +86,6 @@ class StaticsTransformerTest {
                 (n, bytes, fallbacks) -> {
                     rewritten.add(n);
                     return new byte[] {9};
-                }, gap -> {}).rewrite(new StaticsTransformer.Origin(null, false), name, false, classFile);
+                }, gap -> {}).rewrite(new StaticsTransformer.Origin(null, false, true), name, false, classFile);
     }
 }
