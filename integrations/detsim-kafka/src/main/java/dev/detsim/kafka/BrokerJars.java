@@ -22,6 +22,10 @@ final class BrokerJars {
     static final String MAIN = "dev.detsim.kafka.broker.Broker";
     private static final String MAIN_FILE = MAIN.replace('.', '/') + ".class";
     private static final String LOGGING = "simplelogger.properties";
+    /** Not "classes": the agent takes the jars near a directory of that name for the project's own code. */
+    private static final String LAUNCHER = "launcher";
+    /** Tells the agent to insert no scheduling points into the jars beside it. */
+    private static final String MARKER = "lib/detsim-not-under-test";
     private static Path @Nullable [] unpacked;
 
     private BrokerJars() {
@@ -65,12 +69,13 @@ final class BrokerJars {
         checksum.update(read("/" + MAIN_FILE));
         checksum.update(read(LOGGING));
         Path directory = cache.resolve("kafka-" + Long.toHexString(checksum.getValue()));
-        copy("/" + MAIN_FILE, directory.resolve("classes").resolve(MAIN_FILE), directory);
-        copy(LOGGING, directory.resolve("classes").resolve(LOGGING), directory);
+        copy("/" + MAIN_FILE, directory.resolve(LAUNCHER).resolve(MAIN_FILE), directory);
+        copy(LOGGING, directory.resolve(LAUNCHER).resolve(LOGGING), directory);
+        copy(MARKER, directory.resolve(MARKER), directory);
         for (String jar : List.of(new String(index, UTF_8).strip().split(","))) {
             copy(jar, directory.resolve(jar), directory);
         }
-        return new Path[] {directory.resolve("classes"), directory.resolve("lib/*")};
+        return new Path[] {directory.resolve(LAUNCHER), directory.resolve("lib/*")};
     }
 
     /** Other JVMs may do the same at the same time, so a file appears only when it is complete. */

@@ -138,6 +138,8 @@ public final class Kafka {
                 "group.coordinator.threads", "1", "group.initial.rebalance.delay.ms", "0"));
         // An idle controller would write and fsync an empty record twice a second, which serves only the metrics of metadata lag.
         settings.put("metadata.max.idle.interval.ms", "0");
+        // Each start would register thousands of metrics as MBeans.
+        settings.putAll(Map.of("metric.reporters", "", "metrics.jmx.exclude", ".*"));
         return settings;
     }
 }

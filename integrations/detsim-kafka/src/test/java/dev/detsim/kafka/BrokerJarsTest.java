@@ -17,4 +17,13 @@ class BrokerJarsTest {
         assertThatThrownBy(() -> BrokerJars.cacheDirectory(Map.of(), "?"))
                 .hasMessageContaining("home directory is [?]");
     }
+
+    /** The agent reads from the directory's layout whether jars are the project's own, and whether they are under test. */
+    @Test
+    void theJarsAreNeitherOwnCodeNorUnderTest(@TempDir Path cache) throws IOException {
+        Path allJars = BrokerJars.unpack(cache)[1];
+
+        assertThat(allJars.resolveSibling("detsim-not-under-test")).exists();
+        assertThat(allJars.resolveSibling("../classes")).doesNotExist();
+    }
 }

@@ -15,6 +15,7 @@ import kafka.server.KafkaConfig;
 import kafka.server.KafkaRaftServer;
 import kafka.tools.StorageTool;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.server.metrics.KafkaYammerMetrics;
 
 /** The program of a broker's node. It is a single class file, because only that file is put on the broker's class path. */
 public final class Broker {
@@ -26,11 +27,15 @@ public final class Broker {
     /** Runs the broker until it shuts down. If its first start fails, the settings are wrong. A later start may fail because of a fault. */
     public static void run(Map<String, String> settings, CountDownLatch isUp) throws IOException {
         Locale.setDefault(Locale.ROOT); // Kafka's file names have digits of the default locale
+        // The broker logs through SLF4J, but would also start Log4j Core, only to offer its log levels to admin clients.
+        System.setProperty("log4j.provider", "org.apache.logging.log4j.simple.internal.SimpleProvider");
         var properties = new Properties();
         properties.putAll(settings);
         KafkaRaftServer server;
         try {
             var config = KafkaConfig.fromProps(properties);
+            // Kafka applies the JMX filter only after it has registered most of its metrics.
+            KafkaYammerMetrics.INSTANCE.configure(settings);
             if (isUp.getCount() > 0) {
                 format(properties);
             }
