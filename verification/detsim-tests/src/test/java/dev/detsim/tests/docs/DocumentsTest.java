@@ -40,7 +40,8 @@ class DocumentsTest {
     @ValueSource(strings = {"use-real-servers", "spring-boot"})
     void theCodeOfAPageIsThatOfATest(String page) {
         String tests =
-                Repository.sources().stream().filter(file -> file.toString().matches(".*/(services|example-orders|detsim-kafka)/.*"))
+                Repository.sources().stream()
+                        .filter(file -> file.toString().matches(".*/(services|example-orders|detsim-kafka)/.*"))
                         .map(Repository::text).collect(Collectors.joining()).replaceAll("\\s", "");
 
         assertThat(Pattern.compile("(?s)```java\n(.*?)```").matcher(Repository.text("docs/how-to/" + page + ".md"))
