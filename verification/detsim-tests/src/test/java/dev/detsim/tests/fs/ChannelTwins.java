@@ -57,8 +57,6 @@ final class ChannelTwins {
         twins.put("mappedBuffersAreTheFile", ChannelTwins::mappedBuffersAreTheFile);
         twins.put("mappingsOfAFileShareTheirBytes", ChannelTwins::mappingsOfAFileShareTheirBytes);
         twins.put("mappedSegmentsEndWithTheirArena", ChannelTwins::mappedSegmentsEndWithTheirArena);
-        twins.put("storesIntoHolesReachTheFile", ChannelTwins::storesIntoHolesReachTheFile);
-        twins.put("aMappingSeesNewHolesAsZeros", ChannelTwins::aMappingSeesNewHolesAsZeros);
         twins.put("privateMappingsKeepTheirChanges", ChannelTwins::privateMappingsKeepTheirChanges);
         twins.put("mappingsOutliveTheirChannel", ChannelTwins::mappingsOutliveTheirChannel);
         twins.put("mappingExtendsTheFile", ChannelTwins::mappingExtendsTheFile);
@@ -295,36 +293,6 @@ final class ChannelTwins {
         }
         assertThatThrownBy(() -> segment.get(ValueLayout.JAVA_BYTE, 0)).isInstanceOf(IllegalStateException.class);
         assertThat(Files.readAllBytes(file)).hasSize(100_004).endsWith(7);
-    }
-
-    static void storesIntoHolesReachTheFile(Path dir) throws IOException {
-        Path file = dir.resolve("a");
-        byte[] expected = new byte[5 * 4096 + 10];
-        try (FileChannel f = FileChannel.open(file, CREATE, READ, WRITE)) {
-            MappedByteBuffer map = f.map(MapMode.READ_WRITE, 0, expected.length);
-            // The first byte of a page, the last byte of another, and the last byte of the file.
-            for (int at : new int[] {4096, 4 * 4096 - 1, expected.length - 1}) {
-                map.put(at, (byte) 7);
-                expected[at] = 7;
-            }
-            assertThat(Files.readAllBytes(file)).isEqualTo(expected);
-            assertThat(f.map(MapMode.PRIVATE, 4000, 200).get(96)).isEqualTo((byte) 7);
-            map.put(4096, (byte) 0);
-            expected[4096] = 0;
-            assertThat(Files.readAllBytes(file)).isEqualTo(expected);
-        }
-    }
-
-    static void aMappingSeesNewHolesAsZeros(Path dir) throws IOException {
-        Path file = dir.resolve("a");
-        try (FileChannel f = FileChannel.open(file, CREATE, READ, WRITE)) {
-            MappedByteBuffer map = f.map(MapMode.READ_WRITE, 0, 3 * 4096);
-            map.put(5000, (byte) 7);
-            f.truncate(0);
-            f.write(text("x"), 3 * 4096 - 1);
-            assertThat(map.get(5000)).isZero();
-            assertThat(Files.readAllBytes(file)[5000]).isZero();
-        }
     }
 
     static void privateMappingsKeepTheirChanges(Path dir) throws IOException {

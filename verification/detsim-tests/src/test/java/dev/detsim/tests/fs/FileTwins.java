@@ -12,6 +12,7 @@ final class FileTwins {
         Map<String, FileTwin> twins = new LinkedHashMap<>();
         twins.putAll(StreamTwins.all());
         twins.putAll(ChannelTwins.all());
+        twins.putAll(SparseMappingTwins.all());
         twins.putAll(PathTwins.all());
         twins.putAll(FileClassTwins.all());
         return twins;
