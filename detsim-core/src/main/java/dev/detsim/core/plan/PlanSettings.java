@@ -45,6 +45,8 @@ public record PlanSettings(Map<Option, String> options) {
         LOCALE("default"),
         /** The {@link DiskStates} that power failures leave, in place of those that the seed chooses. */
         DISKSTATES(DiskStates.EXPECTED),
+        /** The nodes of containers are the targets of faults while a test method runs, as if it had called {@code sim.faults}. */
+        TARGETS("containers"),
         /** The plan does not record its options, so it takes those that it does not list from the JVM that runs it. */
         OTHERS("inherited");
 
@@ -58,7 +60,7 @@ public record PlanSettings(Map<Option, String> options) {
             return switch (this) {
                 case RACES -> RaceRules.parse(value).filter(rules -> rules.mode() == RaceRules.Mode.STALE).isPresent();
                 case MEMORY, SHARE -> !value.contains(" ");
-                case POINTS, STATICS, STRICT, LOCALE, OTHERS -> value.equals(expected);
+                case POINTS, STATICS, STRICT, LOCALE, TARGETS, OTHERS -> value.equals(expected);
                 case FAULTRATE -> isFaultRate(value);
                 case DISKSTATES -> DiskStates.isValid(value);
                 case SAMPLE -> Sample.parse(value).isPresent();

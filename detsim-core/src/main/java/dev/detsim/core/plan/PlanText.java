@@ -112,12 +112,14 @@ public final class PlanText {
 
     /** Returns the earliest format that has all lines of the plan, so that older releases can still read most plans. */
     private static int format(RunPlan plan) {
+        List<FaultEvent> faults = plan.faults().orElse(List.of());
+        if (plan.settings().get(PlanSettings.Option.TARGETS).isPresent()
+                || faults.stream().anyMatch(fault -> fault.kind() == FaultKind.SLOW_STATEMENT)) {
+            return 8;
+        }
         return plan.threads().cut().isPresent() || plan.settings().get(PlanSettings.Option.LOCALE).isPresent()
                 || !DiskStates.of(plan).isEmpty()
-                || plan.faults().orElse(List.of()).stream()
-                        .anyMatch(fault -> fault.counting() != FaultEvent.Counting.EFFECT
-                                || fault.kind() == FaultKind.SLOW_STATEMENT)
-                                        ? PlanReader.FORMAT : PlanReader.FORMAT - 1;
+                || faults.stream().anyMatch(fault -> fault.counting() != FaultEvent.Counting.EFFECT) ? 7 : 6;
     }
 
     /** Nothing if there is no list: most tests have none. */

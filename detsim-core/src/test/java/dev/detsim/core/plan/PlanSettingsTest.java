@@ -14,6 +14,7 @@ import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The lines {@code format} and {@code option} of a plan. */
 class PlanSettingsTest {
@@ -25,6 +26,13 @@ class PlanSettingsTest {
         assertThat(PlanText.parse(PlanText.of(old))).isEqualTo(old);
         assertThat(PlanText.parse("format 2\nseed 3").settings().inheritsOptions()).isFalse();
         assertThat(PlanText.of(RunPlan.of(3))).startsWith("format 6\nseed 3\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"option targets containers", "fault slow-statement db at 1s for 2s of 25%"})
+    void containerTargetsAndSlowStatementsNeedFormat8(String line) {
+        assertThat(PlanText.of(PlanText.parse("format 8\nfaults listed\n" + line))).startsWith("format 8\n")
+                .contains("\n" + line + "\n");
     }
 
     @Test
@@ -39,7 +47,7 @@ class PlanSettingsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            format 8                          | a plan of a later format needs a later release of detsim
+            format 9                          | a plan of a later format needs a later release of detsim
             format 1;format 2                 | line 1 already sets [format]
             option                            | expected option NAME VALUE, where NAME is races, memory, share,
             option seeds 3                    | expected option NAME VALUE

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** The core's part of slow statements. {@code detsim-postgres} tests them with a real server. */
 class SlowStatementsTest {
     private static final Faults SLOW = Faults.swarm().only(FaultKind.SLOW_STATEMENT);
-    private static final String PLAN = "format 7\nfaults listed\nfault slow-statement db at 1s for 2s of 25%\n";
+    private static final String PLAN = "format 8\nfaults listed\nfault slow-statement db at 1s for 2s of 25%\n";
 
     private static Node idle(Sim sim, String name) {
         return sim.node(name).main(() -> Thread.sleep(Long.MAX_VALUE)).start();
