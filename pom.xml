@@ -29,6 +29,7 @@
     <module>detsim-runner</module>
     <module>detsim-junit</module>
     <module>integrations/detsim-bom</module>
+    <module>integrations/detsim-testcontainers</module>
     <module>integrations/junit-fallback/1</module>
     <module>integrations/junit-fallback/2</module>
     <module>integrations/junit-fallback/3</module>
@@ -67,6 +68,11 @@
     <logback.version>1.6.6</logback.version>
     <!-- 1.9.3 exactly: do not update. Test scope only. -->
     <jqwik.version>1.9.3</jqwik.version>
+    <!-- detsim-postgres is tested with the first, and detsim-kafka with the second. -->
+    <testcontainers1.version>1.21.4</testcontainers1.version>
+    <testcontainers2.version>2.0.5</testcontainers2.version>
+    <!-- The PostgreSQL binaries that the build plugins add, for machines without a server. -->
+    <zonky.version>17.12.0</zonky.version>
     <assertj.version>3.27.7</assertj.version>
     <json-schema.version>2.0.8</json-schema.version>
     <archunit.version>1.5.0</archunit.version>
@@ -100,6 +106,7 @@
       <dependency><groupId>dev.detsim</groupId><artifactId>detsim-check</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.detsim</groupId><artifactId>detsim-runner</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.detsim</groupId><artifactId>detsim-junit</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.detsim</groupId><artifactId>detsim-testcontainers</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.detsim</groupId><artifactId>detsim-tests</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.detsim</groupId><artifactId>raft-sample</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.detsim</groupId><artifactId>libraries</artifactId><version>${project.version}</version></dependency>

@@ -31,6 +31,7 @@
       <dependency><groupId>dev.detsim</groupId><artifactId>detsim-junit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.detsim</groupId><artifactId>detsim-postgres</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.detsim</groupId><artifactId>detsim-kafka</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.detsim</groupId><artifactId>detsim-testcontainers</artifactId><version>${project.version}</version></dependency>
     </dependencies>
   </dependencyManagement>
 </project>

@@ -22,6 +22,7 @@
   </properties>
   <dependencies>
     <dependency><groupId>dev.detsim</groupId><artifactId>detsim-core</artifactId></dependency>
+    <dependency><groupId>dev.detsim</groupId><artifactId>detsim-testcontainers</artifactId></dependency>
     <dependency><groupId>dev.detsim</groupId><artifactId>detsim-net</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>dev.detsim</groupId><artifactId>detsim-fs</artifactId><scope>runtime</scope></dependency>
     <!-- The provided dependencies are the broker's class path. They are copied into this jar, and never reach a user's class path. -->
@@ -32,6 +33,8 @@
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>dev.detsim</groupId><artifactId>detsim-junit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers-kafka</artifactId><version>${testcontainers2.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers-junit-jupiter</artifactId><version>${testcontainers2.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>

@@ -5,6 +5,7 @@ import dev.detsim.core.driver.DiskStateLog;
 import dev.detsim.core.driver.DriverContext;
 import dev.detsim.core.driver.Host;
 import dev.detsim.core.driver.Owner;
+import dev.detsim.core.driver.PublishedPorts;
 import dev.detsim.core.driver.WaitQueue;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
@@ -101,6 +102,11 @@ final class FakeWorld implements DriverContext {
     @Override
     public List<Host> hosts() {
         return List.of();
+    }
+
+    @Override
+    public PublishedPorts publishedPorts() {
+        return new PublishedPorts();
     }
 
     @Override

@@ -56,6 +56,9 @@ public interface DriverContext {
     /** All hosts in the order of their numbers. */
     List<Host> hosts();
 
+    /** Returns the ports that containers have published. */
+    PublishedPorts publishedPorts();
+
     /** The host with this name, or null. */
     Host hostNamed(String name);
 

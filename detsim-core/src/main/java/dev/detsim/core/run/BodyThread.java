@@ -10,6 +10,7 @@ record BodyThread(World world, SimBody body) implements Runnable {
     public void run() {
         try {
             var sim = new WorldSim(world);
+            world.allowContainers(sim);
             body.run(sim);
             sim.end();
         } catch (ProcessKilled e) {

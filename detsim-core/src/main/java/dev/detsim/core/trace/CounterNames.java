@@ -21,6 +21,10 @@ public final class CounterNames {
     public static final String ESCAPES = "escapes: ";
     /** Prefix of a thread that a plain JUnit test left running. */
     public static final String LEAKED_THREAD = "left thread ";
+    /** Prefix of a sentence that says how a node differs from the container that it stands for. */
+    public static final String CONTAINER_NOTICE = "container notice: ";
+    /** The number of nodes that were started in place of containers. */
+    public static final String CONTAINERS = "containers";
     /** The number of times that a real thread woke a simulated one. */
     public static final String OUTSIDE_WAKEUPS = "wake-ups from outside";
     /** The number of packets sent. */

@@ -32,6 +32,12 @@ enum WayOut {
     /** Multicast. */
     MULTICAST("send a separate datagram to each node's address", "java.nio.channels.DatagramChannel",
             "java.net.StandardSocketOptions"),
+    /** Testcontainers without a module for its server. */
+    NO_SERVER("add dev.detsim:detsim-postgres or dev.detsim:detsim-kafka to the class path, and replace any other"
+            + " container with a node or a fake", "the container"),
+    /** Testcontainers' other uses of Docker. */
+    DOCKER("use the server through its client library once its container has started, and inject faults into"
+            + " SimulatedContainers.node(container)", "the Docker "),
     /** No driver. */
     NO_NETWORK("add dev.detsim:detsim-net to the class path", "the network"),
     /** The module detsim-natives is missing. */

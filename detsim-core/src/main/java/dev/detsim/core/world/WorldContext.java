@@ -5,6 +5,7 @@ import dev.detsim.core.driver.DiskStateLog;
 import dev.detsim.core.driver.DriverContext;
 import dev.detsim.core.driver.Host;
 import dev.detsim.core.driver.Owner;
+import dev.detsim.core.driver.PublishedPorts;
 import dev.detsim.core.driver.Reason;
 import dev.detsim.core.driver.WaitQueue;
 import dev.detsim.core.plan.RunOptions;
@@ -42,6 +43,7 @@ import org.jspecify.annotations.Nullable;
 /** The implementation of {@link DriverContext}. */
 final class WorldContext implements DriverContext {
     private static final Reason WORKS = new Reason("simulated disk or network latency", false);
+    private final PublishedPorts publishedPorts = new PublishedPorts();
     private final RunOptions options;
     private final Threads threads;
     private final Stepper stepper;
@@ -126,6 +128,11 @@ final class WorldContext implements DriverContext {
     @Override
     public List<Host> hosts() {
         return nodes.hosts();
+    }
+
+    @Override
+    public PublishedPorts publishedPorts() {
+        return publishedPorts;
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.detsim.junit.extension;
 
 import dev.detsim.Sim;
 import dev.detsim.core.run.Worlds;
+import dev.detsim.core.world.Containers;
 import java.util.Set;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.BeforeTestExecutionCallback;
@@ -64,6 +65,8 @@ public final class WorldExtension
         }
         if (isSimulation(context)) {
             Worlds.testStarts();
+        } else if (context.getConfigurationParameter(WORLD).isPresent()) {
+            Worlds.containers().ifPresent(Containers::enterTest);
         }
     }
 
@@ -71,6 +74,9 @@ public final class WorldExtension
     public void afterTestExecution(ExtensionContext context) {
         if (isSimulation(context) && context.getExecutionException().isEmpty()) {
             Worlds.beforeTeardown();
+        }
+        if (context.getConfigurationParameter(WORLD).isPresent()) {
+            Worlds.containers().ifPresent(Containers::leaveTest);
         }
     }
 

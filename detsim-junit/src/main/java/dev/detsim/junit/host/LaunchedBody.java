@@ -3,6 +3,8 @@ package dev.detsim.junit.host;
 import dev.detsim.Node;
 import dev.detsim.Sim;
 import dev.detsim.core.run.HostedBody;
+import dev.detsim.core.run.Worlds;
+import dev.detsim.core.world.Containers;
 import dev.detsim.junit.engine.Annotations;
 import dev.detsim.junit.engine.Jupiter;
 import dev.detsim.junit.engine.Simulations;
@@ -79,6 +81,7 @@ final class LaunchedBody implements HostedBody {
     @Override
     public void run(Sim sim) throws Throwable {
         RunningTest.begin(sim);
+        Worlds.containers().ifPresent(Containers::leaveTest);
         var method = subject.test().method();
         var more = new HashMap<>(WorldLauncher.jupiterParameters(subject.parameters(), sim.seed()));
         more.put(WorldExtension.SIMULATION, "true");

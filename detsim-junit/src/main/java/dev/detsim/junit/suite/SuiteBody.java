@@ -9,6 +9,7 @@ import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.run.HostedBody;
 import dev.detsim.core.run.Worlds;
 import dev.detsim.core.trace.CounterNames;
+import dev.detsim.core.world.Containers;
 import dev.detsim.junit.engine.SimulationFilter;
 import dev.detsim.junit.host.WorldLauncher;
 import dev.detsim.runner.report.LaunchTool;
@@ -50,6 +51,7 @@ record SuiteBody(SuiteClass suite) implements HostedBody {
         if (INPUT_IS_OPEN) {
             System.setIn(new SilentInput());
         }
+        Worlds.containers().ifPresent(Containers::leaveTest);
         var recorder = new TestRecorder(Worlds.tests(), suite.last());
         run(recorder, suite.framework().worldly(suite.parameters(), sim.seed()));
         recorder.throwFirst();

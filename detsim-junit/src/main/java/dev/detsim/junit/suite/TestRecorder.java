@@ -1,5 +1,7 @@
 package dev.detsim.junit.suite;
 
+import dev.detsim.core.run.Worlds;
+import dev.detsim.core.world.Containers;
 import dev.detsim.core.world.diagnostics.TestLog;
 import dev.detsim.junit.extension.Aborts;
 import java.util.ArrayDeque;
@@ -50,10 +52,16 @@ final class TestRecorder implements TestExecutionListener {
             running.push(new Running(test));
             begin(running.element());
         }
+        if (isVintageTest(test)) {
+            Worlds.containers().ifPresent(Containers::enterTest);
+        }
     }
 
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+        if (isVintageTest(test)) {
+            Worlds.containers().ifPresent(Containers::leaveTest);
+        }
         // The engine fails, for example, if a resource in its root store cannot be closed.
         if (result.getStatus() == Status.FAILED && first == null) {
             first = result.getThrowable().orElse(null);
@@ -83,6 +91,11 @@ final class TestRecorder implements TestExecutionListener {
     public void reportingEntryPublished(TestIdentifier test, ReportEntry entry) {
         var now = running.element();
         now.reported.add(new About.Reported(test.getUniqueId(), entry.getKeyValuePairs(), now.childrenEnded));
+    }
+
+    /** Jupiter reports the start and end of the method itself, through {@code WorldExtension}. */
+    private static boolean isVintageTest(TestIdentifier test) {
+        return test.isTest() && Framework.of(test.getUniqueIdObject()).orElse(null) == Framework.VINTAGE;
     }
 
     private static boolean isEngine(TestIdentifier test) {

@@ -37,6 +37,11 @@ final class CalledServers {
         listened.add(host.name() + ":" + port);
     }
 
+    /** Returns whether a host has ever listened on a port. */
+    boolean hasListened(Host host, int port) {
+        return listened.contains(host.name() + ":" + port);
+    }
+
     /** A name that no node has, or the file of a socket that nobody has made. */
     void miss(String name) {
         unknown.add(name);

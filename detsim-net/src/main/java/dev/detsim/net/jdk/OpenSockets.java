@@ -208,6 +208,13 @@ public final class OpenSockets {
         return other == null ? first : context.hosts().get(other.number());
     }
 
+    /** Returns where a TCP connection goes. From the test, a loopback address leads to a container's port unless the test listens there itself. */
+    InetAddress destination(InetAddress address, int port) {
+        Host own = process().host();
+        return own.number() != 0 || !address.isLoopbackAddress() || servers.hasListened(own, port) ? address
+                : context.publishedPorts().hostOf(port).map(Host::address).orElse(address);
+    }
+
     /** Makes sure that the network knows the host at {@code address}, if there is one. */
     void meet(InetAddress address) {
         Host host = network.knows(address) ? null : context.hostAt(address);

@@ -90,7 +90,8 @@ final class TcpSocket implements InetSocket, StreamSocket {
 
     /** Begins to connect; ready for {@link Pollable#WRITE} when that has succeeded or failed. */
     @Override
-    public void connect(InetAddress address, int port) throws SocketException, ErrnoException {
+    public void connect(InetAddress requested, int port) throws SocketException, ErrnoException {
+        InetAddress address = sockets.destination(requested, port);
         sockets.meet(address);
         sockets.servers().call(address, port);
         InetSocketAddress remote = new InetSocketAddress(Addresses.reachable(address), port);

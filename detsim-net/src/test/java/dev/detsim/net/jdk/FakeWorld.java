@@ -5,6 +5,7 @@ import dev.detsim.core.driver.DiskStateLog;
 import dev.detsim.core.driver.DriverContext;
 import dev.detsim.core.driver.Host;
 import dev.detsim.core.driver.Owner;
+import dev.detsim.core.driver.PublishedPorts;
 import dev.detsim.core.driver.WaitQueue;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
@@ -149,6 +150,11 @@ public final class FakeWorld implements DriverContext {
     @Override
     public List<Host> hosts() {
         return hosts;
+    }
+
+    @Override
+    public PublishedPorts publishedPorts() {
+        return new PublishedPorts();
     }
 
     @Override

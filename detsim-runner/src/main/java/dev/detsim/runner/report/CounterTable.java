@@ -25,6 +25,7 @@ final class CounterTable {
     static Stream<String> lines(Tally tally) {
         var rows = tally.counters().entrySet().stream()
                 .filter(counter -> !counter.getKey().startsWith(CounterNames.IMPOSSIBLE_FAULTS))
+                .filter(counter -> !counter.getKey().startsWith(CounterNames.CONTAINER_NOTICE))
                 .map(counter -> Map.entry(label(counter.getKey()), counter.getValue()))
                 .sorted(Comparator.comparing(Map.Entry::getKey)).toList();
         return rows.isEmpty() ? Stream.empty()

@@ -23,7 +23,9 @@ final class SweepWarnings {
         var others = Stream.of(IneffectiveFaults.forgiven(tally), neverFired(tally),
                 NeverHeld.line(tally),
                 escapes(tally), outsideWakeups(tally)).flatMap(Optional::stream);
-        return Stream.concat(Stream.concat(impossible, others).map(PREFIX::concat), GapNotice.lines().stream());
+        var containers = suffixes(tally, CounterNames.CONTAINER_NOTICE, _ -> true).stream();
+        return Stream.concat(Stream.of(impossible, others, containers).flatMap(lines -> lines).map(PREFIX::concat),
+                GapNotice.lines().stream());
     }
 
     private static Optional<String> neverFired(Tally tally) {

@@ -3,6 +3,7 @@ package dev.detsim.runner.search;
 import static java.util.Objects.requireNonNull;
 
 import dev.detsim.core.plan.DiskStates;
+import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.plan.SwitchRates;
 import dev.detsim.core.trace.Survey;
@@ -28,13 +29,20 @@ public final class FaultSearch {
     private final FaultCases cases;
     private final List<RunPlan> ownStates;
 
-    /** Runs the test once, to list its operations and the states of its own power failures. */
+    /** Runs the test to list its operations and the states of its own power failures. If it names no targets, its containers are the targets. */
     public FaultSearch(Workers workers, Searches searches) {
         this.workers = workers;
         this.searches = searches;
-        base = workers.basePlan(FEW_POINTS);
+        var plan = workers.basePlan(FEW_POINTS);
         var tree = new FaultTree(workers, searches, BASE, 0);
-        survey = tree.run(base, List.of(), searches.faults() > 0);
+        var found = tree.run(plan, List.of(), searches.faults() > 0);
+        if (searches.faults() > 0 && found.targets().isEmpty() && tree.hasContainers()
+                && tree.results().findings().isEmpty()) {
+            plan = plan.with(plan.settings().with(PlanSettings.Option.TARGETS, "containers"));
+            found = tree.run(plan, List.of(), true);
+        }
+        base = plan;
+        survey = found;
         ofBase = tree.results();
         cases = new FaultCases(survey.targets(), searches.limit(), false);
         ownStates = DiskStates.alternatives(base, survey.powerFailures()).toList();

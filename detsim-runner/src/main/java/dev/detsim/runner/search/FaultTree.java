@@ -4,6 +4,7 @@ import dev.detsim.RunResult;
 import dev.detsim.core.plan.DiskStates;
 import dev.detsim.core.plan.Exploration;
 import dev.detsim.core.plan.RunPlan;
+import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.Survey;
 import dev.detsim.runner.option.Searches;
 import dev.detsim.runner.report.FailureGroup;
@@ -25,6 +26,7 @@ final class FaultTree {
     private final int pairLimit;
     private FaultResults results = FaultResults.NONE;
     private boolean isFatal;
+    private boolean hasContainers;
 
     /** Creates the tree of the case with this index. After each state of its first fault, it tries about {@code pairLimit} second ones. */
     FaultTree(Workers workers, Searches searches, int order, int pairLimit) {
@@ -41,6 +43,11 @@ final class FaultTree {
     /** Returns whether a run has hung or left a thread behind, so that the search must stop. */
     boolean isFatal() {
         return isFatal;
+    }
+
+    /** Returns whether a run has started a node in place of a container. */
+    boolean hasContainers() {
+        return hasContainers;
     }
 
     /** Runs a plan with one more fault, and everything below it. */
@@ -73,6 +80,7 @@ final class FaultTree {
         count(new FaultResults(1, 0, 0, survey.powerFailures().isEmpty() ? 0 : 1, sampled,
                 run.passed() || Workers.hasFailed(run) ? 0 : 1, Map.of(),
                 finding(plan, faults, run)));
+        hasContainers |= run.counters().containsKey(CounterNames.CONTAINERS);
         isFatal |= run.tainted() || Sweep.isStuck(run);
         return survey;
     }

@@ -34,7 +34,7 @@ import java.util.stream.IntStream;
  * in sync. Kafka does not fsync records, so a power failure of all replicas can lose acknowledged ones.
  */
 public final class Kafka {
-    private static final int PORT = 9092;
+    static final int PORT = 9092;
     private static final int CONTROLLER_PORT = 9093;
     private static final int MOST_REPLICAS = 3;
     private static final Set<Integer> STATUSES_AFTER_SIGNALS = Set.of(137, 143);
@@ -50,6 +50,10 @@ public final class Kafka {
     /** Starts one broker on a new node, and returns when it accepts clients. */
     public static Kafka start(Sim sim, String name) throws InterruptedException {
         return new Kafka(List.of(sim.node(name))).launch(sim, Map.of());
+    }
+
+    static Kafka startOne(Sim sim, String name, Map<String, String> settings) throws InterruptedException {
+        return new Kafka(List.of(sim.node(name))).launch(sim, settings);
     }
 
     /** Starts brokers on new nodes, which are named as by {@link Sim#nodes}, and returns when all accept clients. */

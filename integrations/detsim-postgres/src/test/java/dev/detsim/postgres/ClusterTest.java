@@ -35,8 +35,8 @@ class ClusterTest {
                     .isEqualTo(hasIcu ? "ä b c" : "c b ä");
             assertThat(db.majorVersion()).isEqualTo(c.getMetaData().getDatabaseMajorVersion());
         }
-        assertThat(db.notices()).singleElement().asString()
-                .contains("en_US.utf8 is replaced by " + (hasIcu ? "ICU's en-US" : "C.UTF-8"));
+        assertThat(db.notices()).hasSize(hasIcu ? 0 : 1)
+                .allMatch(notice -> notice.contains("en_US.utf8 is replaced by C.UTF-8"));
         assertThatThrownBy(() -> DriverManager.getConnection(db.jdbcUrl(), "test", "wrong"))
                 .hasMessageContaining("password authentication failed");
     }

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
  * A way to provide a locale. The C library's language locales are never used, because few machines have the same ones installed.
  *
  * @param options the options for {@code initdb}
- * @param notices how the result differs from the requested locale
+ * @param notices a warning if the result lacks the language's rules
  */
 record LocaleChoice(List<String> options, List<String> notices) {
     private static final Pattern LANGUAGE = Pattern.compile("([a-z]{2,3})[_-]([A-Z]{2})(\\.(?i:utf-?8))?");
@@ -38,12 +38,10 @@ record LocaleChoice(List<String> options, List<String> notices) {
                     "the locale is [" + locale + "]: expected C, C.UTF-8 or a UTF-8 locale such as en_US.utf8");
         }
         String tag = language.group(1) + "-" + language.group(2);
-        String replaced = "the locale " + locale + " is replaced by ";
         return List.of(
-                new LocaleChoice(List.of(UNICODE, ICU, "--icu-locale=" + tag),
-                        List.of(replaced + "ICU's " + tag + ", so punctuation can sort differently."
-                                + " Messages and the formats of money, numbers and dates are those of C.UTF-8")),
+                new LocaleChoice(List.of(UNICODE, ICU, "--icu-locale=" + tag), List.of()),
                 new LocaleChoice(List.of(UNICODE), List.of(
-                        replaced + "C.UTF-8, because this PostgreSQL has no ICU, so text sorts by code point")));
+                        "the locale " + locale + " is replaced by C.UTF-8, so text sorts by code point."
+                                + " Set detsim.postgres to an installation with ICU")));
     }
 }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** The integrations that have an API. This module does not depend on them, so a partial build, or one without a C compiler, may lack them. */
 final class OptionalModules {
-    private static final List<String> NAMES = List.of("postgres", "kafka");
+    private static final List<String> NAMES = List.of("postgres", "kafka", "testcontainers");
 
     private OptionalModules() {
     }
@@ -29,8 +29,7 @@ final class OptionalModules {
     }
 
     private static boolean isBuilt(String name) {
-        String entryClass = Character.toUpperCase(name.charAt(0)) + name.substring(1) + ".class";
-        return Files.exists(output(name).resolve("dev/detsim/" + name).resolve(entryClass));
+        return Files.exists(output(name).resolve("dev/detsim/" + name + "/package-info.class"));
     }
 
     private static Path output(String name) {
@@ -39,7 +38,8 @@ final class OptionalModules {
 
     private static Stream<Class<?>> classes(String name) {
         try (var files = Files.list(output(name).resolve("dev/detsim/" + name))) {
-            var loader = new URLClassLoader(new URL[] {output(name).toUri().toURL()},
+            var loader = new URLClassLoader(
+                    new URL[] {output(name).toUri().toURL(), output("testcontainers").toUri().toURL()},
                     OptionalModules.class.getClassLoader());
             var classes = new ArrayList<Class<?>>();
             for (String file : files.map(path -> path.getFileName().toString()).filter(each -> each.endsWith(".class"))

@@ -1,0 +1,123 @@
+package dev.detsim.core.world;
+
+import dev.detsim.EscapeError;
+import dev.detsim.FaultKind;
+import dev.detsim.Faults;
+import dev.detsim.Node;
+import dev.detsim.Sim;
+import dev.detsim.core.driver.DriverContext;
+import dev.detsim.core.plan.PlanSettings;
+import dev.detsim.core.plan.RunPlan;
+import dev.detsim.core.trace.CounterNames;
+import dev.detsim.core.world.diagnostics.Outcome;
+import dev.detsim.core.world.injection.Effects;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/** The nodes that stand for Testcontainers' containers in one world, and what happens to them around each test method. */
+public final class Containers {
+    private static final Faults ENUMERATED =
+            Faults.swarm().only(FaultKind.KILL, FaultKind.RESET, FaultKind.SILENT_CONNECTION).quorum(0);
+
+    private final Sim sim;
+    private final DriverContext context;
+    private final Outcome outcome;
+    private final Effects effects;
+    private final Runnable restartSearch;
+    private final ContainerTimes times;
+    private final boolean areTargets;
+    private final List<String> names = new ArrayList<>();
+    private final List<Node> running = new ArrayList<>();
+    private boolean isInTest = true;
+    private boolean hasNewNode;
+    private boolean hasFaults;
+
+    Containers(Sim sim, RunPlan plan, DriverContext context, Outcome outcome, Effects effects, Runnable restartSearch) {
+        this.sim = sim;
+        this.context = context;
+        this.outcome = outcome;
+        this.effects = effects;
+        this.restartSearch = restartSearch;
+        areTargets = plan.settings().get(PlanSettings.Option.TARGETS).isPresent();
+        times = new ContainerTimes(plan.key(), areTargets);
+    }
+
+    /** Returns the simulation, which a plain JUnit test has no other access to. */
+    public Sim sim() {
+        return sim;
+    }
+
+    /** Reserves a node name: the server's own, or else that with a number, such as {@code postgres-2}. */
+    public String newName(String server) {
+        String name = server;
+        for (int number = 2; isTaken(name); number++) {
+            name = server + "-" + number;
+        }
+        names.add(name);
+        return name;
+    }
+
+    private boolean isTaken(String name) {
+        return names.contains(name) || context.hostNamed(name) != null;
+    }
+
+    /** Adds the node of a container that has started, with its ports for clients, and sentences that say how the two differ. */
+    public void started(Node node, Collection<Integer> ports, List<String> notices) {
+        running.add(node);
+        ports.forEach(port -> context.publishedPorts().add(context.hostNamed(node.name()), port));
+        hasNewNode |= !isInTest;
+        sim.count(CounterNames.CONTAINERS, 1);
+        notices.forEach(notice -> sim.count(CounterNames.CONTAINER_NOTICE + notice, 1));
+        retarget();
+    }
+
+    /** Removes the node of a container that is about to stop. */
+    public void stopping(Node node) {
+        running.remove(node);
+        context.publishedPorts().remove(node.name());
+        retarget();
+    }
+
+    /** Returns the nodes of the containers that have started and not stopped, in the order of their starts. */
+    public List<Node> nodes() {
+        return List.copyOf(running);
+    }
+
+    /** Fails the run by something that is not simulated, and returns the error to throw. A plain JUnit test then runs unsimulated. */
+    public EscapeError refuse(String what, String instead) {
+        var error = new EscapeError(what, instead);
+        outcome.fail(error);
+        return error;
+    }
+
+    /** Marks the start of a test method, after the {@linkplain ContainerTimes pause} for containers that the set-up has started. */
+    public void enterTest() {
+        if (hasNewNode) {
+            hasNewNode = false;
+            context.work(times::nextPause);
+        }
+        if (!running.isEmpty()) {
+            restartSearch.run();
+        }
+        isInTest = true;
+        retarget();
+    }
+
+    /** Marks the start of set-up or teardown code. */
+    public void leaveTest() {
+        isInTest = false;
+        retarget();
+    }
+
+    private void retarget() {
+        if (hasFaults) {
+            sim.heal();
+        }
+        hasFaults = areTargets && isInTest && !running.isEmpty();
+        if (hasFaults) {
+            sim.faults(ENUMERATED, nodes());
+            effects.target(List.of()); // the test checks nothing after its last operation
+        }
+    }
+}
