@@ -36,6 +36,11 @@ public final class DetsimPlugin implements Plugin<Project> {
                 Frameworks.addVintage(task, libraries.vintage());
             }
         }));
+        buildFile.afterwards(() -> test.configure(task -> {
+            if (isOnJdk(project)) {
+                libraries.addServers(task);
+            }
+        }));
         test.configure(task -> {
             Frameworks.check(task);
             if (isOnJdk(project) && !Frameworks.usesTestNg(task)) {

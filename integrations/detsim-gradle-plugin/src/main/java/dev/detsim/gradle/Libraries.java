@@ -95,6 +95,12 @@ final class Libraries {
 
     /** The class path of {@code test} with these libraries for its own. */
     FileCollection replacedIn(Test test) {
-        return project.files((Callable<Object>) () -> test.getClasspath().minus(usual), worlds);
+        return project.files((Callable<Object>) () -> test.getClasspath().minus(usual), worlds,
+                ServerModules.neededBy(worlds, project));
+    }
+
+    /** Appends the modules for the project's containers to the class path of {@code test}. */
+    void addServers(Test test) {
+        test.setClasspath(test.getClasspath().plus(ServerModules.neededBy(usual, project)));
     }
 }

@@ -11,6 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -120,6 +122,15 @@ class GradleBuildsTest {
         assertThat(first(base, build.run("./gradlew test -Pbase=random")))
                 .isNotEqualTo(first(base, build.run("./gradlew test -Pbase=random")));
         assertThat(build.run("./gradlew test -Pbase=7")).contains("BUILD FAILED", "the bug");
+    }
+
+    @ParameterizedTest
+    @MethodSource("gradles")
+    @EnabledOnOs(OS.LINUX)
+    void aContainerGetsItsModule(String gradle, @TempDir Path folder) throws Exception {
+        assertThat(new Shell(copy("containers", folder, gradle))
+                .run("DETSIM_SEEDS=2 DETSIM_RACES=off ./gradlew detsimTest"))
+                .contains("DatabaseTest: ran 2 of 2 seeds", "BUILD SUCCESSFUL");
     }
 
     private static String first(Pattern pattern, String text) {

@@ -3,6 +3,7 @@ package dev.detsim.maven;
 import dev.detsim.agent.JdkVersion;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import org.apache.maven.project.MavenProject;
 import org.codehaus.plexus.component.configurator.expression.ExpressionEvaluationException;
 import org.codehaus.plexus.util.xml.Xpp3Dom;
 import org.eclipse.aether.RepositorySystem;
+import org.eclipse.aether.resolution.DependencyResolutionException;
 
 /**
  * Runs tests in worlds as the project runs them without: by the same executions of the same plugin, with detsim's agent and modules.
@@ -102,11 +104,30 @@ abstract class WorldsMojo extends AbstractMojo {
     private void prepare(MavenProject tested) throws MojoExecutionException, MojoFailureException {
         others().run(OtherPlugins.plugin("maven-toolchains-plugin", "3.3.0"), "select-jdk-toolchain",
                 new TestExecution("detsim", Dom.of("configuration", Dom.leaf("version", JdkVersion.RANGE))));
-        var path = TestClassPath.of(project.getArtifacts(), artifacts, new Libraries(session, repositories));
+        var libraries = new Libraries(session, repositories);
+        var path = TestClassPath.of(project.getArtifacts(),
+                Stream.concat(artifacts.stream(), serverModules(libraries).stream()).toList(), libraries);
         tested.setArtifacts(path.artifacts());
         if (!path.changes().isEmpty()) {
             getLog().info("Upgraded for this run only: " + String.join(", ", path.changes()));
         }
+    }
+
+    private List<Artifact> serverModules(Libraries libraries) {
+        var modules = new ArrayList<Artifact>();
+        for (var missing : ServerModules.missing(project.getArtifacts(), System.getProperty("os.name"),
+                System.getProperty("os.arch"))) {
+            try {
+                modules.addAll(libraries.withDependencies(missing));
+                getLog().info("Added for this run only, in place of Testcontainers' containers: " + missing);
+            } catch (DependencyResolutionException e) {
+                getLog().warn(
+                        "Cannot resolve [" + missing + "], so tests with that container may run without simulation. "
+                                + ServerModules.remedy(missing));
+                getLog().debug(e);
+            }
+        }
+        return modules;
     }
 
     private OtherPlugins others() {

@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A build that knows nothing of detsim runs its tests in worlds as it runs them without, against an installed detsim. */
@@ -83,6 +85,22 @@ class ProjectsTest {
         assertThat(run(shop, List.of("sh", "-c", found("reproduce: (mvn .*)", printed)
                 .replaceFirst("mvn", System.getProperty("maven.home") + "/bin/mvn"))))
                 .contains("hash " + found("Replay: .*trace hash (\\w+)", printed)).contains("BUILD FAILURE");
+    }
+
+    /** The project has Spring Boot and Testcontainers, and does not depend on detsim. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aTestcontainersTestFindsALostUpdateAndPassesOnceItIsFixed() throws IOException, InterruptedException {
+        var project = folder.resolve("containers");
+        copy(MODULE.resolve("src/test/projects/containers"), project);
+        String[] arguments = {GOAL + "test", "-Ddetsim.seeds=10", "-Ddetsim.explain=0", "-Ddetsim.races=off"};
+        assertThat(maven(project, arguments)).contains("StockTest: seed ", "expected: 3", "BUILD FAILURE");
+
+        var stock = project.resolve("src/main/java/shop/Stock.java");
+        Files.writeString(stock,
+                Files.readString(stock).replace("where item = ?\", Integer", "where item = ? for update\", Integer"));
+        assertThat(maven(project, arguments)).containsPattern("StockTest: ran 10 of 10 seeds .* 0 failed")
+                .contains("BUILD SUCCESS");
     }
 
     @Test
