@@ -61,9 +61,14 @@ record Quorum(int nodes, int targets) {
         return possible;
     }
 
-    /** Returns the name of the counter that lists the kinds that can never be injected. Counter names must not change. */
+    /**
+     * Returns the name of the counter that lists the kinds that can never be injected. In a small cluster, ordinary partitions take the place of
+     * the kinds that need more nodes, so those are not listed. Counter names must not change.
+     */
     Optional<String> impossible(Set<FaultKind> kinds) {
-        String reasons = reasons(kinds);
+        String reasons = reasons(kinds.stream()
+                .filter(kind -> !needsMoreNodes(kind) || !kinds.contains(FaultKind.PARTITION))
+                .collect(Collectors.toCollection(() -> EnumSet.noneOf(FaultKind.class))));
         return reasons.isEmpty() ? Optional.empty()
                 : Optional.of(CounterNames.IMPOSSIBLE_FAULTS + "[" + targets + "] nodes: " + reasons);
     }

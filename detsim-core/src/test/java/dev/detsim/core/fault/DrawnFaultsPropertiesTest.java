@@ -108,9 +108,11 @@ class DrawnFaultsPropertiesTest {
     void smallClustersGetAllFaults(@ForAll @IntRange(min = 1, max = 3) int targets) {
         assertThat(seen(targets))
                 .isEqualTo(Faults.swarm().without(FaultKind.BRIDGE, FaultKind.MAJORITIES_RING).kinds());
-        assertThat(drawn(0, Faults.swarm(), targets).impossible()).hasValue("faults that can never strike ["
-                + targets
-                + "] nodes: bridge, majorities-ring (only with 4 nodes or more)");
+        assertThat(drawn(0, Faults.swarm(), targets).impossible()).isEmpty();
+        assertThat(drawn(0, Faults.swarm().without(FaultKind.PARTITION), targets).impossible())
+                .hasValue("faults that can never strike ["
+                        + targets
+                        + "] nodes: bridge, majorities-ring (only with 4 nodes or more)");
     }
 
     @Example
