@@ -38,6 +38,7 @@ public final class DetsimEnvironmentHooks {
     /** In a world nothing is collected; others may run, so that time passes for a loop that waits for a collection. */
     public static void gc(Runtime runtime) {
         if (DetsimMode.inWorld()) {
+            DetsimWorld.current().requestsCollection();
             DetsimWorld.current().mayWait();
             Thread.yield();
         } else {

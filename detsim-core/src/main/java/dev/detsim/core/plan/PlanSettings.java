@@ -47,6 +47,8 @@ public record PlanSettings(Map<Option, String> options) {
         DISKSTATES(DiskStates.EXPECTED),
         /** The nodes of containers are the targets of faults while a test method runs, as if it had called {@code sim.faults}. */
         TARGETS("containers"),
+        /** {@code detsim.after}: the plain tests that run first in the same simulation. */
+        AFTER("test classes or methods, such as com.example.CacheTest#fills,com.example.ClockTest"),
         /** The plan does not record its options, so it takes those that it does not list from the JVM that runs it. */
         OTHERS("inherited");
 
@@ -60,6 +62,7 @@ public record PlanSettings(Map<Option, String> options) {
             return switch (this) {
                 case RACES -> RaceRules.parse(value).filter(rules -> rules.mode() == RaceRules.Mode.STALE).isPresent();
                 case MEMORY, SHARE -> !value.contains(" ");
+                case AFTER -> !value.isBlank();
                 case POINTS, STATICS, STRICT, LOCALE, TARGETS, OTHERS -> value.equals(expected);
                 case FAULTRATE -> isFaultRate(value);
                 case DISKSTATES -> DiskStates.isValid(value);

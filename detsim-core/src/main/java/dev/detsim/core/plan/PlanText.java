@@ -113,7 +113,8 @@ public final class PlanText {
     /** Returns the earliest format that has all lines of the plan, so that older releases can still read most plans. */
     private static int format(RunPlan plan) {
         List<FaultEvent> faults = plan.faults().orElse(List.of());
-        if (plan.settings().get(PlanSettings.Option.TARGETS).isPresent()
+        if (plan.settings().get(PlanSettings.Option.TARGETS).or(() -> plan.settings().get(PlanSettings.Option.AFTER))
+                .isPresent()
                 || faults.stream().anyMatch(fault -> fault.kind() == FaultKind.SLOW_STATEMENT)) {
             return 8;
         }

@@ -134,4 +134,10 @@ public record StatedFailure(String type, String method, String message) {
     public String toString() {
         return type + (method.isEmpty() ? "" : " in " + method) + (message.isEmpty() ? "" : ": " + message);
     }
+
+    /** Reads the text of {@link #toString}; empty if it has another form. */
+    public static Optional<StatedFailure> read(String text) {
+        String line = "failure " + PlanReader.spaced(text);
+        return LINE.matcher(line).matches() ? Optional.of(parse(line)) : Optional.empty();
+    }
 }

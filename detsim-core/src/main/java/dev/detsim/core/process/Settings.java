@@ -30,7 +30,8 @@ public final class Settings {
     /** Properties that depend on the launcher, or on the tool that started the JVM. */
     private static final List<String> LEFT_OUT = List.of("surefire.", "sun.java.launcher", "jdk.launcher.",
             "user.script", "user.variant", "user.language.", "user.country.", "user.script.", "user.variant.",
-            "user.extensions", "localRepository", "basedir", "detsim.", "org.gradle.", "idea.", "maven.repo.local",
+            "user.extensions", "localRepository", "basedir", "detsim.", "dev.detsim.summary", "dev.detsim.hunt.",
+            "org.gradle.", "idea.", "maven.repo.local",
             "maven.surefire.", "failsafe.");
     /** What selects tests in Maven. A reproduce command sets it, and a program that lists its properties would run differently. */
     private static final Set<String> SELECTORS = Set.of("test", "it.test");

@@ -15,6 +15,10 @@ public final class CounterNames {
     public static final String EFFECTIVE = "effective.";
     /** Prefix of a counter whose name lists the requested fault kinds that the nodes or the quorum rule out, with the reasons. */
     public static final String IMPOSSIBLE_FAULTS = "faults that can never strike ";
+    /** The calls of {@code System.gc()}, which collect nothing. */
+    public static final String COLLECTIONS = "requests for a garbage collection";
+    /** Followed by the entry of the baseline file that a seed has matched. */
+    public static final String KNOWN_FAILURE = "known failure ";
     /** Prefix of the number of times that {@code Detsim.buggify()} returned true at a source location. */
     public static final String BUGGIFY = "buggify ";
     /** Prefix of the number of calls that ran outside the simulation for a reason. */

@@ -3,6 +3,7 @@ package dev.detsim.core.world;
 import static java.util.Objects.requireNonNull;
 
 import dev.detsim.core.process.SimProcess;
+import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Point;
 import dev.detsim.core.vm.HasInbox;
@@ -147,6 +148,11 @@ final class WorldHooks extends DetsimWorld implements HasInbox {
     @Override
     public void mayWait() {
         points.mayWait();
+    }
+
+    @Override
+    public void requestsCollection() {
+        log.count(CounterNames.COLLECTIONS, 1);
     }
 
     @Override

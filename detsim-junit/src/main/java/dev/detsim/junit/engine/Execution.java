@@ -26,6 +26,8 @@ final class Execution {
     private @Nullable TestHost host;
     private final boolean skips;
     private int skipped;
+    /** The number of simulations that have not started yet. */
+    private long waiting;
 
     @FunctionalInterface
     private interface Step {
@@ -41,6 +43,7 @@ final class Execution {
 
     void run() {
         var root = request.getRootTestDescriptor();
+        waiting = root.getDescendants().stream().filter(SimulationDescriptor.class::isInstance).count();
         if (!root.getChildren().isEmpty()) {
             GradleWorker.warnIfUntracked();
         }
@@ -60,7 +63,10 @@ final class Execution {
     }
 
     private void execute(TestDescriptor descriptor) {
-        if (skips && descriptor instanceof SimulationDescriptor) {
+        waiting -= descriptor instanceof SimulationDescriptor ? 1 : 0;
+        if (descriptor instanceof Adopted adopted) {
+            adopted.execute(listener);
+        } else if (skips && descriptor instanceof SimulationDescriptor) {
             skipped++;
             listener.executionSkipped(descriptor, SkipOption.REASON);
         } else if (descriptor instanceof SimulationDescriptor simulation) {
@@ -85,12 +91,14 @@ final class Execution {
             var tests = host(Optional.of(type));
             var cases = simulation.isContainer() ? tests.cases(reference) : List.<TestHost.Case>of();
             if (cases.isEmpty()) {
-                run(tests, TestHost.Case.whole(reference));
+                run(tests, TestHost.Case.whole(reference).firstOf(waiting + 1));
             }
-            simulation.selected(cases).forEach(one -> {
+            var selected = simulation.selected(cases);
+            selected.forEach(one -> {
+                long sweeps = (waiting + 1) * (selected.size() - selected.indexOf(one));
                 var invocation = simulation.add(one);
                 listener.dynamicTestRegistered(invocation);
-                report(invocation, () -> run(tests, one));
+                report(invocation, () -> run(tests, one.firstOf(sweeps)));
             });
         } finally {
             thread.setContextClassLoader(usual);

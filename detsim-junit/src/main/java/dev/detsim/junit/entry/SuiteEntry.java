@@ -32,6 +32,9 @@ public final class SuiteEntry implements PostDiscoveryFilter {
         /** Sees the tests of an engine, before any filter has. */
         void by(TestDescriptor engine);
 
+        /** Is called after all filters have been applied. */
+        void filtered();
+
         /** All of them have ended. */
         void end(TestPlan all);
     }
@@ -53,6 +56,7 @@ public final class SuiteEntry implements PostDiscoveryFilter {
 
         @Override
         public void launcherDiscoveryFinished(LauncherDiscoveryRequest request) {
+            Optional.ofNullable(DISCOVERY.get()).ifPresent(Found::filtered);
             DISCOVERY.remove();
         }
     }

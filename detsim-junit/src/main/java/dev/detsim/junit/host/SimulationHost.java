@@ -75,7 +75,7 @@ public final class SimulationHost implements TestHost {
         var test = checked(one.test());
         var subject = subject(test, one);
         var skipped = new AtomicReference<Throwable>();
-        var outcome = runner().run(subject, defaults(test, subject), tally -> {
+        var outcome = runner().run(subject, defaults(test, subject), one.left(), tally -> {
             if (tally.seeds() >= SEEDS_TO_SKIP && tally.aborted() == tally.seeds()) {
                 tally.assumption()
                         .filter(reason -> String.valueOf(reason.getMessage()).startsWith(LaunchedBody.DISABLED))
@@ -124,7 +124,7 @@ public final class SimulationHost implements TestHost {
 
     private SubjectRunner runner() {
         if (runner == null) {
-            runner = new SubjectRunner(around, around.settings(options));
+            runner = new SubjectRunner(around, around.settings(options), !options.isForOrdinaryTests());
         }
         return runner;
     }

@@ -48,16 +48,16 @@ public final class WorldLauncher {
     }
 
     /** Returns such a launcher for running tests, with the listeners that fill the session's store. */
-    public static Launcher withSession(TestEngine engine) {
-        return LauncherFactory.create(config(engine).addLauncherSessionListeners(SessionListeners.create()).build());
+    public static Launcher withSession(TestEngine... engines) {
+        return LauncherFactory.create(config(engines).addLauncherSessionListeners(SessionListeners.create()).build());
     }
 
-    private static LauncherConfig.Builder config(TestEngine engine) {
+    private static LauncherConfig.Builder config(TestEngine... engines) {
         return LauncherConfig.builder().enableLauncherSessionListenerAutoRegistration(false)
                 .enableLauncherDiscoveryListenerAutoRegistration(false)
                 .enableTestExecutionListenerAutoRegistration(false)
                 .enableTestEngineAutoRegistration(false).enablePostDiscoveryFilterAutoRegistration(false)
-                .addTestEngines(engine);
+                .addTestEngines(engines);
     }
 
     /** Returns a request with the project's parameters, overridden by {@code more}. */

@@ -1,9 +1,11 @@
 package dev.detsim.junit.suite;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.detsim.runner.verdict.TestOutcome;
 import dev.detsim.runner.verdict.Verdicts;
-import dev.detsim.runner.verdict.Verdicts.Verdict;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +23,9 @@ final class ClassRun {
     private final Suites suites;
     private final Framework framework;
     private @Nullable Verdicts verdicts;
+    /** The tests that cannot be simulated, although the rest of the class can. */
+    private final Set<String> refused = new LinkedHashSet<>();
+    private final Map<String, Result> results = new LinkedHashMap<>();
 
     ClassRun(Suites suites, Framework framework) {
         this.suites = suites;
@@ -29,8 +34,38 @@ final class ClassRun {
 
     /** Runs what filters have left of {@code top}, the class. Where a test ended the worlds of all seeds, those after it run without it. */
     void run(TestDescriptor top) {
+        var selected = selection(top).tests();
+        simulate(top, selected);
+        var plain = selected.stream().filter(this::isRefused).toList();
+        if (isReal()) {
+            results.clear();
+            suites.addUnsimulated(type(top).getName(), selected.size(),
+                    requireNonNull(verdicts).refusal().orElseThrow());
+        } else if (!plain.isEmpty()) {
+            runPlainly(suite(type(top), plain));
+        }
+    }
+
+    /** Runs a class that was refused as a whole, if its own engine will not do so. */
+    void runAllPlainly(TestDescriptor top) {
+        runPlainly(selection(top));
+    }
+
+    private void runPlainly(SuiteClass suite) {
+        new SuiteBody(suite).runPlainly().forEach((id, result) -> results.merge(id, result, Result::and));
+    }
+
+    /** Returns what filters have left of a class. */
+    SuiteClass selection(TestDescriptor top) {
+        return suite(type(top), leaves(top).flatMap(this::selected).toList());
+    }
+
+    private boolean isRefused(String test) {
+        return refused.stream().anyMatch(method -> FailedWorlds.areRelated(method, test));
+    }
+
+    private void simulate(TestDescriptor top, List<String> selected) {
         var type = type(top);
-        var selected = leaves(top).flatMap(this::selected).toList();
         var classes = suites.left();
         var failed = new FailedWorlds(suites, leaves(top).toList());
         var earlier = failed.earlier(top);
@@ -64,20 +99,31 @@ final class ClassRun {
     private void run(SuiteClass suite, FailedWorlds failed, Function<SuiteClass, Verdicts> how) {
         if (!isReal()) {
             var found = how.apply(suite);
+            if (found.refusedPart().orElse(null) instanceof SuiteClass part) {
+                refused.addAll(part.tests());
+                suites.addUnsimulated(part.qualified(), part.tests().size(), found.refusal().orElseThrow());
+                found = Verdicts.NONE;
+            } else if (!suite.before().isEmpty() && !suite.tests().isEmpty()) {
+                found = FailedWorlds.only(suite.tests(), found);
+            }
             failed.record(suite, found);
             verdicts = verdicts == null ? found : verdicts.and(found);
+            verdicts.tests().forEach((id, verdict) -> results.put(id, Result.of(verdict)));
         }
     }
 
     /** The tests on which there is no verdict, nor on what contains them, and that can run alone. An empty suite of JUnit 3 has none. */
     private List<String> missed(List<String> selected) {
-        return selected.stream().filter(LastingId::selects).filter(test -> tests().keySet().stream().noneMatch(
-                id -> id.equals(test) || id.startsWith(test + "/") || test.startsWith(id + "/"))).toList();
+        return selected.stream().filter(LastingId::selects).filter(test -> !isRefused(test))
+                .filter(test -> results.keySet().stream().noneMatch(
+                        id -> id.equals(test) || id.startsWith(test + "/") || test.startsWith(id + "/")))
+                .toList();
     }
 
     private SuiteClass suite(Class<?> type, List<String> tests) {
         return new SuiteClass(framework, type, tests, suites.settings(), suites.options().strict(),
-                Optional.empty());
+                Optional.empty(), new SuiteClass.Order(
+                        framework == Framework.TESTNG ? List.of() : suites.options().after(), Optional.empty()));
     }
 
     private static Stream<String> leaves(TestDescriptor node) {
@@ -90,13 +136,9 @@ final class ClassRun {
         return dynamic.isEmpty() ? Stream.of(leaf) : dynamic.stream();
     }
 
-    private Map<String, Verdict> tests() {
-        return verdicts == null ? Map.of() : verdicts.tests();
-    }
-
     /** The verdict on a test or container; empty if no world came so far. */
-    Optional<Verdict> verdict(UniqueId id) {
-        return Optional.ofNullable(tests().get(LastingId.of(id)));
+    Optional<Result> verdict(UniqueId id) {
+        return Optional.ofNullable(results.get(LastingId.of(id)));
     }
 
     boolean hasRun() {
@@ -122,7 +164,7 @@ final class ClassRun {
     /** Whether a test in this container has ended. */
     boolean hasAnyIn(UniqueId container) {
         var inside = LastingId.of(container) + "/";
-        return tests().keySet().stream().anyMatch(id -> id.startsWith(inside));
+        return results.keySet().stream().anyMatch(id -> id.startsWith(inside));
     }
 
     /** The children of a node that came to be while it ran, in their order. */
@@ -130,12 +172,12 @@ final class ClassRun {
         var known = node.getChildren().stream().map(child -> LastingId.of(child.getUniqueId()))
                 .collect(Collectors.toSet());
         var parent = LastingId.of(node.getUniqueId());
-        return tests().keySet().stream().filter(id -> !known.contains(id)).map(UniqueId::parse)
+        return results.keySet().stream().filter(id -> !known.contains(id)).map(UniqueId::parse)
                 .filter(id -> id.removeLastSegment().toString().equals(parent)).toList();
     }
 
     /** What was seen of a test or container that has a verdict. */
     About about(UniqueId id) {
-        return (About) verdict(id).orElseThrow().about();
+        return verdict(id).orElseThrow().about();
     }
 }

@@ -34,10 +34,10 @@ record FailedWorlds(Suites suites, List<String> tests) {
     static Verdicts only(List<String> selected, Verdicts verdicts) {
         var kept = new LinkedHashMap<>(verdicts.tests());
         kept.keySet().removeIf(id -> selected.stream().noneMatch(test -> areRelated(id, test)));
-        return new Verdicts(verdicts.whole(), kept, verdicts.seeds(), verdicts.refusal());
+        return new Verdicts(verdicts.whole(), kept, verdicts.seeds(), verdicts.refusal(), verdicts.refusedPart());
     }
 
-    private static boolean areRelated(String one, String other) {
+    static boolean areRelated(String one, String other) {
         return one.equals(other) || one.startsWith(other + "/") || other.startsWith(one + "/");
     }
 

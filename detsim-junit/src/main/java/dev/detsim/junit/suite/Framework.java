@@ -4,6 +4,7 @@ import dev.detsim.junit.host.WorldLauncher;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import org.junit.jupiter.engine.JupiterTestEngine;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestEngine;
@@ -47,6 +48,27 @@ enum Framework {
         @Override
         TestDescriptor inWorlds(TestDescriptor found, ClassRun run) {
             return new VintageClass((RunnerTestDescriptor) found, run);
+        }
+    },
+    /** TestNG, through its engine for the JUnit Platform. That engine runs only its own descriptors, so detsim's engine adopts the class. */
+    TESTNG("testng") {
+        @Override
+        TestEngine engine() {
+            return ServiceLoader.load(TestEngine.class).stream()
+                    .filter(provider -> provider.type().getSimpleName().equals("TestNGTestEngine")).findFirst()
+                    .orElseThrow(() -> new IllegalStateException(
+                            "TestNG's engine was not found: expected org.junit.support:testng-engine on the class path"))
+                    .get();
+        }
+
+        @Override
+        Map<String, String> worldly(Map<String, String> own, long seed) {
+            return Map.of("testng.parallel", "none", "testng.useDefaultListeners", "false");
+        }
+
+        @Override
+        TestDescriptor inWorlds(TestDescriptor found, ClassRun run) {
+            return new TestNgClass(found, run);
         }
     };
 

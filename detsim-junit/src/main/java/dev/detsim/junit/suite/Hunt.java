@@ -2,8 +2,10 @@ package dev.detsim.junit.suite;
 
 import dev.detsim.Simulator;
 import dev.detsim.core.race.RaceRules;
+import dev.detsim.runner.jvm.PlainJvm;
 import dev.detsim.runner.report.HuntTable;
 import dev.detsim.runner.session.SubjectRunner;
+import dev.detsim.runner.session.TimeBudget;
 import dev.detsim.runner.sweep.RealClocks;
 import dev.detsim.runner.sweep.Tally;
 import dev.detsim.runner.trial.Defaults;
@@ -15,7 +17,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Properties;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Spends real time on the classes of a suite, each under as many seeds as there is time for, and lists what failed now and then. */
 final class Hunt {
@@ -28,20 +31,17 @@ final class Hunt {
     private final SubjectRunner runner;
     private final RealClocks clocks = RealClocks.real();
     private final Duration budget;
+    private final Supplier<List<SuiteClass>> classes;
+    private @Nullable OrderDependences dependences;
     private OptionalLong end = OptionalLong.empty();
     private final List<Map.Entry<Class<?>, HuntTable.Row>> rows = new ArrayList<>();
     private final Map<Class<?>, HuntTable.Worlds> worlds = new LinkedHashMap<>();
 
     /** A hunt that begins with its first class. */
-    Hunt(Duration budget, SubjectRunner runner) {
+    Hunt(Duration budget, SubjectRunner runner, Supplier<List<SuiteClass>> classes) {
+        this.classes = classes;
         this.runner = runner;
-        this.budget = share(budget, System.getProperties());
-    }
-
-    /** The time of a build with several modules is for all of them: what is left for this one, if the Maven plugin has told. */
-    static Duration share(Duration whole, Properties system) {
-        var spent = Duration.ofMillis(Long.parseLong(system.getProperty("dev.detsim.hunt.spent", "0")));
-        return whole.minus(spent).dividedBy(Long.parseLong(system.getProperty("dev.detsim.hunt.left", "1")));
+        this.budget = TimeBudget.partOfBuild(budget, System.getProperties());
     }
 
     /** The first world prepares the JVM, which is no part of the hunt. */
@@ -56,16 +56,37 @@ final class Hunt {
 
     /** Runs one of so many subjects that are left in its share of the time, and under one seed at least. */
     Verdicts run(SuiteClass suite, long subjects) throws ReflectiveOperationException {
+        var order = dependences();
         var share = Math.max((end() - clocks.nanos()) / subjects, SHORTEST);
-        var end = clocks.nanos() + share;
-        var verdicts = runner.run(suite, ENDLESS,
-                seen -> seen.seeds() > 0 && clocks.nanos() >= end || seen.seeds() >= SEEDS_TO_SEE && isAlone(seen));
+        var verdicts = runner.runFor(Duration.ofNanos(share), suite, ENDLESS,
+                seen -> seen.seeds() >= SEEDS_TO_SEE && isAlone(seen));
         worlds.merge(suite.type(), new HuntTable.Worlds(verdicts.seeds(), isAlone(verdicts)),
                 HuntTable.Worlds::and);
-        if (verdicts.hasFailedTest()) {
-            var plain = PlainRun.failures(suite, share);
-            verdicts.tests().forEach((id, verdict) -> note(suite, verdicts.seeds(), verdict, plain.says(id)));
+        if (verdicts.refusal().isPresent()) {
+            return verdicts;
         }
+        var ordered = Verdicts.NONE;
+        for (var failing : order.takeFailing(suite)) {
+            var found = FailedWorlds.only(failing.tests(),
+                    runner.run(failing, ENDLESS, seen -> seen.seeds() >= SEEDS_TO_SEE));
+            ordered = found.hasFailedTest() ? ordered.and(noted(failing, found)) : ordered;
+        }
+        return ordered.and(verdicts.hasFailedTest() ? noted(suite, verdicts) : verdicts);
+    }
+
+    /** The search for order-dependent tests comes before the first class, and tries orders for a quarter of the time. */
+    private OrderDependences dependences() {
+        if (dependences == null) {
+            long lastOrder = end() - budget.toNanos() * 3 / 4;
+            dependences = new OrderDependences(classes.get(), runner, ENDLESS, () -> clocks.nanos() >= lastOrder);
+        }
+        return dependences;
+    }
+
+    private Verdicts noted(SuiteClass suite, Verdicts verdicts) {
+        var plain = PlainJvm.failures(suite, System.getProperties());
+        verdicts.tests().forEach((id, verdict) -> note(suite, verdicts.seeds(), verdict,
+                plain.map(failed -> failed.contains(id) ? "also fails" : "passes").orElse("timed out")));
         return verdicts;
     }
 
@@ -84,8 +105,9 @@ final class Hunt {
     }
 
     private void note(SuiteClass suite, long seeds, Verdict verdict, String plain) {
-        if (verdict.outcome().isFailed()) {
-            var name = ((About) verdict.about()).names().legacy();
+        var name = ((About) verdict.about()).names().legacy();
+        if (verdict.outcome().isFailed()
+                && rows.stream().noneMatch(row -> row.getKey() == suite.type() && row.getValue().test().equals(name))) {
             var kind = FailureCategory.of(verdict.run().failure().orElseThrow()).toString();
             rows.add(Map.entry(suite.type(),
                     new HuntTable.Row(name, verdict.run().seed(), kind, verdict.failed(), seeds, plain)));

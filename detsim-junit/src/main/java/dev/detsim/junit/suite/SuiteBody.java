@@ -15,10 +15,13 @@ import dev.detsim.junit.host.WorldLauncher;
 import dev.detsim.runner.report.LaunchTool;
 import dev.detsim.runner.sweep.LeakedThreadsError;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.TestExecutionListener;
@@ -48,12 +51,11 @@ record SuiteBody(SuiteClass suite) implements HostedBody {
         if (!isStrict) {
             sim.allowUncaught(Throwable.class);
         }
-        if (INPUT_IS_OPEN) {
-            System.setIn(new SilentInput());
-        }
-        Worlds.containers().ifPresent(Containers::leaveTest);
-        var recorder = new TestRecorder(Worlds.tests(), suite.last());
-        run(recorder, suite.framework().worldly(suite.parameters(), sim.seed()));
+        prepareProcess();
+        var recorder = new TestRecorder(TestSink.of(Worlds.tests()), suite.last());
+        run(Worlds.settings().get(PlanSettings.Option.AFTER).map(names -> List.of(names.split(",")))
+                .orElse(suite.before()),
+                recorder, suite.framework().worldly(suite.parameters(), sim.seed()));
         recorder.throwFirst();
         var left = threadsLeft();
         left.forEach(name -> sim.count(CounterNames.LEAKED_THREAD + name, 1));
@@ -62,10 +64,36 @@ record SuiteBody(SuiteClass suite) implements HostedBody {
         }
     }
 
-    /** Runs the tests here and now, with these parameters besides their own. */
-    void run(TestExecutionListener listener, Map<String, String> more) {
-        WorldLauncher.withSession(suite.framework().engine()).execute(request(more),
-                WorldLauncher.listeners(listener, suite.parameters()));
+    /** Prepares the calling world for plain tests. */
+    static void prepareProcess() {
+        if (INPUT_IS_OPEN) {
+            System.setIn(new SilentInput());
+        }
+        Worlds.containers().ifPresent(Containers::leaveTest);
+    }
+
+    /** Runs the tests on the calling thread without simulation, and returns their results in the order in which they ended. */
+    Map<String, Result> runPlainly() {
+        var results = new LinkedHashMap<String, Result>();
+        run(suite.before(),
+                new TestRecorder((id, failure, about) -> results.put(id, Result.of(failure, about)), Optional.empty()),
+                suite.framework() == Framework.TESTNG ? Map.of("testng.parallel", "none") : Map.of());
+        return results;
+    }
+
+    /** Runs the tests after some others, with these parameters besides their own. The results of other classes are dropped. */
+    private void run(List<String> before, TestExecutionListener listener, Map<String, String> more) {
+        if (before.isEmpty()) {
+            WorldLauncher.withSession(suite.framework().engine()).execute(request(more),
+                    WorldLauncher.listeners(listener, suite.parameters()));
+            return;
+        }
+        Stream<String> own = suite.tests().isEmpty() ? Stream.of(suite.type().getName())
+                : suite.tests().stream().map(id -> TestSequence.nameOf(suite.type(), id, suite.parameters()));
+        new TestSequence(Stream.concat(before.stream(), own).distinct().toList(), suite.type().getClassLoader(),
+                suite.parameters())
+                .run(isLast -> isLast ? listener : new TestExecutionListener() {
+                }, more);
     }
 
     /** Those that would keep a JVM alive a while after the last test, without this one. */

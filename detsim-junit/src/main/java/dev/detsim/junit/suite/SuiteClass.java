@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -20,13 +21,65 @@ import java.util.stream.Collectors;
  * @param parameters the configuration parameters of the platform
  * @param strict     whether it fails by what a plain JVM ignores, too
  * @param last       the unique id of the test with which the run ends; empty if it ends with the class
+ * @param order      the tests that run before these
  */
 record SuiteClass(Framework framework, Class<?> type, List<String> tests, Map<String, String> parameters,
-        boolean strict, Optional<String> last)
-        implements
-            Subject {
+        boolean strict, Optional<String> last, Order order) implements Subject {
     /** So many methods are called by their names. */
     private static final int NAMED = 3;
+
+    /**
+     * The tests that run first, as the names of a {@link TestSequence}.
+     *
+     * @param dependence what the search for order-dependent tests has found out about them
+     */
+    record Order(List<String> before, Optional<String> dependence) {
+    }
+
+    SuiteClass(Framework framework, Class<?> type, List<String> tests, Map<String, String> parameters, boolean strict,
+            Optional<String> last) {
+        this(framework, type, tests, parameters, strict, last, new Order(List.of(), Optional.empty()));
+    }
+
+    SuiteClass selecting(List<String> others) {
+        return new SuiteClass(framework, type, others, parameters, strict, last, order);
+    }
+
+    SuiteClass ordered(Order other) {
+        return new SuiteClass(framework, type, tests, parameters, strict, last, other);
+    }
+
+    @Override
+    public List<String> before() {
+        return order.before();
+    }
+
+    @Override
+    public Optional<String> orderDependence() {
+        return order.dependence();
+    }
+
+    @Override
+    public Set<String> runPlainly() {
+        return new SuiteBody(this).runPlainly().entrySet().stream().filter(test -> test.getValue().outcome().isFailed())
+                .map(Map.Entry::getKey).collect(Collectors.toSet());
+    }
+
+    /** Returns empty if one of the IDs is that of a class, or if no method would be left. */
+    @Override
+    public Optional<Subject> separated(Set<String> ids) {
+        Set<String> all = SuiteBody.tests(selecting(List.of()));
+        List<String> methods =
+                all.stream().filter(method -> ids.stream().anyMatch(id -> isIn(id, method))).sorted().toList();
+        boolean isPossible = methods.size() < all.size() && !Couplings.hasFixedOrder(type, parameters)
+                && all.stream().allMatch(LastingId::selects)
+                && ids.stream().allMatch(id -> methods.stream().anyMatch(method -> isIn(id, method)));
+        return isPossible ? Optional.of(selecting(methods)) : Optional.empty();
+    }
+
+    private static boolean isIn(String id, String method) {
+        return id.equals(method) || id.startsWith(method + "/");
+    }
 
     @Override
     public Optional<String> method() {
@@ -58,7 +111,7 @@ record SuiteClass(Framework framework, Class<?> type, List<String> tests, Map<St
 
     @Override
     public String id() {
-        return qualified() + tests;
+        return qualified() + tests + (before().isEmpty() ? "" : " after " + before());
     }
 
     /** Jupiter puts the types of the parameters behind a name, if only to say that there are none. */
@@ -71,7 +124,7 @@ record SuiteClass(Framework framework, Class<?> type, List<String> tests, Map<St
 
     @Override
     public SuiteClass endingWith(String test) {
-        return new SuiteClass(framework, type, tests, parameters, strict, Optional.of(test));
+        return new SuiteClass(framework, type, tests, parameters, strict, Optional.of(test), order);
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.detsim.runner.session.SubjectRunner;
 import dev.detsim.runner.trial.Defaults;
 import dev.detsim.runner.verdict.Verdicts;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,10 @@ public final class Suites implements SuiteEntry.Found {
     private final Settings settings;
     private final Selection selection;
     private final Map<TestDescriptor, ClassRun> classes = new LinkedHashMap<>();
+    private final Map<String, TestDescriptor> engines = new HashMap<>();
+    /** The classes of TestNG that stay with their own engine, with the reasons. */
+    private final Map<String, String> coupled = new HashMap<>();
+    private boolean hasSimulations;
     private @Nullable Means means;
 
     private record Means(SubjectRunner runner, Optional<Hunt> hunt) {
@@ -76,13 +81,41 @@ public final class Suites implements SuiteEntry.Found {
 
     @Override
     public void by(TestDescriptor engine) {
-        Framework.of(engine.getUniqueId()).ifPresent(framework -> {
+        engines.put(engine.getUniqueId().getEngineId().orElse(""), engine);
+        Framework.of(engine.getUniqueId()).filter(framework -> framework != Framework.TESTNG).ifPresent(framework -> {
             for (var found : List.copyOf(engine.getChildren())) {
                 engine.removeChild(found);
                 engine.addChild(selection.contains(found) ? inWorlds(framework, found) : found);
                 found.setParent(engine);
             }
         });
+    }
+
+    @Override
+    public void filtered() {
+        var own = engines.get("detsim");
+        var testNg = engines.get("testng");
+        hasSimulations =
+                own != null && own.getDescendants().stream().anyMatch(test -> test.isTest() || test.mayRegisterTests());
+        if (own == null || testNg == null) {
+            return;
+        }
+        var found = testNg.getChildren().stream().filter(type -> !type.getChildren().isEmpty()).toList();
+        var types = found.stream().<Class<?>>map(ClassRun::type).toList();
+        found.forEach(type -> Couplings.needOfOthers(ClassRun.type(type), types)
+                .ifPresent(reason -> coupled.put(type.getUniqueId().toString(), reason)));
+        // A class that stays behind may need any of the others.
+        for (var type : coupled.isEmpty() ? found : List.<TestDescriptor>of()) {
+            if (selection.contains(type)) {
+                testNg.removeChild(type);
+                own.addChild(inWorlds(Framework.TESTNG, type));
+            }
+        }
+    }
+
+    /** Records tests that run without simulation, for the closing table. */
+    synchronized void addUnsimulated(String name, long tests, String reason) {
+        means().runner.summary().addUnsimulated(name, tests, reason);
     }
 
     private TestDescriptor inWorlds(Framework framework, TestDescriptor found) {
@@ -97,12 +130,12 @@ public final class Suites implements SuiteEntry.Found {
      * wait for each other.
      */
     Verdicts run(SuiteClass suite, long subjects) {
-        return run(suite, subjects, runner -> runner.run(suite, DEFAULTS, _ -> false));
+        return run(suite, subjects, runner -> runner.run(suite, DEFAULTS, subjects, _ -> false));
     }
 
     /** The same for those tests of a class that no world has come to. */
     Verdicts runRest(SuiteClass suite, long subjects) {
-        return run(suite, subjects, runner -> runner.runRest(suite, DEFAULTS));
+        return run(suite, subjects, runner -> runner.runRest(suite, DEFAULTS, subjects));
     }
 
     private synchronized Verdicts run(SuiteClass suite, long subjects, Sweep sweep) {
@@ -116,11 +149,16 @@ public final class Suites implements SuiteEntry.Found {
 
     private Means means() {
         if (means == null) {
-            var runner = new SubjectRunner(ReplayMain.surroundings(settings()), settings);
+            var runner = new SubjectRunner(ReplayMain.surroundings(settings()), settings, !hasSimulations);
             means = new Means(runner, settings.mode() instanceof Mode.FlakySearch(Duration budget)
-                    ? Optional.of(new Hunt(budget, runner)) : Optional.empty());
+                    ? Optional.of(new Hunt(budget, runner, this::selections)) : Optional.empty());
         }
         return means;
+    }
+
+    private List<SuiteClass> selections() {
+        return classes.entrySet().stream().filter(one -> one.getKey().getParent().isPresent())
+                .map(one -> one.getValue().selection(one.getKey())).toList();
     }
 
     Settings.PlainTests options() {
@@ -153,7 +191,29 @@ public final class Suites implements SuiteEntry.Found {
             means().hunt.ifPresent(Hunt::print);
             others(all).forEach(runner::print);
             missing(all).forEach(runner::print);
+            all.getRoots().forEach(engine -> addOthers(all, engine));
         }
+    }
+
+    /** Records the classes of an engine that no simulation has been tried for. */
+    private void addOthers(TestPlan plan, TestIdentifier engine) {
+        var tried = classes.keySet().stream().map(TestDescriptor::getUniqueId).collect(Collectors.toSet());
+        for (var type : plan.getChildren(engine)) {
+            if (!engine.getUniqueId().equals("[engine:detsim]") && !tried.contains(type.getUniqueIdObject())) {
+                addUnsimulated(type.getLegacyReportingName(),
+                        Math.max(1, plan.getDescendants(type).stream().filter(TestIdentifier::isTest).count()),
+                        whyUnsimulated(engine, type));
+            }
+        }
+    }
+
+    private String whyUnsimulated(TestIdentifier engine, TestIdentifier type) {
+        if (Framework.of(engine.getUniqueIdObject()).isEmpty()) {
+            return "the engine " + engine.getDisplayName() + " is not supported";
+        }
+        return coupled.getOrDefault(type.getUniqueId(),
+                engine.getUniqueId().equals("[engine:testng]") && !coupled.isEmpty()
+                        ? "other classes of its TestNG suite may need it" : "detsim.all does not select it");
     }
 
     /** What {@code detsim.all} names and nothing is. */

@@ -1,8 +1,5 @@
 package dev.detsim.junit.suite;
 
-import dev.detsim.core.run.Worlds;
-import dev.detsim.core.world.Containers;
-import dev.detsim.core.world.diagnostics.TestLog;
 import dev.detsim.junit.extension.Aborts;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -19,7 +16,7 @@ import org.opentest4j.TestAbortedException;
 
 /** Writes what an engine tells of its tests into the log of the world. */
 final class TestRecorder implements TestExecutionListener {
-    private final TestLog log;
+    private final TestSink log;
     private final Optional<String> last;
     private final Deque<Running> running = new ArrayDeque<>();
     private @Nullable Throwable first;
@@ -41,7 +38,7 @@ final class TestRecorder implements TestExecutionListener {
     }
 
     /** The run ends with the test {@code last}, if there is one. */
-    TestRecorder(TestLog log, Optional<String> last) {
+    TestRecorder(TestSink log, Optional<String> last) {
         this.log = log;
         this.last = last;
     }
@@ -52,15 +49,15 @@ final class TestRecorder implements TestExecutionListener {
             running.push(new Running(test));
             begin(running.element());
         }
-        if (isVintageTest(test)) {
-            Worlds.containers().ifPresent(Containers::enterTest);
+        if (isOutsideJupiter(test)) {
+            log.enterMethod();
         }
     }
 
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
-        if (isVintageTest(test)) {
-            Worlds.containers().ifPresent(Containers::leaveTest);
+        if (isOutsideJupiter(test)) {
+            log.leaveMethod();
         }
         // The engine fails, for example, if a resource in its root store cannot be closed.
         if (result.getStatus() == Status.FAILED && first == null) {
@@ -68,6 +65,10 @@ final class TestRecorder implements TestExecutionListener {
         }
         if (isEngine(test)) {
             return;
+        }
+        // TestNG can run the invocations of a method in parallel, so they may end in any order.
+        if (running.stream().noneMatch(each -> each.test.equals(test))) {
+            running.push(new Running(test));
         }
         // The engine of JUnit 4 does not end suites with an empty one in them.
         while (!running.element().test.equals(test)) {
@@ -94,8 +95,8 @@ final class TestRecorder implements TestExecutionListener {
     }
 
     /** Jupiter reports the start and end of the method itself, through {@code WorldExtension}. */
-    private static boolean isVintageTest(TestIdentifier test) {
-        return test.isTest() && Framework.of(test.getUniqueIdObject()).orElse(null) == Framework.VINTAGE;
+    private static boolean isOutsideJupiter(TestIdentifier test) {
+        return test.isTest() && Framework.of(test.getUniqueIdObject()).orElse(null) != Framework.JUPITER;
     }
 
     private static boolean isEngine(TestIdentifier test) {

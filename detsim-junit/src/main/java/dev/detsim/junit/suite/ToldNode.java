@@ -1,6 +1,5 @@
 package dev.detsim.junit.suite;
 
-import dev.detsim.runner.verdict.Verdicts.Verdict;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import org.junit.jupiter.engine.execution.JupiterEngineExecutionContext;
@@ -78,10 +77,10 @@ record ToldNode(SuiteNode node, ClassRun run) implements Node<JupiterEngineExecu
     }
 
     private Optional<About> about() {
-        return verdict().map(Verdict::about).map(About.class::cast);
+        return verdict().map(Result::about);
     }
 
-    private Optional<Verdict> verdict() {
+    private Optional<Result> verdict() {
         return run.verdict(node.getUniqueId());
     }
 }

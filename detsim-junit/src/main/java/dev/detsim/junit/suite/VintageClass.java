@@ -1,7 +1,6 @@
 package dev.detsim.junit.suite;
 
 import dev.detsim.runner.verdict.TestOutcome;
-import dev.detsim.runner.verdict.Verdicts.Verdict;
 import java.util.List;
 import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.support.descriptor.ClassSource;
@@ -73,7 +72,7 @@ final class VintageClass extends RunnerTestDescriptor {
     private void tell(VintageTestDescriptor test, RunNotifier notifier) {
         var verdict = run.verdict(test.getUniqueId());
         var description = test.getDescription();
-        if (verdict.flatMap(one -> ((About) one.about()).skipped()).isPresent()) {
+        if (verdict.flatMap(one -> one.about().skipped()).isPresent()) {
             notifier.fireTestIgnored(description);
         } else if (run.hasAnyIn(test.getUniqueId())) {
             notifier.fireTestSuiteStarted(description);
@@ -86,7 +85,7 @@ final class VintageClass extends RunnerTestDescriptor {
         }
     }
 
-    private static void fail(Description test, Verdict verdict, RunNotifier notifier) {
+    private static void fail(Description test, Result verdict, RunNotifier notifier) {
         verdict.outcome().thrown().map(thrown -> new Failure(test, thrown)).ifPresent(failure -> {
             if (verdict.outcome() instanceof TestOutcome.Aborted) {
                 notifier.fireTestAssumptionFailed(failure);

@@ -113,9 +113,9 @@ class MisuseTest {
     @Test
     void anUnknownKnobIsAWarning() {
         bench.parameters.put("detsim.sead", "1");
-        bench.parameters.put("detsim.budget", "1");
+        bench.parameters.put("detsim.colours", "1");
         assertThat(bench.messages(selectClass(ScannedSample.class))).containsExactly(
-                "WARNING: [detsim.budget] is not a detsim option and is ignored: the options are "
+                "WARNING: [detsim.colours] is not a detsim option and is ignored: the options are "
                         + Stream.of(Knob.values()).map(Knob::key).collect(Collectors.joining(", ")),
                 "WARNING: [detsim.sead] is not a detsim option and is ignored: did you mean detsim.seed?");
     }

@@ -2,6 +2,7 @@ package dev.detsim.junit.suite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.runner.session.TimeBudget;
 import java.time.Duration;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
@@ -11,7 +12,7 @@ class HuntShareTest {
 
     @Test
     void aJvmThatIsNotToldOfOthersHasTheWholeTime() {
-        assertThat(Hunt.share(TEN, new Properties())).isEqualTo(TEN);
+        assertThat(TimeBudget.partOfBuild(TEN, new Properties())).isEqualTo(TEN);
     }
 
     @Test
@@ -19,6 +20,6 @@ class HuntShareTest {
         var system = new Properties();
         system.setProperty("dev.detsim.hunt.spent", "60000");
         system.setProperty("dev.detsim.hunt.left", "3");
-        assertThat(Hunt.share(TEN, system)).isEqualTo(Duration.ofMinutes(3));
+        assertThat(TimeBudget.partOfBuild(TEN, system)).isEqualTo(Duration.ofMinutes(3));
     }
 }

@@ -32,7 +32,6 @@ import java.util.stream.Stream;
 
 /** Runs a failing seed again with its events recorded. It prefers a fresh JVM, which shows that the seed alone causes the failure. */
 record Replayer(Trial trial, Budget budget, RunFiles files) {
-    private static final String FLAKY_SEARCH = "a flaky-test search spends its time on other seeds";
     /** Number of final steps for which source locations are recorded. */
     private static final int LOCATED_STEPS = 1000;
     /** Number of a seed's failures whose failing lines are searched for fields to watch. */
@@ -42,9 +41,6 @@ record Replayer(Trial trial, Budget budget, RunFiles files) {
     ReplayedFailure replay(FoundFailure found) {
         trial.print("detsim: %s: replaying seed %d".formatted(trial.subject().spoken(), found.run().seed()));
         var options = options(found.run(), files);
-        if (trial.isFlakySearch()) {
-            return withoutFork(found, options, FLAKY_SEARCH);
-        }
         var replayed = inThisFreshJvm(found, options).orElseGet(() -> inBestJvm(found, options));
         var replay = replayed.replay();
         return replay.run().filter(run -> !isSame(found.run(), run)).isEmpty() ? replayed

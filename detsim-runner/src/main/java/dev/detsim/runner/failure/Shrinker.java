@@ -29,9 +29,30 @@ record Shrinker(Trial trial, Budget budget, RunFiles files) {
     /** Shrinks a failure that was reproduced, and replaces the plan that the options ask for by the minimal one. */
     ShrunkFailure shrink(ReplayedFailure replayed) {
         var evidence =
-                replayed.reproduction().map(reproduction -> analyze(replayed, reproduction)).orElse(replayed.replay());
+                replayed.reproduction().map(reproduction -> analyze(replayed, reproduction))
+                        .orElseGet(() -> classifiedHere(replayed));
         evidence.reductions().values().stream().findFirst().map(Reduction::plan).ifPresent(files::replacePlan);
         return new ShrunkFailure(replayed.found(), evidence);
+    }
+
+    /** Once the time for fresh JVMs is used up, the failure of a plain test is still classified, by runs in this JVM. */
+    private Again classifiedHere(ReplayedFailure replayed) {
+        var run = replayed.found().run();
+        var execution = trial.settings().execution();
+        if (!trial.subject().isOrdinary() || !budget.isSpent() || execution.explain().isZero()
+                || execution.forks().isPresent()
+                || trial.needsOtherJvm() || run.tainted() || feasibility(trial, run) != Shrinking.ATTEMPTED) {
+            return replayed.replay();
+        }
+        var classifier = new Classifier(trial, (subject, options) -> {
+            try {
+                return trial.around().runner().run(options, subject.body());
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException("cannot run " + subject.spoken(), e);
+            }
+        });
+        return replayed.replay().taking(Map.of(),
+                new Analysis(Shrinking.NOT_REPLAYED, Map.of(), classifier.of(replayed.found(), Map.of())));
     }
 
     private Again analyze(ReplayedFailure replayed, Reproduction reproduction) {
@@ -41,7 +62,7 @@ record Shrinker(Trial trial, Budget budget, RunFiles files) {
             return replayed.replay().taking(Map.of(), new Analysis(status, Map.of()));
         }
         Map<String, Reduction> minimal = Map.of();
-        if (status == Shrinking.ATTEMPTED) {
+        if (status == Shrinking.ATTEMPTED && trial.subject().orderDependence().isEmpty()) {
             try {
                 minimal = minimize(found, reproduction);
                 status = budget.isSpent() ? Shrinking.OUT_OF_TIME : status;
@@ -52,8 +73,11 @@ record Shrinker(Trial trial, Budget budget, RunFiles files) {
         }
         var detailed = new DetailedRuns(trial, (subject, options) -> Replayer.run(reproduction.jvm(), subject, options),
                 reproduction.watch(), budget::isSpent);
-        return replayed.replay().taking(minimal,
-                new Analysis(status, detailed.of(found.run(), found.tests(), minimal)));
+        var runs = detailed.of(found.run(), found.tests(), minimal);
+        var classifier =
+                new Classifier(trial, (subject, options) -> Replayer.run(reproduction.jvm(), subject, options));
+        return replayed.replay().taking(minimal, new Analysis(status, runs,
+                status == Shrinking.SINGLE_SEED ? Map.of() : classifier.of(found, minimal)));
     }
 
     private Map<String, Reduction> minimize(FoundFailure found, Reproduction reproduction) {

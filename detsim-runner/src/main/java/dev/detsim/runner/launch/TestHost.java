@@ -15,8 +15,18 @@ public interface TestHost extends AutoCloseable {
      * @param number   the position among the cases of a parameterized test, from 1; 0 for the test as a whole
      * @param selector identifies the case within its test; empty for the test as a whole
      * @param name     the display name of the case
+     * @param left     the number of sweeps that share the rest of the time budget, including this one
      */
-    record Case(String test, int number, String selector, String name) implements Serializable {
+    record Case(String test, int number, String selector, String name, long left) implements Serializable {
+        /** Creates a case that does not share the time budget. */
+        public Case(String test, int number, String selector, String name) {
+            this(test, number, selector, name, 1);
+        }
+
+        /** Returns a copy that is the first of so many sweeps. */
+        public Case firstOf(long sweeps) {
+            return new Case(test, number, selector, name, sweeps);
+        }
         /** Returns the case that stands for a whole test. */
         public static Case whole(String test) {
             return new Case(test, 0, "", "");

@@ -23,6 +23,15 @@ public enum Knob {
     /** What shares a world. */
     PER_METHOD("detsim.perMethod", Form.FLAG, "false", true,
             "Gives each method of a plain JUnit test class its own simulation"),
+    /** The tests that an order-dependent failure needs. */
+    AFTER("detsim.after", Form.TEXT, "none", true,
+            "Plain JUnit tests that run first in the same simulation, such as com.example.CacheTest#fills"),
+    /** The failures that do not fail the build. */
+    BASELINE("detsim.baseline", Form.TEXT, "none", false,
+            "File of known failures, which do not fail the build"),
+    /** Only the Maven plugin reads this option. */
+    ALLOW_UNSIMULATED("detsim.allowUnsimulated", Form.FLAG, "false", false,
+            "Lets a goal of the Maven plugin pass although no test was simulated"),
     /** Skips simulations. The engine reads this option itself, because it needs no JDK 25 then. */
     SKIP("detsim.skip", Form.FLAG, "false", false,
             "Skips all @Simulation tests, and prints their number"),
@@ -35,6 +44,9 @@ public enum Knob {
     /** How many seeds. */
     SEEDS("detsim.seeds", Form.COUNT, "from the annotation", false,
             "Number of seeds that each test runs"),
+    /** The time for all sweeps. */
+    BUDGET("detsim.budget", Form.DURATION, "none", false,
+            "Real time for the seeds of all tests, shared equally among them"),
     /** Where the seeds begin. */
     BASE("detsim.base", Form.BASE, "0", false,
             "First seed of a sweep; random picks one and prints it"),

@@ -35,10 +35,11 @@ public record Settings(Mode mode, Overrides overrides, Execution execution, Outp
      * @param explain  the CPU time for replaying and shrinking, for all tests together
      * @param isExplainSet whether the user has set that time
      * @param check    the fraction of the seeds that the determinism check replays
+     * @param budget   the real time for the seeds of all tests together
      */
     public record Execution(OptionalInt parallel, OptionalInt forks, Duration watchdog, Duration explain,
             boolean isExplainSet, double check,
-            Optional<StopAt> stopAt) {
+            Optional<StopAt> stopAt, Optional<Duration> budget) {
     }
 
     /**
@@ -65,7 +66,8 @@ public record Settings(Mode mode, Overrides overrides, Execution execution, Outp
 
     /** The files and directories that the user has asked for. */
     public record OutputFiles(Optional<Path> events, Optional<Path> plan, Optional<Path> disks, Optional<Path> steps,
-            Optional<Path> output, Optional<Path> hashes, Optional<Path> report, Optional<Path> corpus) {
+            Optional<Path> output, Optional<Path> hashes, Optional<Path> report, Optional<Path> corpus,
+            Optional<Path> baseline) {
     }
 
     /**
@@ -73,8 +75,10 @@ public record Settings(Mode mode, Overrides overrides, Execution execution, Outp
      *
      * @param areSimulated whether any of them run in a simulation
      * @param selection    the tests that {@code detsim.all} names
+     * @param after        the tests that run first in each simulation
      */
-    public record PlainTests(boolean areSimulated, Optional<String> selection, boolean strict, boolean perMethod) {
+    public record PlainTests(boolean areSimulated, Optional<String> selection, boolean strict, boolean perMethod,
+            List<String> after) {
     }
 
     /** Parses options for which {@link Knobs#errors} is empty. */

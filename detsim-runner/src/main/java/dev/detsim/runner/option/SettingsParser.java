@@ -11,11 +11,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /** Turns valid options into {@link Settings}. */
 record SettingsParser(Knobs given) {
     private static final Duration WATCHDOG = Duration.ofSeconds(10);
     private static final Duration EXPLAIN = Duration.ofMinutes(5);
+    private static final Duration SHORTEST_EXPLAIN = Duration.ofSeconds(30);
     private static final Duration PROGRESS = Duration.ofSeconds(10);
 
     Settings parse() {
@@ -57,9 +59,19 @@ record SettingsParser(Knobs given) {
 
     private Settings.Execution execution() {
         return new Settings.Execution(given.count(Knob.PARALLEL), given.count(Knob.FORKS),
-                given.duration(Knob.WATCHDOG).orElse(WATCHDOG), given.duration(Knob.EXPLAIN).orElse(EXPLAIN),
+                given.duration(Knob.WATCHDOG).orElse(WATCHDOG),
+                given.duration(Knob.EXPLAIN).orElseGet(this::usualExplain),
                 given.text(Knob.EXPLAIN).isPresent(),
-                given.share(Knob.CHECK).orElse(0), given.text(Knob.STOP_AT).flatMap(StopAt::parse));
+                given.share(Knob.CHECK).orElse(0), given.text(Knob.STOP_AT).flatMap(StopAt::parse),
+                given.duration(Knob.BUDGET));
+    }
+
+    /** A flaky-test search spends at most a quarter of its time on failures, but enough for a fresh JVM. */
+    private Duration usualExplain() {
+        return mode() instanceof Mode.FlakySearch(Duration time)
+                ? Duration.ofSeconds(
+                        Math.clamp(time.toSeconds() / 4, SHORTEST_EXPLAIN.toSeconds(), EXPLAIN.toSeconds()))
+                : EXPLAIN;
     }
 
     private Settings.Output output() {
@@ -70,12 +82,14 @@ record SettingsParser(Knobs given) {
 
     private Settings.OutputFiles files() {
         return new Settings.OutputFiles(path(Knob.EVENTS), path(Knob.PLAN_TO), path(Knob.DISKS_TO), path(Knob.STEPS_TO),
-                path(Knob.OUTPUT_TO), path(Knob.HASHES), path(Knob.REPORT), path(Knob.CORPUS));
+                path(Knob.OUTPUT_TO), path(Knob.HASHES), path(Knob.REPORT), path(Knob.CORPUS), path(Knob.BASELINE));
     }
 
     private Settings.PlainTests plainTests() {
         return new Settings.PlainTests(given.isForOrdinaryTests(), given.text(Knob.ALL), given.isOn(Knob.STRICT),
-                given.isOn(Knob.PER_METHOD));
+                given.isOn(Knob.PER_METHOD),
+                given.text(Knob.AFTER).stream().flatMap(names -> Stream.of(names.split(","))).map(String::strip)
+                        .toList());
     }
 
     private Optional<Path> path(Knob option) {

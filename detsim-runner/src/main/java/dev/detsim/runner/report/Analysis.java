@@ -1,6 +1,7 @@
 package dev.detsim.runner.report;
 
 import dev.detsim.RunResult;
+import dev.detsim.runner.summary.Diagnosis;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -10,10 +11,16 @@ import java.util.Optional;
  *
  * @param shrinking whether the failure was shrunk
  * @param runs      the detailed runs by test, as in {@link Failure.Again#reductions}
+ * @param diagnoses the class of each failure, by test
  */
-public record Analysis(Shrinking shrinking, Map<String, DetailedRun> runs) {
+public record Analysis(Shrinking shrinking, Map<String, DetailedRun> runs, Map<String, Diagnosis> diagnoses) {
     /** The analysis of a seed that was not replayed in a fresh JVM, or that diverged there. */
     public static final Analysis NONE = new Analysis(Shrinking.NOT_REPLAYED, Map.of());
+
+    /** Creates an analysis without diagnoses. */
+    public Analysis(Shrinking shrinking, Map<String, DetailedRun> runs) {
+        this(shrinking, runs, Map.of());
+    }
 
     /** Whether shrinking was attempted, and if not, why. */
     public enum Shrinking {
@@ -51,7 +58,8 @@ public record Analysis(Shrinking shrinking, Map<String, DetailedRun> runs) {
     Analysis of(String test) {
         return new Analysis(shrinking, Optional.ofNullable(runs.get(test))
                 .map(own -> Map.of(Failure.Again.WHOLE, new DetailedRun(own.run.of(test), own.page, own.twins)))
-                .orElse(Map.of()));
+                .orElse(Map.of()),
+                Optional.ofNullable(diagnoses.get(test)).map(own -> Map.of(Failure.Again.WHOLE, own)).orElse(Map.of()));
     }
 
     /** Returns the detailed run of the failure that is reported. */

@@ -6,6 +6,7 @@ import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.Recording;
 import dev.detsim.runner.compare.Divergence;
 import dev.detsim.runner.shrink.Reduction;
+import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.sweep.LostSeed;
 import dev.detsim.runner.sweep.Subject;
 import java.time.Instant;
@@ -100,6 +101,13 @@ public record Failure(Subject test, RunResult first, Again again, List<RunResult
     /** The run that is described: one that failed as the first did, and was recorded if there is such a one. */
     RunResult shown() {
         return (isDeterministic() ? again.run() : again.third()).orElse(first);
+    }
+
+    /** Returns the class of the failure, if experiments have found it. */
+    Optional<Diagnosis> diagnosis() {
+        return Optional.ofNullable(again.analysis().diagnoses().get(Again.WHOLE))
+                .or(() -> test.orderDependence().map(Diagnosis.Category.TEST_ORDER::with))
+                .filter(_ -> isDeterministic());
     }
 
     /** Returns the result of shrinking. */

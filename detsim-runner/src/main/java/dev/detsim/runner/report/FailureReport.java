@@ -45,6 +45,7 @@ public final class FailureReport {
         var console = FailureFiles.of(replays, failure.test(), failure.first().seed(), test)
                 .flatMap(files -> save(failure, text, footer, files)).orElseGet(() -> text.full(footer));
         var error = ReportError.of(text.summary(), console, cause);
+        error.describe(FailureFacts.of(failure));
         if (cause != null) {
             Frames.prune(cause);
             error.setStackTrace(cause.getStackTrace());
@@ -120,6 +121,9 @@ public final class FailureReport {
         }
         if (failure.test().isOrdinary() && options.plainTests().selection().isEmpty()) {
             more.add(new Setting(Knob.ALL, "true", Knob.ALL.key()));
+        }
+        if (!failure.test().before().isEmpty() && options.plainTests().after().isEmpty()) {
+            more.add(new Setting(Knob.AFTER, String.join(",", failure.test().before()), Knob.AFTER.key()));
         }
         failure.first().recording().input().map(Recording.Input::sample).filter(sample -> !sample.isEmpty())
                 .filter(_ -> options.overrides().sample().isEmpty() && !(options.mode() instanceof Mode.PlanReplay))

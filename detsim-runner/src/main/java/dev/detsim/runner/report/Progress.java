@@ -4,12 +4,17 @@ import dev.detsim.RunResult;
 import dev.detsim.runner.sweep.Listener;
 import dev.detsim.runner.sweep.Tally;
 import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /** Prints a line now and then while a sweep runs. */
 public final class Progress implements Listener {
     private static final Duration NEVER = Duration.ofDays(1);
+    private static final long SECOND = 1_000_000_000;
+    /** The number of new classes between two lines that shows a start-up. */
+    private static final int MANY_CLASSES = 200;
 
     private final String test;
     private final int planned;
@@ -20,6 +25,13 @@ public final class Progress implements Listener {
     private long printed;
     private int failed;
     private volatile String line;
+    private LongSupplier untilDeadline = () -> Long.MAX_VALUE;
+    private long classes = loadedClasses();
+    /** The state when the first seed had ended. Rates are measured from there, so that they leave out the start-up. */
+    private Optional<Mark> warm = Optional.empty();
+
+    private record Mark(long time, long seeds, long simulated) {
+    }
 
     /** Progress of a sweep that begins now; a period of zero prints nothing. */
     public Progress(String test, int planned, Duration period, LongSupplier nanos, PrintStream out) {
@@ -30,7 +42,12 @@ public final class Progress implements Listener {
         this.out = out;
         this.began = nanos.getAsLong();
         this.printed = began;
-        this.line = line(0, 0, 0);
+        this.line = counts(0);
+    }
+
+    /** Limits the time that is shown as remaining. */
+    public void endBy(LongSupplier remainingNanos) {
+        untilDeadline = remainingNanos;
     }
 
     /** Where a subject has several tests, the sweep goes on after a failure. */
@@ -42,9 +59,12 @@ public final class Progress implements Listener {
     @Override
     public void went(Tally tally) {
         var now = nanos.getAsLong();
-        line = line(tally.seeds(), tally.nanos(), now - began);
+        var mark = new Mark(now, tally.seeds(), tally.nanos());
+        warm = warm.or(() -> Optional.of(mark).filter(_ -> mark.seeds > 0));
+        line = counts(mark.seeds) + warm.map(first -> rates(first, mark)).orElseGet(() -> startUp(now));
         if (period.isPositive() && now - printed >= period.toNanos()) {
             printed = now;
+            classes = loadedClasses();
             out.println(line);
         }
     }
@@ -65,12 +85,42 @@ public final class Progress implements Listener {
         return line;
     }
 
-    private String line(long seeds, long simulated, long real) {
-        return "detsim: %s: %s%s, %s seeds/s, %s s of virtual time per second".formatted(test,
+    private String counts(long seeds) {
+        return "detsim: %s: %s%s".formatted(test,
                 planned == Integer.MAX_VALUE ? Figures.count(seeds, "seed") + " so far"
                         : Figures.count(seeds) + " of " + Figures.count(planned, "seed"),
-                failed == 0 ? "" : ", %s failed".formatted(Figures.count(failed)),
-                Figures.perSecond(seeds, real),
-                Figures.perSecond(simulated / 1e9, real));
+                failed == 0 ? "" : ", %s failed".formatted(Figures.count(failed)));
+    }
+
+    private String startUp(long now) {
+        long loaded = loadedClasses() - classes;
+        return ", the first has been running for " + roughly(now - began)
+                + (loaded < MANY_CLASSES ? ""
+                        : " and is loading and instrumenting classes (%s more); later seeds are faster"
+                                .formatted(Figures.count(loaded)));
+    }
+
+    private String rates(Mark first, Mark last) {
+        long seeds = last.seeds - first.seeds;
+        long real = last.time - first.time;
+        if (seeds == 0) {
+            return "";
+        }
+        long left = Math.min(untilDeadline.getAsLong(), planned == Integer.MAX_VALUE ? Long.MAX_VALUE
+                : (long) ((double) real / seeds * (planned - last.seeds)));
+        return ", %s, %s s of virtual time per second%s".formatted(
+                real / seeds > SECOND ? Figures.perSecond(real / 1e9 / seeds, SECOND) + " s per seed"
+                        : Figures.perSecond(seeds, real) + " seeds/s",
+                Figures.perSecond((last.simulated - first.simulated) / 1e9, real),
+                left == Long.MAX_VALUE || last.seeds == planned ? "" : ", about " + roughly(left) + " left");
+    }
+
+    private static String roughly(long nanos) {
+        long seconds = Math.max(1, Math.round(nanos / 1e9));
+        return seconds < 120 ? seconds + " s" : Figures.count(Math.round(seconds / 60.0)) + " min";
+    }
+
+    private static long loadedClasses() {
+        return ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount();
     }
 }

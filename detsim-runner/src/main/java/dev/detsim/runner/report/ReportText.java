@@ -5,8 +5,10 @@ import dev.detsim.core.trace.LastValues;
 import dev.detsim.core.trace.TraceEvent;
 import dev.detsim.runner.cause.CausalChain.Row;
 import dev.detsim.runner.option.Settings;
+import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.sweep.LostSeed;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -105,11 +107,26 @@ final class ReportText {
     private List<String> cause(int items, int frames) {
         var input = failure.first().recording().input().filter(generated -> !generated.text().isEmpty())
                 .map(generated -> "Input: " + Plain.line(generated.text()));
-        return Stream.of(input, Optional.of("reproduce: " + command), ReplayStatus.divergence(failure, frames),
-                MissingServers.of(failure), OldTools.of(failure.shown().failure()),
-                story.decisiveMoments(Math.clamp(frames, RACING_FRAMES, MOST_RACING_FRAMES)),
-                Optional.of(MinimalTrigger.of(failure, items)), WriteNotice.missing(failure.told(), options.output()))
+        return Stream
+                .of(input, Optional.of("reproduce: " + command), classification(),
+                        ReplayStatus.divergence(failure, frames),
+                        MissingServers.of(failure), OldTools.of(failure.shown().failure()),
+                        story.decisiveMoments(Math.clamp(frames, RACING_FRAMES, MOST_RACING_FRAMES)),
+                        trigger(items), WriteNotice.missing(failure.told(), options.output()))
                 .flatMap(Optional::stream).toList();
+    }
+
+    private Optional<String> classification() {
+        return failure.diagnosis().filter(_ -> failure.test().isOrdinary())
+                .map(diagnosis -> "Classification: " + diagnosis.text());
+    }
+
+    /** A failure that every seed has needs no trigger. */
+    private Optional<String> trigger(int items) {
+        boolean isCertain =
+                failure.diagnosis().map(Diagnosis::category).filter(EnumSet.of(Diagnosis.Category.TEST_ORDER,
+                        Diagnosis.Category.SIMULATION_LIMIT, Diagnosis.Category.PLAIN_JVM)::contains).isPresent();
+        return isCertain ? Optional.empty() : Optional.of(MinimalTrigger.of(failure, items));
     }
 
     private Optional<String> chain(int lines) {

@@ -34,9 +34,11 @@ final class CheckRun {
     private static final int SLOWER = 12;
 
     private final Trial trial;
+    private final Baseline baseline;
     private final Map<Long, Forks.Ran> different = new ConcurrentHashMap<>();
 
-    CheckRun(Trial trial) {
+    CheckRun(Trial trial, Baseline baseline) {
+        this.baseline = baseline;
         this.trial = trial;
     }
 
@@ -66,7 +68,7 @@ final class CheckRun {
 
     private RunResult compared(Forks forks, RunOptions options, Ledger ledger) {
         var ran = forks.ran(options.watched(options.watchdog().multipliedBy(SLOWER)));
-        var result = ran.result();
+        var result = baseline.applyTo(trial.subject(), ran.result());
         if (LostSeed.is(result) || ledger.isSame(result)) {
             return new RunResult(result.seed(), lost(result), result.steps(), result.nanos(), result.hash(),
                     result.recording(), result.counters(), List.of(), Map.of());

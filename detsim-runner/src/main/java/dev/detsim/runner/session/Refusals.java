@@ -5,7 +5,10 @@ import dev.detsim.RunResult;
 import dev.detsim.runner.report.NativeCode;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.sweep.SweepResult;
+import dev.detsim.runner.sweep.Tally;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What is not simulated, and for which an ordinary subject runs on the real JDK instead: calls, and native code. */
@@ -26,6 +29,19 @@ final class Refusals {
     static Optional<String> of(Subject subject, RunResult run) {
         return failures(run).filter(_ -> subject.isOrdinary()).flatMap(failure -> refusal(subject, failure).stream())
                 .findFirst();
+    }
+
+    /** Returns whether one of the tests so far has needed something that is not simulated. */
+    static boolean isAnyIn(Subject subject, Tally tally) {
+        return tally.tests().values().stream().filter(Tally::hasFailed).anyMatch(run -> of(subject, run).isPresent());
+    }
+
+    /** Returns the part of a subject that was refused for this reason; empty if the rest cannot be simulated without it. */
+    static Optional<Subject> part(Subject subject, SweepResult result, String reason) {
+        var tests = result.tally().tests().entrySet().stream()
+                .filter(test -> of(subject, test.getValue()).filter(reason::equals).isPresent()).map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+        return tests.isEmpty() || ownLoader(subject.type()).isPresent() ? Optional.empty() : subject.separated(tests);
     }
 
     /** A test that fails does not end the run of the others. */

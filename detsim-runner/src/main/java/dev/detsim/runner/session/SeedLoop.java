@@ -5,6 +5,7 @@ import dev.detsim.core.plan.Printing;
 import dev.detsim.core.run.Worlds;
 import dev.detsim.runner.jvm.ForkedClocks;
 import dev.detsim.runner.jvm.SeedProcesses;
+import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings.NodeOutput;
 import dev.detsim.runner.report.HashFile;
 import dev.detsim.runner.report.Progress;
@@ -29,13 +30,17 @@ final class SeedLoop {
     private final RunFiles files;
     private final Predicate<Tally> enough;
     private final Progress progress;
+    private final Baseline baseline;
 
     /** Creates a loop that stops early once the results so far are {@code enough}. */
-    SeedLoop(Trial trial, RunFiles files, Predicate<Tally> enough) {
+    SeedLoop(Trial trial, RunFiles files, Resources resources, Predicate<Tally> enough) {
+        this.baseline =
+                trial.settings().mode() instanceof Mode.PlanReplay ? Baseline.EMPTY : resources.summary().baseline();
         this.trial = trial;
         this.files = files;
         this.enough = enough;
         this.progress = progress(trial, trial.subject().spoken(), trial.plan().seeds().count());
+        progress.endBy(resources.time()::remaining);
     }
 
     /** Returns a listener that prints progress lines for a number of seeds. */
@@ -78,8 +83,12 @@ final class SeedLoop {
         var planned = PlannedRun.of(trial, runner);
         try (var _ = LastWords.of(() -> trial.print(progress.line() + "; the JVM was shut down"))) {
             var result =
-                    sweep.run((options, body) -> trial.isSingleSeed() ? printed(planned.run(files.of(options), body))
-                            : planned.run(options.shown(printing()), body), trial.body(), enough);
+                    sweep.run(
+                            (options, body) -> baseline
+                                    .applyTo(trial.subject(),
+                                            trial.isSingleSeed() ? printed(planned.run(files.of(options), body))
+                                                    : planned.run(options.shown(printing()), body)),
+                            trial.body(), enough);
             log.flush();
             return result;
         }

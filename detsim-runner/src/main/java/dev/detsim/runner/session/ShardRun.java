@@ -41,7 +41,7 @@ final class ShardRun {
     Verdicts run(SweepName name, Resources resources, Predicate<Tally> enough) {
         var began = Instant.now();
         try (var writer = new UnitWriter(results, shard, name, seed -> trial.plan().options(seed).plan().date())) {
-            var loop = new SeedLoop(trial, RunFiles.of(trial), tally -> enough.test(tally) || isNeedless());
+            var loop = new SeedLoop(trial, RunFiles.of(trial), resources, tally -> enough.test(tally) || isNeedless());
             var sweep = loop.run(resources.jvms(),
                     resources.results().log(trial, new Told(loop.lastListener(), writer::write), this::announce));
             var ran = "%s of %s".formatted(Figures.count(sweep.tally().seeds()), trial.plan().seeds());

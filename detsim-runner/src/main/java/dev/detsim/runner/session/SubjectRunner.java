@@ -1,5 +1,7 @@
 package dev.detsim.runner.session;
 
+import dev.detsim.RunResult;
+import dev.detsim.core.plan.Printing;
 import dev.detsim.core.run.BuggifyCoverage;
 import dev.detsim.runner.fix.EarlierReport;
 import dev.detsim.runner.jvm.SeedProcessPool;
@@ -7,8 +9,10 @@ import dev.detsim.runner.launch.BuildMemory;
 import dev.detsim.runner.launch.Interrupts;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings;
+import dev.detsim.runner.report.Figures;
 import dev.detsim.runner.report.NeverHeld;
 import dev.detsim.runner.shard.Results;
+import dev.detsim.runner.summary.SummaryRow;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.sweep.Tally;
 import dev.detsim.runner.trial.Budget;
@@ -18,11 +22,17 @@ import dev.detsim.runner.trial.Planner;
 import dev.detsim.runner.trial.RunFiles;
 import dev.detsim.runner.trial.Surroundings;
 import dev.detsim.runner.trial.Trial;
+import dev.detsim.runner.trial.UndisturbedRun;
+import dev.detsim.runner.verdict.TestOutcome;
 import dev.detsim.runner.verdict.Verdicts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -41,16 +51,27 @@ public final class SubjectRunner implements AutoCloseable {
     /** The time around which the simulated clocks of all tests start; empty until the first test has started. */
     private Optional<Instant> now = Optional.empty();
     private boolean hasSwept;
+    private boolean hasPlainTests;
 
     /** Creates a runner for at least one test. If the base seed is to be random, it prints that of the build. */
     public SubjectRunner(Surroundings around, Settings settings) {
+        this(around, settings, true);
+    }
+
+    /** Creates a runner that gets only half of the time budget unless it {@code isAlone}, because another runner has other kinds of tests. */
+    public SubjectRunner(Surroundings around, Settings settings, boolean isAlone) {
         this.around = around;
         this.created = around.start().get().time();
         this.settings = settings.given().randomBase() ? settings.withBase(pickBase(around)) : settings;
         this.jvms = new SeedProcessPool(around.jvms(), around.system());
         this.corpus = settings.files().corpus().map(Corpus::new);
         this.resources = new Resources(jvms, new Budget(around.jvms(), settings.execution().explain()),
-                new ResultFiles(this.settings, corpus, around.console().err()::println));
+                new ResultFiles(this.settings, corpus, around.console().err()::println),
+                new RunSummary(settings.files().baseline().isPresent()),
+                new TimeBudget(
+                        TimeBudget.partOfBuild(settings.execution().budget().orElse(Duration.ZERO), around.system())
+                                .dividedBy(isAlone ? 1 : 2),
+                        around.clocks()::nanos));
     }
 
     private static long pickBase(Surroundings around) {
@@ -64,18 +85,47 @@ public final class SubjectRunner implements AutoCloseable {
     /** Runs a test under its seeds, and stops early once the results so far are {@code enough}. */
     public Verdicts run(Subject subject, Defaults defaults, Predicate<Tally> enough)
             throws ReflectiveOperationException {
-        return run(subject, defaults, enough, settings.mode());
+        return run(subject, defaults, 1, enough);
+    }
+
+    /** Runs one of so many tests that are left, which share the time budget. */
+    public Verdicts run(Subject subject, Defaults defaults, long left, Predicate<Tally> enough)
+            throws ReflectiveOperationException {
+        return run(subject, defaults, enough, settings.mode(), share(left));
+    }
+
+    /** Runs a test of a flaky-test search for this time, and under at least one seed. */
+    public Verdicts runFor(Duration time, Subject subject, Defaults defaults, Predicate<Tally> enough)
+            throws ReflectiveOperationException {
+        return run(subject, defaults, enough, settings.mode(), Optional.of(time));
+    }
+
+    private Optional<Duration> share(long left) {
+        return settings.execution().budget().filter(_ -> settings.mode() instanceof Mode.Sweep)
+                .map(_ -> resources.time().share(left));
+    }
+
+    /** Runs the seed with this index once, without faults, delays, preemptions or output. Nothing is reported. */
+    public RunResult probe(Subject subject, Defaults defaults, int index) throws ReflectiveOperationException {
+        var trial = new Planner(subject, subject.body(), defaults, now.orElse(created)).trial(settings, around);
+        return trial.runHere(
+                UndisturbedRun.of(trial.plan().options(trial.plan().seeds().at(0) + index)).shown(Printing.NOTHING));
+    }
+
+    /** Returns the rows of the closing table. */
+    public RunSummary summary() {
+        return resources.summary();
     }
 
     /**
      * Runs those tests of a plain test class that its seeds did not reach. The merge step runs all of their seeds, because no shard knows
      * which tests these are.
      */
-    public Verdicts runRest(Subject subject, Defaults defaults) throws ReflectiveOperationException {
+    public Verdicts runRest(Subject subject, Defaults defaults, long left) throws ReflectiveOperationException {
         return switch (settings.mode()) {
             case Mode.Shard _ -> Verdicts.NONE;
-            case Mode.Merge _ -> run(subject, defaults, _ -> false, new Mode.Sweep());
-            default -> run(subject, defaults, _ -> false);
+            case Mode.Merge _ -> run(subject, defaults, _ -> false, new Mode.Sweep(), Optional.empty());
+            default -> run(subject, defaults, left, _ -> false);
         };
     }
 
@@ -84,12 +134,17 @@ public final class SubjectRunner implements AutoCloseable {
         resources.results().failed(subject, error);
     }
 
-    private Verdicts run(Subject subject, Defaults defaults, Predicate<Tally> enough, Mode mode)
+    private Verdicts run(Subject subject, Defaults defaults, Predicate<Tally> enough, Mode mode,
+            Optional<Duration> time)
             throws ReflectiveOperationException {
         resources.results().started(subject);
+        hasPlainTests |= subject.isOrdinary();
         try (var interrupts = Interrupts.suspend()) {
             var start = now.orElseGet(() -> begin(subject));
-            var verdicts = run(new Planner(subject, subject.body(), defaults, start), enough, mode);
+            var planner = new Planner(subject, subject.body(), defaults, start);
+            var verdicts = time.map(share -> runWithin(share, planner, enough, mode))
+                    .orElseGet(() -> run(planner, enough, mode));
+            resources.summary().add(subject, verdicts);
             if (!verdicts.hasFailed()) {
                 interrupts.check();
             }
@@ -98,6 +153,25 @@ public final class SubjectRunner implements AutoCloseable {
             reject(subject, error);
             throw error;
         }
+    }
+
+    /** A test that the deadline has stopped passes, but only the work that was done is claimed. */
+    private Verdicts runWithin(Duration share, Planner planner, Predicate<Tally> enough, Mode mode) {
+        var time = resources.time();
+        var isLate = new AtomicBoolean();
+        var verdicts = time.within(share, () -> run(planner, seen -> {
+            isLate.compareAndSet(false, seen.seeds() > 0 && time.remaining() <= 0);
+            return isLate.get() || enough.test(seen);
+        }, mode));
+        if (!isLate.get() || !(mode instanceof Mode.Sweep)
+                || !(verdicts.whole() instanceof TestOutcome.Aborted(Throwable why))
+                || !String.valueOf(why.getMessage()).startsWith("canceled")) {
+            return verdicts;
+        }
+        print("detsim: %s: stopped after %s, without further checks, because its share of detsim.budget (%s) is used up"
+                .formatted(planner.subject().spoken(), Figures.count(verdicts.seeds(), "seed"),
+                        Figures.seconds(share.toNanos())));
+        return verdicts.with(new TestOutcome.Passed());
     }
 
     private Verdicts run(Planner planner, Predicate<Tally> enough, Mode mode) {
@@ -156,6 +230,10 @@ public final class SubjectRunner implements AutoCloseable {
     private Instant begin(Subject first) {
         RunFiles.makeAnew(settings.files(), Build.around());
         corpus.ifPresent(Corpus::checkDirectory);
+        if (!(settings.mode() instanceof Mode.SingleSeed || settings.mode() instanceof Mode.PlanReplay
+                || settings.mode() instanceof Mode.FixVerification)) {
+            settings.files().baseline().map(Baseline::read).ifPresent(resources.summary()::use);
+        }
         unusedPlans().ifPresent(plans -> plans.checkAll(first.type().getClassLoader()));
         if (settings.mode() instanceof Mode.FixVerification(Path report)) {
             earlier = Optional.of(new EarlierReport(report.toString(), Build.module(Path.of("").toAbsolutePath())));
@@ -199,6 +277,23 @@ public final class SubjectRunner implements AutoCloseable {
                 print("detsim: no simulation has reached Detsim.buggify() at " + String.join(", ", missing));
             }
             NeverHeld.last().ifPresent(this::print);
+        }
+        closeSummary();
+    }
+
+    /** The Maven plugin prints one table for the whole build. Without it, a run of simulations prints a table only for a baseline. */
+    private void closeSummary() {
+        var table = resources.summary().table();
+        String directory = around.system().getProperty(SummaryRow.DIRECTORY);
+        if (directory != null) {
+            try {
+                SummaryRow.save(table.rows(), Path.of(directory));
+            } catch (IOException e) {
+                throw new UncheckedIOException(
+                        "[" + directory + "]: expected a writable directory for the closing table", e);
+            }
+        } else if ((hasPlainTests || settings.files().baseline().isPresent()) && hasSwept) {
+            table.lines().forEach(this::print);
         }
     }
 }

@@ -86,7 +86,8 @@ final class SweepRun {
     private Result run(Optional<MergedUnits> shards, Optional<Throwable> earlierFailure) {
         prepare();
         long cpuAtStart = trial.around().clocks().cpuNanos();
-        var loop = new SeedLoop(trial, files, enough);
+        var loop = new SeedLoop(trial, files, resources,
+                tally -> enough.test(tally) || Refusals.isAnyIn(trial.subject(), tally));
         var ledger = new Ledger(trial.settings().execution().check(),
                 new Told(loop.lastListener(), run -> property.ifPresent(judge -> judge.add(run))));
         var log = resources.results().log(trial, ledger, this::announce);
@@ -97,6 +98,7 @@ final class SweepRun {
 
         var verdicts = refusal(sweep).orElseGet(() -> judge(sweep, ledger, earlierFailure));
         NeverHeld.note(sweep.tally());
+        resources.summary().addKnownFailures(trial.subject(), sweep.tally());
         PlannedRun.sign(trial);
         var races = new RaceSearch(trial, nanosPerSeed);
         var last = verdicts.hasPassed() && !(trial.settings().mode() instanceof Mode.FlakySearch)
@@ -116,15 +118,19 @@ final class SweepRun {
     /** A single seed prints its own result. */
     private void announce(RunResult failed) {
         boolean isNew = !trial.isFlakySearch() && signatures.add(FailureGroup.signature(failed));
-        if (!trial.isSingleSeed() && (named++ < MOST_NAMED || isNew)) {
+        if (!trial.isSingleSeed() && Refusals.of(trial.subject(), failed).isEmpty()
+                && (named++ < MOST_NAMED || isNew)) {
             trial.print("detsim: " + Failure.inBrief(trial.subject(), failed));
         }
     }
 
     private Optional<Verdicts> refusal(SweepResult sweep) {
         var reason = Refusals.first(trial.subject(), sweep);
-        reason.ifPresent(text -> trial.print(Refusals.text(trial.subject(), text)));
-        return reason.map(Verdicts::refused);
+        return reason.map(text -> {
+            var part = Refusals.part(trial.subject(), sweep, text);
+            trial.print(Refusals.text(part.orElse(trial.subject()), text));
+            return Verdicts.refused(text, part);
+        });
     }
 
     private Verdicts judge(SweepResult sweep, Ledger ledger, Optional<Throwable> earlierFailure) {
@@ -172,7 +178,8 @@ final class SweepRun {
             return new TestOutcome.Passed();
         }
         var name = trial.subject().spoken();
-        var check = new CheckRun(trial).run(resources.jvms(), ledger, SeedLoop.progress(trial, name + ", check", seeds),
+        var check = new CheckRun(trial, resources.summary().baseline()).run(resources.jvms(), ledger,
+                SeedLoop.progress(trial, name + ", check", seeds),
                 enough);
         trial.print(Summary.ofCheck(name, check.sweep(), seeds, check.jvms()));
         if (check.mismatch().isPresent()) {

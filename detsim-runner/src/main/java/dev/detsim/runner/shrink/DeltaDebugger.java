@@ -16,7 +16,7 @@ import java.util.function.Predicate;
  * Simplifying and Isolating Failure-Inducing Input, 2002). One call tests fewer than three candidates for each part. If a single part matters,
  * it tests about twice the binary logarithm of their number.
  */
-final class DeltaDebugger {
+public final class DeltaDebugger {
     private DeltaDebugger() {
     }
 
@@ -43,7 +43,7 @@ final class DeltaDebugger {
     }
 
     /** Returns a subsequence that fails. It builds no candidate once the time is over. */
-    static <T> List<T> minimize(List<T> all, BooleanSupplier isOver, Predicate<List<T>> fails) {
+    public static <T> List<T> minimize(List<T> all, BooleanSupplier isOver, Predicate<List<T>> fails) {
         if (all.isEmpty() || fails.test(List.of())) {
             return List.of();
         }

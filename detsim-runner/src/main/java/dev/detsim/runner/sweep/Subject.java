@@ -4,6 +4,7 @@ import dev.detsim.SimBody;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The test that a sweep runs once for each seed. It is a record, and travels to other JVMs by its components. */
 public interface Subject {
@@ -24,6 +25,26 @@ public interface Subject {
     /** Whether it also runs without a world, so that nothing has failed if it calls what is not simulated. */
     default boolean isOrdinary() {
         return false;
+    }
+
+    /** Runs an ordinary subject without simulation, and returns the IDs of the tests and containers that fail. */
+    default Set<String> runPlainly() {
+        throw new UnsupportedOperationException(spoken() + " runs only in a simulation");
+    }
+
+    /** Returns the part of an ordinary subject that has these tests, if that part and the rest can run separately. */
+    default Optional<Subject> separated(Set<String> tests) {
+        return Optional.empty();
+    }
+
+    /** Returns the names of the tests that run before its own, in the same simulation. */
+    default List<String> before() {
+        return List.of();
+    }
+
+    /** Returns how its result depends on other tests, if a search has shown that it does. */
+    default Optional<String> orderDependence() {
+        return Optional.empty();
     }
 
     /** {@code RaftSimulationTest.keepsPromises}, for people. */

@@ -93,6 +93,7 @@ public record Planner(Subject subject, SimBody body, Defaults defaults, Instant 
     private PlanSettings planSettings(Settings settings) {
         return JvmOptions.current(System.getProperties())
                 .with(Option.STRICT, subject.isOrdinary() && settings.plainTests().strict() ? "true" : "")
+                .with(Option.AFTER, String.join(",", subject.before()))
                 .with(Option.FAULTRATE, settings.overrides().faultRate().orElse(""))
                 .with(Option.SAMPLE, settings.overrides().sample().map(Sample::toString).orElse(""))
                 .with(Option.INPUTS,

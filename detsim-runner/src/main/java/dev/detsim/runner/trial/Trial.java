@@ -41,7 +41,7 @@ public record Trial(Subject subject, SimBody body, SweepPlan plan, RaceRules rac
         return plan.seeds().count() == 1;
     }
 
-    /** Returns whether it is part of a flaky-test search, which prints its own table and does not shrink. */
+    /** Returns whether it is part of a flaky-test search, which prints its own table. */
     public boolean isFlakySearch() {
         return subject.isOrdinary() && settings.mode() instanceof Mode.FlakySearch;
     }

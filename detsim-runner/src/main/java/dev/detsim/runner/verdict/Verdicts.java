@@ -1,6 +1,7 @@
 package dev.detsim.runner.verdict;
 
 import dev.detsim.RunResult;
+import dev.detsim.runner.sweep.Subject;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -12,8 +13,10 @@ import java.util.Optional;
  * @param tests   the verdicts on its tests if it has several, in the order in which they first ended
  * @param seeds   the number of seeds that ended
  * @param refusal the reason why a plain test cannot be simulated; if present, there is no other verdict
+ * @param refusedPart the tests that the refusal applies to; empty if it applies to all
  */
-public record Verdicts(TestOutcome whole, Map<String, Verdict> tests, long seeds, Optional<String> refusal) {
+public record Verdicts(TestOutcome whole, Map<String, Verdict> tests, long seeds, Optional<String> refusal,
+        Optional<Subject> refusedPart) {
     /** The verdicts if no seed has run. */
     public static final Verdicts NONE = new Verdicts(new TestOutcome.Passed(), Map.of(), 0, Optional.empty());
 
@@ -27,9 +30,14 @@ public record Verdicts(TestOutcome whole, Map<String, Verdict> tests, long seeds
     public record Verdict(TestOutcome outcome, Record about, RunResult run, int failed) {
     }
 
-    /** Returns the verdicts on a plain test that cannot be simulated. */
-    public static Verdicts refused(String reason) {
-        return new Verdicts(new TestOutcome.Passed(), Map.of(), 0, Optional.of(reason));
+    /** Creates verdicts whose refusal, if any, applies to all tests. */
+    public Verdicts(TestOutcome whole, Map<String, Verdict> tests, long seeds, Optional<String> refusal) {
+        this(whole, tests, seeds, refusal, Optional.empty());
+    }
+
+    /** Returns the verdicts on a plain test of which a part, or else the whole, cannot be simulated. */
+    public static Verdicts refused(String reason, Optional<Subject> part) {
+        return new Verdicts(new TestOutcome.Passed(), Map.of(), 0, Optional.of(reason), part);
     }
 
     /** Merges these verdicts with those of another sweep of the same subject. A failure wins. */
@@ -43,7 +51,7 @@ public record Verdicts(TestOutcome whole, Map<String, Verdict> tests, long seeds
 
     /** Returns a copy with another verdict on the subject. */
     public Verdicts with(TestOutcome other) {
-        return new Verdicts(other, tests, seeds, refusal);
+        return new Verdicts(other, tests, seeds, refusal, refusedPart);
     }
 
     /** Returns whether the subject or one of its tests has failed. */

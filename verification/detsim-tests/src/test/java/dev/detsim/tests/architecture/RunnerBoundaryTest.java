@@ -26,7 +26,7 @@ import org.junit.platform.engine.TestExecutionResult;
 
 /** The boundaries around the runner and inside it. */
 class RunnerBoundaryTest {
-    private static final int MOST_JUNIT_LINES = 5700;
+    private static final int MOST_JUNIT_LINES = 6400;
 
     /** A rule, the classes that it applies to, and a class that breaks it. */
     @SuppressWarnings("ImmutableEnumChecker")

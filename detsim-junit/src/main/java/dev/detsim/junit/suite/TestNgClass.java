@@ -1,0 +1,93 @@
+package dev.detsim.junit.suite;
+
+import dev.detsim.junit.engine.Adopted;
+import dev.detsim.runner.verdict.TestOutcome;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.platform.engine.EngineExecutionListener;
+import org.junit.platform.engine.TestDescriptor;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.TestTag;
+import org.junit.platform.engine.UniqueId;
+import org.junit.platform.engine.support.descriptor.AbstractTestDescriptor;
+
+/** A class of TestNG in the tree of detsim's engine. It keeps its ID and its methods. */
+final class TestNgClass extends AbstractTestDescriptor implements Adopted {
+    private final TestDescriptor found;
+    private final ClassRun run;
+
+    TestNgClass(TestDescriptor found, ClassRun run) {
+        super(found.getUniqueId(), found.getDisplayName(), found.getSource().orElse(null));
+        this.found = found;
+        this.run = run;
+        for (var test : List.copyOf(found.getChildren())) {
+            found.removeChild(test);
+            addChild(test);
+        }
+    }
+
+    @Override
+    public Type getType() {
+        return found.getType();
+    }
+
+    @Override
+    public Set<TestTag> getTags() {
+        return found.getTags();
+    }
+
+    @Override
+    public String getLegacyReportingName() {
+        return found.getLegacyReportingName();
+    }
+
+    @Override
+    public void execute(EngineExecutionListener listener) {
+        listener.executionStarted(this);
+        try {
+            run.run(this);
+            if (run.isReal()) {
+                run.runAllPlainly(this);
+            }
+        } catch (RuntimeException | Error e) {
+            listener.executionFinished(this, TestExecutionResult.failed(e));
+            return;
+        }
+        reportChildren(this, listener);
+        listener.executionFinished(this, run.failure().map(TestExecutionResult::failed)
+                .or(() -> run.verdict(getUniqueId()).map(TestNgClass::resultOf))
+                .orElseGet(TestExecutionResult::successful));
+    }
+
+    private void reportChildren(TestDescriptor parent, EngineExecutionListener listener) {
+        List.copyOf(parent.getChildren()).forEach(test -> report(test, listener));
+        for (UniqueId id : run.dynamic(parent)) {
+            var invocation = new DynamicNode(id, run.about(id), parent);
+            parent.addChild(invocation);
+            listener.dynamicTestRegistered(invocation);
+            report(invocation, listener);
+        }
+    }
+
+    private void report(TestDescriptor test, EngineExecutionListener listener) {
+        var result = run.verdict(test.getUniqueId());
+        var skipped = result.isEmpty() ? Optional.of("not run: its class ended before this test started")
+                : result.get().about().skipped();
+        if (skipped.isPresent()) {
+            listener.executionSkipped(test, skipped.get());
+            return;
+        }
+        listener.executionStarted(test);
+        reportChildren(test, listener);
+        listener.executionFinished(test, resultOf(result.orElseThrow()));
+    }
+
+    private static TestExecutionResult resultOf(Result result) {
+        return switch (result.outcome()) {
+            case TestOutcome.Passed() -> TestExecutionResult.successful();
+            case TestOutcome.Aborted(Throwable reason) -> TestExecutionResult.aborted(reason);
+            case TestOutcome.Failed(Throwable error) -> TestExecutionResult.failed(error);
+        };
+    }
+}

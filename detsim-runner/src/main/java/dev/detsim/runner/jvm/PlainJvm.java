@@ -1,0 +1,83 @@
+package dev.detsim.runner.jvm;
+
+import dev.detsim.runner.launch.JvmArguments;
+import dev.detsim.runner.launch.NativeEncoding;
+import dev.detsim.runner.sweep.Subject;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Runs a plain test without simulation in a JVM of its own, because the test may hang, exit or change static state. */
+public final class PlainJvm {
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final Map<Subject, Optional<Set<String>>> RESULTS = new HashMap<>();
+
+    private PlainJvm() {
+    }
+
+    /** Returns the IDs of the tests and containers that fail; empty if the run does not finish. Each subject runs only once. */
+    public static synchronized Optional<Set<String>> failures(Subject subject, Properties system) {
+        return RESULTS.computeIfAbsent(subject, _ -> run(subject, system));
+    }
+
+    private static Optional<Set<String>> run(Subject subject, Properties system) {
+        try {
+            Path directory = Files.createTempDirectory("detsim");
+            try {
+                return run(subject, ThisJvm.of(subject.type(), system), directory);
+            } finally {
+                Stream.of("args", "subject", "failures", "").forEach(name -> directory.resolve(name).toFile().delete());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot run " + subject.spoken() + " in another JVM: " + e.getMessage(), e);
+        }
+    }
+
+    private static Optional<Set<String>> run(Subject subject, ThisJvm here, Path directory) throws IOException {
+        var arguments = new ArrayList<>(JvmCommand.replay(here, List.of()));
+        // Instrumented methods can keep an argument reachable for longer, even outside a simulation.
+        arguments.removeIf(argument -> argument.matches("-javaagent:.*detsim-agent[^/\\\\]*\\.jar(=.*)?"));
+        arguments.addFirst(subject.type().desiredAssertionStatus() ? "-ea" : "-da");
+        arguments.addAll(JvmArguments.mainClass(PlainJvm.class));
+        arguments.add(directory.toString());
+        Files.write(directory.resolve("args"), NativeEncoding.encode(JvmArguments.file(arguments)));
+        Files.write(directory.resolve("subject"), Codec.encoded(subject));
+        var builder = new ProcessBuilder(here.java().toString(), "@" + directory.resolve("args"))
+                .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        builder.environment().keySet().removeAll(JvmArguments.VARIABLES);
+        Process jvm = builder.start();
+        try {
+            Path failures = directory.resolve("failures");
+            return jvm.waitFor(TIMEOUT) && Files.exists(failures)
+                    ? Optional.of(Set.copyOf(Files.readAllLines(failures)))
+                    : Optional.empty();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        } finally {
+            jvm.descendants().forEach(ProcessHandle::destroyForcibly);
+            jvm.destroyForcibly();
+        }
+    }
+
+    /** Runs the subject in the given directory, and writes its failures there. The JVM ends with its parent. */
+    public static void main(String[] arguments) throws IOException, ClassNotFoundException {
+        ProcessHandle.current().parent().ifPresent(parent -> {
+            var _ = parent.onExit().thenRun(() -> Runtime.getRuntime().halt(1));
+        });
+        Path directory = Path.of(arguments[0]);
+        var subject = (Subject) Codec.decoded(Files.readAllBytes(directory.resolve("subject")));
+        Files.write(directory.resolve("failures"), subject.runPlainly());
+        System.exit(0);
+    }
+}

@@ -1,0 +1,48 @@
+package dev.detsim.runner.summary;
+
+import dev.detsim.runner.summary.SummaryRow.Section;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+
+/** The result of a whole build: what was simulated, what was not, and the failures in the order in which to look at them. */
+public record ClosingTable(List<SummaryRow> rows) {
+    /** Returns the number of tests in a section. */
+    public long count(Section section) {
+        return in(section).stream().mapToLong(SummaryRow::tests).sum();
+    }
+
+    /** Returns the lines of the table. */
+    public List<String> lines() {
+        long simulated = count(Section.SIMULATED);
+        var lines = new ArrayList<>(List.of(String.format(Locale.ROOT,
+                "detsim: %,d %s simulated, %,d not simulated, %,d failed",
+                simulated, simulated == 1 ? "test" : "tests", count(Section.UNSIMULATED), count(Section.FAILED))));
+        add(lines, "Failures, the likeliest bugs first:", Section.FAILED);
+        add(lines, "Not simulated:", Section.UNSIMULATED);
+        add(lines, "Known failures from the baseline:", Section.KNOWN);
+        add(lines, "Baseline entries that no longer fail; remove them if their bugs are fixed:", Section.STALE);
+        add(lines, "To accept the new failures, add these lines to the baseline:", Section.NEW_ENTRY);
+        return lines;
+    }
+
+    private void add(List<String> lines, String heading, Section section) {
+        var own = in(section);
+        int width = own.stream().mapToInt(row -> name(row).length()).max().orElse(0);
+        if (!own.isEmpty()) {
+            lines.add(heading);
+        }
+        own.forEach(row -> lines
+                .add(("  " + name(row) + " ".repeat(width - name(row).length() + 2) + row.text()).stripTrailing()));
+    }
+
+    private static String name(SummaryRow row) {
+        return row.subject() + (row.tests() > 1 ? String.format(Locale.ROOT, " (%,d tests)", row.tests()) : "");
+    }
+
+    private List<SummaryRow> in(Section section) {
+        return rows.stream().filter(row -> row.section() == section)
+                .sorted(Comparator.comparing(SummaryRow::rank).thenComparing(SummaryRow::subject)).toList();
+    }
+}

@@ -1,0 +1,50 @@
+package dev.detsim.runner.summary;
+
+/**
+ * What experiments have shown a failure to depend on.
+ *
+ * @param delayNanos the total length of the delays that it needs
+ * @param text       the same in words, such as {@code needs a delay (2.00 ms in total)}
+ */
+public record Diagnosis(Category category, long delayNanos, String text) {
+    /** The classes of failures, from the most to the least likely to be a bug that users meet. */
+    public enum Category {
+        /** The order of threads decides, without any injected delay. */
+        THREAD_SWITCH("needs only a thread switch"),
+        /** A thread has to be slow. */
+        DELAY("needs a delay"),
+        /** A node, link or disk has to fail. */
+        FAULT("needs an injected fault"),
+        /** Other tests decide, through the state that they leave. */
+        TEST_ORDER("depends on test order"),
+        /** Some seeds fail and others pass, although none is preempted or delayed. */
+        INPUTS("depends on the seed's random values, date or processor count"),
+        /** The experiments did not run, or had no clear result. */
+        UNKNOWN("not classified"),
+        /** The simulation is at fault. */
+        SIMULATION_LIMIT("a limit of the simulation"),
+        /** The test is broken. */
+        PLAIN_JVM("fails on a plain JVM too");
+
+        private final String text;
+
+        Category(String text) {
+            this.text = text;
+        }
+
+        /** Returns a diagnosis without details. */
+        public Diagnosis alone() {
+            return new Diagnosis(this, 0, text);
+        }
+
+        /** Returns a diagnosis with details. */
+        public Diagnosis with(String details) {
+            return new Diagnosis(this, 0, text + ": " + details);
+        }
+
+        /** Returns a diagnosis with the total length of its delays. */
+        public Diagnosis lasting(long nanos, String length) {
+            return new Diagnosis(this, nanos, text + " (" + length + " in total)");
+        }
+    }
+}

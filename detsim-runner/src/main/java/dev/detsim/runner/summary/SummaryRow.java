@@ -1,0 +1,79 @@
+package dev.detsim.runner.summary;
+
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * One fact for the closing table. Rows travel from test JVMs to the Maven plugin as lines of text.
+ *
+ * @param rank    the position within the section; rows with the same rank are sorted by name
+ * @param subject a test, a class, or an entry of the baseline file
+ * @param tests   the number of tests that the row stands for
+ * @param text    the reason or result
+ */
+public record SummaryRow(Section section, String rank, String subject, long tests, String text) {
+    /** The system property with the directory that collects the rows of all JVMs of a build. */
+    public static final String DIRECTORY = "dev.detsim.summary";
+
+    /** The parts of the table, in their order. */
+    public enum Section {
+        SIMULATED, FAILED, UNSIMULATED, KNOWN, STALE, NEW_ENTRY
+    }
+
+    /** Creates a row without a rank. */
+    public SummaryRow(Section section, String subject, long tests, String text) {
+        this(section, "", subject, tests, text);
+    }
+
+    /** Returns the row of a failed test. */
+    public static SummaryRow failed(String test, long failingSeeds, long seeds, Diagnosis diagnosis) {
+        String rank = String.format(Locale.ROOT, "%s%019d",
+                (char) ('a' + List.of(Diagnosis.Category.values()).indexOf(diagnosis.category())),
+                diagnosis.delayNanos());
+        return new SummaryRow(Section.FAILED, rank, test, 1, share(failingSeeds, seeds) + "  " + diagnosis.text());
+    }
+
+    /** Returns a text such as {@code 3 of 10 seeds}. */
+    public static String share(long some, long seeds) {
+        return String.format(Locale.ROOT, "%,d of %,d %s", some, seeds, seeds == 1 ? "seed" : "seeds");
+    }
+
+    /** Writes rows to a new file in a directory. */
+    public static void save(List<SummaryRow> rows, Path directory) throws IOException {
+        Files.write(Files.createTempFile(Files.createDirectories(directory), "rows", ".txt"),
+                rows.stream().map(SummaryRow::line).toList());
+    }
+
+    /** Reads all rows that have been saved in a directory. */
+    public static List<SummaryRow> load(Path directory) throws IOException {
+        var rows = new ArrayList<SummaryRow>();
+        try (var files = Files.newDirectoryStream(directory)) {
+            for (Path file : files) {
+                Files.readAllLines(file).forEach(line -> rows.add(parse(line)));
+            }
+        }
+        return rows;
+    }
+
+    private String line() {
+        return Stream.of(section.name(), rank, subject, Long.toString(tests), text)
+                .map(field -> URLEncoder.encode(field, StandardCharsets.UTF_8)).collect(Collectors.joining(" "));
+    }
+
+    private static SummaryRow parse(String line) {
+        var fields =
+                Stream.of(line.split(" ", -1)).map(field -> URLDecoder.decode(field, StandardCharsets.UTF_8)).toList();
+        return new SummaryRow(Section.valueOf(fields.get(0)), fields.get(1), fields.get(2),
+                Long.parseLong(fields.get(3)),
+                fields.get(4));
+    }
+}

@@ -1,0 +1,50 @@
+package dev.detsim.runner.summary;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.detsim.runner.summary.Diagnosis.Category;
+import dev.detsim.runner.summary.SummaryRow.Section;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.constraints.CharRange;
+import org.junit.jupiter.api.Test;
+
+class ClosingTableTest {
+    @Test
+    void ranksFailuresByClassAndThenByTheLengthOfTheirDelays() {
+        var table = new ClosingTable(List.of(SummaryRow.failed("A.broken", 10, 10, Category.PLAIN_JVM.alone()),
+                SummaryRow.failed("B.slow", 1, 10, Category.DELAY.lasting(2_000_000_000, "2 s")),
+                SummaryRow.failed("C.quick", 2, 10, Category.DELAY.lasting(900, "900 ns")),
+                SummaryRow.failed("D.race", 3, 1000, Category.THREAD_SWITCH.alone()),
+                new SummaryRow(Section.SIMULATED, "", 5, ""), new SummaryRow(Section.SIMULATED, "", 2, ""),
+                new SummaryRow(Section.UNSIMULATED, "E", 3, "a reason")));
+
+        assertThat(table.lines()).containsExactly("detsim: 7 tests simulated, 3 not simulated, 4 failed",
+                "Failures, the likeliest bugs first:", "  D.race    3 of 1,000 seeds  needs only a thread switch",
+                "  C.quick   2 of 10 seeds  needs a delay (900 ns in total)",
+                "  B.slow    1 of 10 seeds  needs a delay (2 s in total)",
+                "  A.broken  10 of 10 seeds  fails on a plain JVM too", "Not simulated:", "  E (3 tests)  a reason");
+    }
+
+    @Property(seed = "70", tries = 100)
+    void aRowSurvivesItsFile(@ForAll Section section, @ForAll @CharRange(from = 0, to = 0x3000) String name,
+            @ForAll long tests)
+            throws IOException {
+        var row = new SummaryRow(section, name, tests, name);
+        Path directory = Files.createTempDirectory("rows");
+        try {
+            SummaryRow.save(List.of(row), directory);
+            assertThat(SummaryRow.load(directory)).containsExactly(row);
+        } finally {
+            Stream.of(requireNonNull(directory.toFile().listFiles())).forEach(File::delete);
+            Files.delete(directory);
+        }
+    }
+}
