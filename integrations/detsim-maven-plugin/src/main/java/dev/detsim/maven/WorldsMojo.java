@@ -1,11 +1,13 @@
 package dev.detsim.maven;
 
 import dev.detsim.agent.JdkVersion;
+import dev.detsim.runner.summary.SummaryRow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -56,6 +58,10 @@ abstract class WorldsMojo extends AbstractMojo {
     @Parameter(property = "detsim.all", defaultValue = "true")
     private String all;
 
+    /** Whether the goal passes although no test of the whole build was simulated. */
+    @Parameter(property = "detsim.allowUnsimulated", defaultValue = "${env.DETSIM_ALLOW_UNSIMULATED}")
+    private boolean allowUnsimulated;
+
     private final Runner runner;
     private final BuildPluginManager plugins;
     private final RepositorySystem repositories;
@@ -68,6 +74,48 @@ abstract class WorldsMojo extends AbstractMojo {
 
     @Override
     public void execute() throws MojoExecutionException, MojoFailureException {
+        var summary = summary();
+        try {
+            test(summary);
+        } catch (MojoFailureException | MojoExecutionException e) {
+            getLog().error(e.getMessage());
+            summary.addFailure(project.getArtifactId(), e);
+        }
+        if (summary.endModule()) {
+            context().remove(execution.getGoal());
+            requireNamedTests();
+            try {
+                summary.close(getLog(), !allowUnsimulated && !areTestsSkipped());
+            } catch (IOException e) {
+                throw new MojoExecutionException("Cannot read the results in [" + summary.directory() + "]: " + e, e);
+            }
+        }
+    }
+
+    /** A goal on the command line runs in every module. One that a POM binds to a phase may not, so each module gets its own table. */
+    private BuildSummary summary() {
+        boolean isForAll = execution.getSource() == MojoExecution.Source.CLI;
+        var owner = isForAll ? session.getProjects().get(0) : project;
+        var directory = Path.of(owner.getBuild().getDirectory(), "detsim-summary");
+        return !isForAll ? new BuildSummary(directory, 1)
+                : (BuildSummary) context().computeIfAbsent(execution.getGoal(),
+                        goal -> new BuildSummary(directory, session.getProjects().size()));
+    }
+
+    private Map<String, Object> context() {
+        return session.getPluginContext(plugin, session.getTopLevelProject());
+    }
+
+    private boolean areTestsSkipped() throws MojoExecutionException {
+        for (var name : List.of("skipTests", "skipITs", "maven.test.skip")) {
+            if (text("${" + name + "}").equals("true")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void test(BuildSummary summary) throws MojoExecutionException, MojoFailureException {
         var tested = project.getExecutionProject();
         session.setCurrentProject(tested);
         try {
@@ -76,7 +124,7 @@ abstract class WorldsMojo extends AbstractMojo {
                 prepare(tested);
             }
             for (var run : runs) {
-                run(tested, run);
+                run(tested, run, summary);
             }
             if (!runs.isEmpty() && runner.verdict().isPresent()) {
                 others().run(runner.of(tested), runner.verdict().get(), runs.get(0));
@@ -84,7 +132,6 @@ abstract class WorldsMojo extends AbstractMojo {
         } finally {
             session.setCurrentProject(project);
         }
-        requireNamedTests();
     }
 
     /** After the last module. Those of a parallel build may not be compiled yet. */
@@ -134,7 +181,8 @@ abstract class WorldsMojo extends AbstractMojo {
         return new OtherPlugins(session, plugins);
     }
 
-    private void run(MavenProject tested, TestExecution run) throws MojoExecutionException, MojoFailureException {
+    private void run(MavenProject tested, TestExecution run, BuildSummary summary)
+            throws MojoExecutionException, MojoFailureException {
         var own = run.configuration();
         var argLine = ArgLine.of(agent(), text(Dom.value(own, "argLine").orElse("${argLine}")),
                 tested.getProperties(), session.getUserProperties());
@@ -147,30 +195,32 @@ abstract class WorldsMojo extends AbstractMojo {
                     "Ignoring " + RERUNS + ": a failing seed is reproducible, so failed tests are not retried");
         }
         var configuration = runner.only(session.getUserProperties().getProperty("test"),
-                SurefireConfiguration.of(own, argLine, properties()));
-        if (session.getUserProperties().containsKey("detsim.hunt") || System.getenv("DETSIM_HUNT") != null) {
-            hunt(tested, run.id(), configuration);
+                SurefireConfiguration.of(own, argLine, properties(summary)));
+        if (isSet("hunt") || isSet("budget")) {
+            runInSharedTime(tested, run.id(), configuration);
         } else {
             others().run(runner.of(tested), runner.goal(), new TestExecution(run.id(), configuration));
         }
     }
 
-    private void hunt(MavenProject tested, String id, Xpp3Dom configuration)
+    private boolean isSet(String option) {
+        return session.getUserProperties().containsKey("detsim." + option)
+                || System.getenv("DETSIM_" + option.toUpperCase(Locale.ROOT)) != null;
+    }
+
+    private void runInSharedTime(MavenProject tested, String id, Xpp3Dom configuration)
             throws MojoExecutionException, MojoFailureException {
-        var hunt = (HuntTime) session.getPluginContext(plugin, session.getTopLevelProject()).computeIfAbsent(
+        var hunt = (HuntTime) context().computeIfAbsent(
                 runner.toString(),
                 key -> new HuntTime(
                         session.getProjects().stream().mapToInt(one -> runner.executions(one).size()).sum()));
-        var passed = false;
         try {
             others().run(runner.of(tested), runner.goal(),
                     new TestExecution(id,
                             SurefireConfiguration.hunting(configuration, hunt.begin(tested.getArtifactId()))));
-            passed = true;
-        } catch (MojoFailureException found) {
-            getLog().error(found.getMessage());
+        } finally {
+            hunt.end(tested.getArtifactId());
         }
-        hunt.end(tested.getArtifactId(), passed);
     }
 
     /** What Maven makes of an expression here and now; nothing if that is unknown. */
@@ -184,9 +234,10 @@ abstract class WorldsMojo extends AbstractMojo {
     }
 
     /** Surefire hands on what the user has given, and warns of what is given twice. */
-    private Map<String, String> properties() {
+    private Map<String, String> properties(BuildSummary summary) {
         var properties = new TreeMap<String, String>();
         properties.put("detsim.all", all);
+        properties.put(SummaryRow.DIRECTORY, summary.directory().toString());
         properties.put("detsim.command", command());
         properties.keySet().removeAll(session.getUserProperties().keySet());
         return properties;

@@ -104,6 +104,20 @@ class ProjectsTest {
     }
 
     @Test
+    void testNgIsSimulatedAndABuildWithoutAnySimulationFails() throws IOException, InterruptedException {
+        var project = folder.resolve("testng");
+        copy(MODULE.resolve("src/test/projects/testng"), project);
+        assertThat(maven(project, GOAL + "test", "-Ddetsim.explain=0", "-Ddetsim.races=off")).contains(
+                "FeaturesTest: ran 10 of 10 seeds", "Tests run: 10, Failures: 0, Errors: 0, Skipped: 1",
+                "29 tests simulated, 1 not simulated", "  cases.SeatTest.isSoldOnce[", "BUILD FAILURE");
+
+        assertThat(maven(project, GOAL + "test", "-Dtest=ProcessTest")).contains("0 tests simulated, 1 not simulated",
+                "No test was simulated", "BUILD FAILURE");
+        assertThat(maven(project, GOAL + "test", "-Dtest=ProcessTest", "-Ddetsim.allowUnsimulated=true"))
+                .contains("BUILD SUCCESS");
+    }
+
+    @Test
     void integrationTestsRunAlike() throws IOException, InterruptedException {
         assertThat(maven(folder.resolve("shop"), GOAL + "integration-test", "-Ddetsim.seeds=50"))
                 .contains("StockIT: seed ").doesNotContain("StockTest").contains("BUILD FAILURE");

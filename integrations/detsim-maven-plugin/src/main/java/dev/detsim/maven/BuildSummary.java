@@ -1,0 +1,61 @@
+package dev.detsim.maven;
+
+import dev.detsim.runner.summary.ClosingTable;
+import dev.detsim.runner.summary.SummaryRow;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.maven.plugin.MojoFailureException;
+import org.apache.maven.plugin.logging.Log;
+
+/** The results of one goal in all modules of a build. Failing tests fail the build only after the last module, so that the table is complete. */
+final class BuildSummary {
+    private final Path directory;
+    private final List<String> failures = new ArrayList<>();
+    private int modulesLeft;
+
+    /** Starts the summary of so many modules, and removes the rows of an earlier build from the directory. */
+    BuildSummary(Path directory, int modules) {
+        this.directory = directory;
+        modulesLeft = modules;
+        try (var old = Files.newDirectoryStream(Files.createDirectories(directory))) {
+            for (Path file : old) {
+                Files.delete(file);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("[" + directory + "]: expected a writable directory for the closing table",
+                    e);
+        }
+    }
+
+    /** Returns the directory in which the test JVMs save their rows. */
+    Path directory() {
+        return directory;
+    }
+
+    synchronized void addFailure(String module, Exception failure) {
+        failures.add(module + ": " + failure.getMessage());
+    }
+
+    /** Notes the end of a module, and returns whether it was the last one. */
+    synchronized boolean endModule() {
+        return --modulesLeft == 0;
+    }
+
+    /** Prints the table, and fails if tests have failed, or if none was simulated although that {@code isRequired}. */
+    synchronized void close(Log log, boolean isRequired) throws MojoFailureException, IOException {
+        var table = new ClosingTable(SummaryRow.load(directory));
+        table.lines().forEach(log::info);
+        if (!failures.isEmpty()) {
+            throw new MojoFailureException(String.join("\n", failures));
+        }
+        if (isRequired && table.count(SummaryRow.Section.SIMULATED) == 0) {
+            throw new MojoFailureException(
+                    "No test was simulated: expected at least one. The table above gives the reasons."
+                            + " To let such a build pass, add -Ddetsim.allowUnsimulated=true");
+        }
+    }
+}
