@@ -116,7 +116,7 @@ final class ClassRun {
     private List<String> missed(List<String> selected) {
         return selected.stream().filter(LastingId::selects).filter(test -> !isRefused(test))
                 .filter(test -> results.keySet().stream().noneMatch(
-                        id -> id.equals(test) || id.startsWith(test + "/") || test.startsWith(id + "/")))
+                        id -> FailedWorlds.areRelated(id, test)))
                 .toList();
     }
 

@@ -17,9 +17,7 @@ import org.junit.platform.commons.support.ModifierSupport;
 import org.junit.platform.commons.support.ReflectionSupport;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestExecutionResult;
-import org.junit.platform.engine.TestTag;
 import org.junit.platform.engine.UniqueId;
-import org.junit.platform.engine.support.descriptor.AbstractTestDescriptor;
 import org.junit.platform.engine.support.hierarchical.ExclusiveResource;
 import org.junit.platform.engine.support.hierarchical.Node;
 
@@ -27,13 +25,11 @@ import org.junit.platform.engine.support.hierarchical.Node;
  * A test or container of Jupiter's tree that has run in worlds, or will. Jupiter executes it like any other of its own: what that
  * does is told by the verdict, or is the original, if the class cannot run in a world.
  */
-final class SuiteNode extends AbstractTestDescriptor implements Node<JupiterEngineExecutionContext> {
-    private final TestDescriptor found;
+final class SuiteNode extends ReplacingDescriptor implements Node<JupiterEngineExecutionContext> {
     private final ClassRun run;
 
     SuiteNode(TestDescriptor found, ClassRun run) {
-        super(found.getUniqueId(), found.getDisplayName(), found.getSource().orElse(null));
-        this.found = found;
+        super(found);
         this.run = run;
     }
 
@@ -72,21 +68,6 @@ final class SuiteNode extends AbstractTestDescriptor implements Node<JupiterEngi
     @SuppressWarnings("unchecked")
     private Node<JupiterEngineExecutionContext> node() {
         return run.isReal() ? (Node<JupiterEngineExecutionContext>) found : new ToldNode(this, run);
-    }
-
-    @Override
-    public Type getType() {
-        return found.getType();
-    }
-
-    @Override
-    public Set<TestTag> getTags() {
-        return found.getTags();
-    }
-
-    @Override
-    public String getLegacyReportingName() {
-        return found.getLegacyReportingName();
     }
 
     @Override

@@ -4,42 +4,22 @@ import dev.detsim.junit.engine.Adopted;
 import dev.detsim.runner.verdict.TestOutcome;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.platform.engine.EngineExecutionListener;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestExecutionResult;
-import org.junit.platform.engine.TestTag;
 import org.junit.platform.engine.UniqueId;
-import org.junit.platform.engine.support.descriptor.AbstractTestDescriptor;
 
 /** A class of TestNG in the tree of detsim's engine. It keeps its ID and its methods. */
-final class TestNgClass extends AbstractTestDescriptor implements Adopted {
-    private final TestDescriptor found;
+final class TestNgClass extends ReplacingDescriptor implements Adopted {
     private final ClassRun run;
 
     TestNgClass(TestDescriptor found, ClassRun run) {
-        super(found.getUniqueId(), found.getDisplayName(), found.getSource().orElse(null));
-        this.found = found;
+        super(found);
         this.run = run;
         for (var test : List.copyOf(found.getChildren())) {
             found.removeChild(test);
             addChild(test);
         }
-    }
-
-    @Override
-    public Type getType() {
-        return found.getType();
-    }
-
-    @Override
-    public Set<TestTag> getTags() {
-        return found.getTags();
-    }
-
-    @Override
-    public String getLegacyReportingName() {
-        return found.getLegacyReportingName();
     }
 
     @Override

@@ -1,18 +1,15 @@
 package dev.detsim.runner.search;
 
-import dev.detsim.Delays;
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.Printing;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.plan.SwitchRates;
-import dev.detsim.core.plan.ThreadPlan;
 import dev.detsim.runner.report.Figures;
 import dev.detsim.runner.sweep.SeedRunner;
 import dev.detsim.runner.sweep.Tally;
 import dev.detsim.runner.trial.Trial;
-import java.util.List;
-import java.util.Optional;
+import dev.detsim.runner.trial.UndisturbedRun;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
@@ -62,9 +59,7 @@ public final class Workers {
     /** Returns the plan of the first seed without random faults, delays or preemptions. */
     RunPlan basePlan(SwitchRates points) {
         var plan = firstSeed().plan();
-        return plan.struck(List.of()).onProcessors(plan.processors().orElse(RunPlan.USUAL_PROCESSORS)).scheduled(
-                new ThreadPlan(Optional.of(points), List.of(), Delays.NONE, Optional.of(List.of()), Optional.empty(),
-                        true));
+        return UndisturbedRun.of(plan.onProcessors(plan.processors().orElse(RunPlan.USUAL_PROCESSORS)), points);
     }
 
     /** Returns the options of one run of a search. */

@@ -76,6 +76,9 @@ public final class RunSummary {
 
     /** Notes which entries of the baseline a sweep has matched, and which it could have matched but did not. */
     void addKnownFailures(Subject subject, Tally tally) {
+        if (baseline.entries().isEmpty()) {
+            return;
+        }
         var ran = new HashMap<String, String>(Map.of(Baseline.method(subject.qualified()), subject.id()));
         tally.tests().forEach((id, run) -> Optional.ofNullable(run.tests().get(id))
                 .ifPresent(test -> ran.put(Baseline.nameOf(subject, id, test.about()), id)));

@@ -2,6 +2,7 @@ package dev.detsim.runner.trial;
 
 import dev.detsim.Delays;
 import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.plan.SwitchRates;
 import dev.detsim.core.plan.ThreadPlan;
 import java.util.List;
@@ -14,8 +15,12 @@ public final class UndisturbedRun {
 
     /** Returns the options of that run. */
     public static RunOptions of(RunOptions options) {
-        return options.planned(options.plan().struck(List.of())
-                .scheduled(new ThreadPlan(Optional.of(new SwitchRates(0, 0, 0)), List.of(), Delays.NONE,
-                        Optional.of(List.of()), Optional.empty(), true)));
+        return options.planned(of(options.plan(), new SwitchRates(0, 0, 0)));
+    }
+
+    /** Returns the plan of that run, with these scheduling points. */
+    public static RunPlan of(RunPlan plan, SwitchRates points) {
+        return plan.struck(List.of()).scheduled(new ThreadPlan(Optional.of(points), List.of(), Delays.NONE,
+                Optional.of(List.of()), Optional.empty(), true));
     }
 }
