@@ -26,6 +26,7 @@
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>provided</scope><optional>true</optional></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-engine</artifactId><scope>provided</scope><optional>true</optional></dependency>
     <dependency><groupId>org.junit.vintage</groupId><artifactId>junit-vintage-engine</artifactId><scope>provided</scope><optional>true</optional></dependency>
+    <dependency><groupId>org.testng</groupId><artifactId>testng</artifactId><version>6.14.3</version><scope>provided</scope><optional>true</optional></dependency>
     <!-- For the converter in dev.detsim.junit.logback, which only Logback loads. -->
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>provided</scope><optional>true</optional></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>

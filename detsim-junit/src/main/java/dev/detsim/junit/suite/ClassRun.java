@@ -123,7 +123,7 @@ final class ClassRun {
     private SuiteClass suite(Class<?> type, List<String> tests) {
         return new SuiteClass(framework, type, tests, suites.settings(), suites.options().strict(),
                 Optional.empty(), new SuiteClass.Order(
-                        framework == Framework.TESTNG ? List.of() : suites.options().after(), Optional.empty()));
+                        suites.options().after(), Optional.empty()));
     }
 
     private static Stream<String> leaves(TestDescriptor node) {

@@ -1,7 +1,9 @@
 package dev.detsim.junit.suite;
 
+import dev.detsim.junit.extension.Requirements;
 import dev.detsim.junit.host.WorldLauncher;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -15,7 +17,7 @@ import org.junit.vintage.engine.descriptor.RunnerTestDescriptor;
 /** What classes are written for that can run in worlds. One of them need not be on the class path: nothing of it is loaded then. */
 enum Framework {
     /** JUnit 5 and later. */
-    JUPITER("junit-jupiter") {
+    JUPITER("junit-jupiter", "org.junit.jupiter.engine.JupiterTestEngine") {
         @Override
         TestEngine engine() {
             return new JupiterTestEngine();
@@ -33,7 +35,7 @@ enum Framework {
         }
     },
     /** JUnit 4 and JUnit 3. */
-    VINTAGE("junit-vintage") {
+    VINTAGE("junit-vintage", "org.junit.vintage.engine.VintageTestEngine", "org.junit.runner.Runner") {
         @Override
         @SuppressWarnings("deprecation") // by which JUnit says that it is for old tests
         TestEngine engine() {
@@ -51,7 +53,7 @@ enum Framework {
         }
     },
     /** TestNG, through its engine for the JUnit Platform. That engine runs only its own descriptors, so detsim's engine adopts the class. */
-    TESTNG("testng") {
+    TESTNG("testng", "org.junit.support.testng.engine.TestNGTestEngine", "org.testng.TestNG") {
         @Override
         TestEngine engine() {
             return ServiceLoader.load(TestEngine.class).stream()
@@ -74,8 +76,17 @@ enum Framework {
 
     private final String id;
 
-    Framework(String id) {
+    @SuppressWarnings("ImmutableEnumChecker") // the list is unmodifiable
+    private final List<String> classes;
+
+    Framework(String id, String... classes) {
         this.id = id;
+        this.classes = List.of(classes);
+    }
+
+    /** Returns whether the framework and its engine are on the class path. */
+    boolean isPresent() {
+        return classes.stream().allMatch(Requirements::hasClass);
     }
 
     /** The one of an engine; empty if its tests cannot run in worlds. */

@@ -3,6 +3,8 @@ package dev.detsim.junit.suite;
 import dev.detsim.Simulator;
 import dev.detsim.core.race.RaceRules;
 import dev.detsim.runner.jvm.PlainJvm;
+import dev.detsim.runner.report.FailureCategory;
+import dev.detsim.runner.report.HuntResults;
 import dev.detsim.runner.report.HuntTable;
 import dev.detsim.runner.session.SubjectRunner;
 import dev.detsim.runner.session.TimeBudget;
@@ -12,11 +14,10 @@ import dev.detsim.runner.trial.Defaults;
 import dev.detsim.runner.verdict.Verdicts;
 import dev.detsim.runner.verdict.Verdicts.Verdict;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,14 +29,16 @@ final class Hunt {
     private static final long SHORTEST = Duration.ofSeconds(1).toNanos();
     /** After so many seeds it is clear whether a class has a second thread. */
     private static final int SEEDS_TO_SEE = 5;
+    /** A race that the order search has seen at least 3 times in 30 seeds is unlikely to be absent from so many. */
+    private static final int SEEDS_OF_RACE = 60;
+    private static final String TOO_LONG = "it computes too much to finish within the time limit of a simulation";
     private final SubjectRunner runner;
     private final RealClocks clocks = RealClocks.real();
     private final Duration budget;
     private final Supplier<List<SuiteClass>> classes;
     private @Nullable OrderDependences dependences;
     private OptionalLong end = OptionalLong.empty();
-    private final List<Map.Entry<Class<?>, HuntTable.Row>> rows = new ArrayList<>();
-    private final Map<Class<?>, HuntTable.Worlds> worlds = new LinkedHashMap<>();
+    private final HuntResults results = new HuntResults();
 
     /** A hunt that begins with its first class. */
     Hunt(Duration budget, SubjectRunner runner, Supplier<List<SuiteClass>> classes) {
@@ -57,28 +60,45 @@ final class Hunt {
     /** Runs one of so many subjects that are left in its share of the time, and under one seed at least. */
     Verdicts run(SuiteClass suite, long subjects) throws ReflectiveOperationException {
         var order = dependences();
+        var tooLong = Optional.of(order.endlessIn(suite)).filter(ids -> !ids.isEmpty()).flatMap(suite::separated)
+                .filter(part -> PlainJvm.failures(part, System.getProperties()).filter(Set::isEmpty).isPresent());
+        if (tooLong.isPresent()) {
+            runner.print("detsim: " + tooLong.get().qualified() + " runs without simulation: " + TOO_LONG);
+            return Verdicts.refused(TOO_LONG, tooLong);
+        }
         var share = Math.max((end() - clocks.nanos()) / subjects, SHORTEST);
         var verdicts = runner.runFor(Duration.ofNanos(share), suite, ENDLESS,
                 seen -> seen.seeds() >= SEEDS_TO_SEE && isAlone(seen));
-        worlds.merge(suite.type(), new HuntTable.Worlds(verdicts.seeds(), isAlone(verdicts)),
-                HuntTable.Worlds::and);
+        results.addRuns(suite.type(), new HuntTable.Worlds(verdicts.seeds(), isAlone(verdicts)));
         if (verdicts.refusal().isPresent()) {
             return verdicts;
         }
         var ordered = Verdicts.NONE;
         for (var failing : order.takeFailing(suite)) {
-            var found = FailedWorlds.only(failing.tests(),
-                    runner.run(failing, ENDLESS, seen -> seen.seeds() >= SEEDS_TO_SEE));
-            ordered = found.hasFailedTest() ? ordered.and(noted(failing, found)) : ordered;
+            ordered = ordered.and(runInOrder(failing));
         }
         return ordered.and(verdicts.hasFailedTest() ? noted(suite, verdicts) : verdicts);
     }
 
-    /** The search for order-dependent tests comes before the first class, and tries orders for a quarter of the time. */
+    /** One of these tests may reset the state on which the later ones depend, so those that pass run again without it. */
+    private Verdicts runInOrder(SuiteClass suite) throws ReflectiveOperationException {
+        var found = runner.run(suite, ENDLESS,
+ seen -> seen.seeds() >= (suite.orderDependence().isPresent() ? SEEDS_TO_SEE : SEEDS_OF_RACE));
+        var failing = suite.tests().stream().filter(test -> FailedWorlds.only(List.of(test), found).hasFailedTest()).toList();
+        if (failing.isEmpty()) {
+            return Verdicts.NONE;
+        }
+        var failed = noted(suite, FailedWorlds.only(failing, found));
+        var rest = suite.tests().stream().filter(test -> !failing.contains(test)).toList();
+        return rest.isEmpty() ? failed : failed.and(runInOrder(suite.selecting(rest)));
+    }
+
+    /** The search for order-dependent tests comes before the first class, and gets half of the time. */
     private OrderDependences dependences() {
         if (dependences == null) {
-            long lastOrder = end() - budget.toNanos() * 3 / 4;
-            dependences = new OrderDependences(classes.get(), runner, ENDLESS, () -> clocks.nanos() >= lastOrder);
+            long start = end() - budget.toNanos();
+            dependences = new OrderDependences(classes.get(), runner, ENDLESS);
+            dependences.search(() -> 2.0 * (clocks.nanos() - start) / Math.max(1, budget.toNanos()));
         }
         return dependences;
     }
@@ -105,25 +125,14 @@ final class Hunt {
     }
 
     private void note(SuiteClass suite, long seeds, Verdict verdict, String plain) {
-        var name = ((About) verdict.about()).names().legacy();
-        if (verdict.outcome().isFailed()
-                && rows.stream().noneMatch(row -> row.getKey() == suite.type() && row.getValue().test().equals(name))) {
+        if (verdict.outcome().isFailed()) {
             var kind = FailureCategory.of(verdict.run().failure().orElseThrow()).toString();
-            rows.add(Map.entry(suite.type(),
-                    new HuntTable.Row(name, verdict.run().seed(), kind, verdict.failed(), seeds, plain)));
+            results.addFailure(suite.type(), new HuntTable.Row(((About) verdict.about()).names().legacy(), verdict.run().seed(), kind, verdict.failed(), seeds, plain));
         }
     }
 
     /** Prints the table. */
     void print() {
-        var named = new LinkedHashMap<String, HuntTable.Worlds>();
-        worlds.forEach((type, had) -> named.merge(name(type), had, HuntTable.Worlds::and));
-        runner.print(HuntTable.of(named, rows.stream().map(row -> row.getValue().in(name(row.getKey()))).toList()));
-    }
-
-    /** Returns the simple name of a class, unless another class has it too. */
-    private String name(Class<?> type) {
-        return worlds.keySet().stream().filter(other -> other.getSimpleName().equals(type.getSimpleName())).count() > 1
-                ? type.getName() : type.getSimpleName();
+        runner.print(results.table());
     }
 }

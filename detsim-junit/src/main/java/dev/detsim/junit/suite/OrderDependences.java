@@ -1,48 +1,77 @@
 package dev.detsim.junit.suite;
 
 import dev.detsim.RunResult;
-import dev.detsim.runner.report.Figures;
+import dev.detsim.runner.search.Dependence;
 import dev.detsim.runner.search.OrderSearch;
+import dev.detsim.runner.search.TestRuns;
 import dev.detsim.runner.session.SubjectRunner;
+import dev.detsim.runner.sweep.FailureKind;
 import dev.detsim.runner.trial.Defaults;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
+import java.util.function.DoubleSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.opentest4j.TestAbortedException;
 
 /** The order-dependent tests of a flaky-test search. It translates between JUnit's IDs and the names of an {@link OrderSearch}. */
-final class OrderDependences {
+final class OrderDependences implements TestRuns {
+    private final List<SuiteClass> classes;
+    private final SubjectRunner runner;
+    private final Defaults defaults;
     private final Map<String, String> nameById = new LinkedHashMap<>();
-    private final List<OrderSearch.Dependence> unreported = new ArrayList<>();
+    /** The tests that kept their threads busy until the time limit. Each of their runs takes long, so they get no other. */
+    private final Set<String> endless = new HashSet<>();
+    private final Map<Dependence, List<String>> unreported = new LinkedHashMap<>();
 
-    /** Searches the selected tests of these classes. It tries further orders until {@code isOver}. */
-    OrderDependences(List<SuiteClass> classes, SubjectRunner runner, Defaults defaults, BooleanSupplier isOver) {
-        classes.stream().filter(suite -> suite.framework() != Framework.TESTNG).forEach(suite -> suite.tests()
+    OrderDependences(List<SuiteClass> classes, SubjectRunner runner, Defaults defaults) {
+        this.classes = classes;
+        this.runner = runner;
+        this.defaults = defaults;
+        classes.forEach(suite -> suite.tests()
                 .forEach(id -> nameById.put(id, TestSequence.nameOf(suite.type(), id, suite.parameters()))));
+    }
+
+    /** Searches the selected tests of the classes, until the used share of the time reaches 1. */
+    void search(DoubleSupplier usedTime) {
         List<String> names = nameById.values().stream().distinct().toList();
-        if (names.size() < 2) {
-            return;
-        }
-        SuiteClass any = classes.getFirst();
-        runner.print("detsim: running " + Figures.count(names.size(), "test") + " in different orders");
-        var search = new OrderSearch(names, (order, seed) -> {
-            try {
-                return results(
-                        runner.probe(new OrderProbe(any.type(), List.copyOf(order), any.parameters()), defaults, seed),
-                        order);
-            } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException("cannot run " + order, e);
+        if (names.size() > 1) {
+            try (var _ = runner.announce("the search for order-dependent tests")) {
+                unreported.putAll(new OrderSearch(names, this, line -> runner.print("detsim: " + line)).search(usedTime));
             }
-        }, isOver);
-        runner.print("detsim: tried " + Figures.count(search.explore(), "order") + "; examining the tests that failed");
-        unreported.addAll(search.findings());
-        runner.print("detsim: found " + Figures.count(unreported.size(), "order-dependent test"));
+        }
+    }
+
+    @Override
+    public SequencedMap<String, Boolean> undisturbed(List<String> names, int seed) {
+        return results(probe(names, false, seed, false), names);
+    }
+
+    @Override
+    public SequencedMap<String, Boolean> disturbed(List<String> names, int seed) {
+        return results(probe(names, false, seed, true), names);
+    }
+
+    @Override
+    public List<String> leavingBusyThreads(List<String> names) {
+        var counters = probe(names, true, 0, false).counters();
+        return nameById.keySet().stream().filter(counters::containsKey).map(nameById::get).distinct().toList();
+    }
+
+    private RunResult probe(List<String> names, boolean findsLeaks, int seed, boolean isDisturbed) {
+        var finite = names.stream().filter(name -> !endless.contains(name)).toList();
+        SuiteClass any = classes.getFirst();
+        try {
+            return runner.probe(new OrderProbe(any.type(), finite, any.parameters(), findsLeaks), defaults, seed, isDisturbed);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot run " + names, e);
+        }
     }
 
     /** A failure of a container counts for all of its tests. */
@@ -56,16 +85,30 @@ final class OrderDependences {
                             .filter(test -> FailedWorlds.areRelated(id, test.getKey())).map(Map.Entry::getValue);
             affected.filter(selected::contains).forEach(name -> results.merge(name, hasPassed, Boolean::logicalAnd));
         });
+        if (FailureKind.wasBusyUntilTimeLimit(run) && !results.isEmpty()) {
+            endless.add(results.lastEntry().getKey());
+        }
         return results;
     }
 
-    /** Returns a subject that fails for each order-dependent test of a class. It returns each of them only once. */
+    /** Returns the IDs of the tests of a class that were busy until the time limit. */
+    Set<String> endlessIn(SuiteClass suite) {
+        return nameById.keySet().stream().filter(id -> endless.contains(nameById.get(id))
+                && OrderSearch.classOf(nameById.get(id)).equals(suite.type().getName())
+                && (suite.tests().isEmpty() || suite.tests().contains(id))).collect(Collectors.toSet());
+    }
+
+    /** Returns the order-dependent tests of a class, each only once. Tests with the same certain dependence share a subject. */
     List<SuiteClass> takeFailing(SuiteClass suite) {
-        var own = unreported.stream().filter(found -> OrderSearch.classOf(found.test()).equals(suite.type().getName()))
-                .toList();
-        unreported.removeAll(own);
-        return own.stream().map(found -> suite.selecting(nameById.entrySet().stream()
-                .filter(test -> test.getValue().equals(found.test())).map(Map.Entry::getKey).toList())
-                .ordered(new SuiteClass.Order(found.before(), Optional.of(found.explanation())))).toList();
+        var subjects = new ArrayList<SuiteClass>();
+        unreported.forEach((found, names) -> {
+            var own = names.stream().filter(name -> OrderSearch.classOf(name).equals(suite.type().getName())).toList();
+            var order = new SuiteClass.Order(found.before(), Optional.of(found.explanation()).filter(_ -> found.isCertain()));
+            if (names.removeAll(own)) {
+                (found.isCertain() ? Stream.of(own) : own.stream().map(List::of)).forEach(group -> subjects.add(suite.ordered(order)
+                        .selecting(nameById.keySet().stream().filter(id -> group.contains(nameById.get(id))).toList())));
+            }
+        });
+        return subjects;
     }
 }

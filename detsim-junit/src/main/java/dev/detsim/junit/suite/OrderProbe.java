@@ -6,12 +6,20 @@ import dev.detsim.SimBody;
 import dev.detsim.core.run.HostedBody;
 import dev.detsim.core.run.Worlds;
 import dev.detsim.runner.sweep.Subject;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
-/** The tests of a {@link TestSequence} as the subject of one run, which yields the results of all of them. */
-record OrderProbe(Class<?> type, List<String> names, Map<String, String> parameters) implements Subject, HostedBody {
+/**
+ * The tests of a {@link TestSequence} as the subject of one run, which yields the results of all of them.
+ *
+ * @param findsLeaks whether the run yields instead a counter for the ID of each test after which another thread is still at work
+ */
+record OrderProbe(Class<?> type, List<String> names, Map<String, String> parameters, boolean findsLeaks) implements Subject, HostedBody {
     @Override
     public Optional<String> method() {
         return Optional.empty();
@@ -41,8 +49,19 @@ record OrderProbe(Class<?> type, List<String> names, Map<String, String> paramet
     public void run(Sim sim) {
         sim.allowUncaught(Throwable.class);
         SuiteBody.prepareProcess();
+        var more = new HashMap<String, String>();
+        Stream.of(Framework.values()).forEach(framework -> more.putAll(framework.worldly(parameters, sim.seed())));
         new TestSequence(names, type.getClassLoader(), parameters).run(
-                _ -> new TestRecorder(TestSink.of(Worlds.tests()), Optional.empty()),
-                Framework.JUPITER.worldly(parameters, sim.seed()));
+                _ -> new TestRecorder(findsLeaks ? (test, _, _) -> countLeak(sim, test) : TestSink.of(Worlds.tests()), Optional.empty()),
+                more);
+    }
+
+    /** The pause itself takes one step. */
+    private static void countLeak(Sim sim, String test) {
+        long before = sim.step();
+        LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
+        if (sim.step() > before + 1) {
+            sim.count(test, 1);
+        }
     }
 }

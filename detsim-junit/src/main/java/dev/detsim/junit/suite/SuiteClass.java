@@ -36,11 +36,6 @@ record SuiteClass(Framework framework, Class<?> type, List<String> tests, Map<St
     record Order(List<String> before, Optional<String> dependence) {
     }
 
-    SuiteClass(Framework framework, Class<?> type, List<String> tests, Map<String, String> parameters, boolean strict,
-            Optional<String> last) {
-        this(framework, type, tests, parameters, strict, last, new Order(List.of(), Optional.empty()));
-    }
-
     SuiteClass selecting(List<String> others) {
         return new SuiteClass(framework, type, others, parameters, strict, last, order);
     }

@@ -3,7 +3,6 @@ package dev.detsim.junit.suite;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import dev.detsim.junit.engine.SimulationFilter;
-import dev.detsim.junit.extension.Requirements;
 import dev.detsim.junit.host.WorldLauncher;
 import dev.detsim.runner.search.OrderSearch;
 import java.util.HashMap;
@@ -18,7 +17,7 @@ import org.junit.platform.launcher.PostDiscoveryFilter;
 import org.junit.platform.launcher.TestExecutionListener;
 
 /**
- * Runs JUnit tests in a given order. A name is a class, or a class and a method as in {@code com.example.CacheTest#fills}. Consecutive
+ * Runs tests in a given order. A name is a class, or a class and a method as in {@code com.example.CacheTest#fills}. Consecutive
  * methods of a class share one run of that class.
  */
 record TestSequence(List<String> names, ClassLoader loader, Map<String, String> parameters) {
@@ -44,10 +43,15 @@ record TestSequence(List<String> names, ClassLoader loader, Map<String, String> 
         Class<?> type = load(OrderSearch.classOf(ofClass.getFirst()));
         List<String> methods =
                 ofClass.stream().filter(name -> name.contains("#")).map(name -> name.split("#", 2)[1]).toList();
+        List<Framework> frameworks = Stream.of(Framework.values()).filter(Framework::isPresent).toList();
         var settings = new HashMap<>(more);
         if (!methods.isEmpty()) {
             settings.put("junit.jupiter.testmethod.order.default", ListedMethodOrder.class.getName());
             settings.put(ListedMethodOrder.METHODS, String.join("\n", methods));
+            if (frameworks.contains(Framework.TESTNG)) {
+                System.setProperty(ListedMethodOrder.METHODS, String.join("\n", methods));
+                settings.put("testng.listeners", (parameters.getOrDefault("testng.listeners", "") + ",dev.detsim.junit.suite.TestNgOrder").replaceFirst("^,", ""));
+            }
         }
         var unseen = new TreeSet<>(methods);
         PostDiscoveryFilter filter = test -> {
@@ -62,11 +66,7 @@ record TestSequence(List<String> names, ClassLoader loader, Map<String, String> 
             return FilterResult.includedIf(!SimulationFilter.isSimulation(test)
                     && (ofClass.contains(type.getName()) || methods.contains(method)));
         };
-        var engines = Stream.concat(Stream.of(Framework.JUPITER),
-                Stream.of(Framework.VINTAGE)
-                        .filter(_ -> Requirements.hasClass("org.junit.vintage.engine.VintageTestEngine")
-                                && Requirements.hasClass("org.junit.runner.Runner")));
-        WorldLauncher.withSession(engines.map(Framework::engine).toArray(TestEngine[]::new)).execute(
+        WorldLauncher.withSession(frameworks.stream().map(Framework::engine).toArray(TestEngine[]::new)).execute(
                 WorldLauncher.request(List.of(selectClass(type)), filter, parameters, settings),
                 WorldLauncher.listeners(listener, parameters));
         if (!unseen.isEmpty()) {

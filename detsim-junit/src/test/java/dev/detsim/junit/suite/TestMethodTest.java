@@ -54,7 +54,7 @@ class TestMethodTest {
         var inherited = JUPITER.append("nested-class", "Inner").append("method", "ships()").toString();
         assertThat(TestMethod.of(Outer.class, own)).isEqualTo(new TestMethod(Outer.Own.class.getName(), "pays"));
         assertThat(new SuiteClass(Framework.JUPITER, Outer.class, List.of(own, inherited), Map.of(), false,
-                Optional.empty()).selected())
+                Optional.empty(), new SuiteClass.Order(List.of(), Optional.empty())).selected())
                 .isEqualTo(Map.of(Outer.Own.class.getName(), List.of("pays"), Base.Inner.class.getName(),
                         List.of("ships"), Outer.class.getName(), List.of("ships")));
     }

@@ -2,11 +2,13 @@ package dev.detsim.runner.failure;
 
 import dev.detsim.Delays;
 import dev.detsim.RunResult;
+import dev.detsim.core.plan.Delay;
 import dev.detsim.core.plan.Printing;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.Durations;
 import dev.detsim.core.trace.Payload;
+import dev.detsim.core.trace.RecordingPlan;
 import dev.detsim.runner.jvm.PlainJvm;
 import dev.detsim.runner.report.Failure;
 import dev.detsim.runner.report.Failure.Again;
@@ -15,64 +17,119 @@ import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.summary.Diagnosis.Category;
 import dev.detsim.runner.trial.Trial;
 import dev.detsim.runner.trial.UndisturbedRun;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Finds the class of a failure. For a plain test, it runs experiments that separate the project's bugs from the limits of the simulation. */
-record Classifier(Trial trial, Reductions.Runner runner) {
+final class Classifier {
     /** The number of further seeds in an experiment whose runs are expected to agree. */
     private static final int FEW_SEEDS = 3;
-    /** The number of seeds without delays that get the chance to show the same failure. */
+    /** The number of seeds without delays that get the chance to show another result. */
     private static final int UNDELAYED_SEEDS = 10;
 
-    /** Returns the diagnoses by test, or that of a simulation under {@link Again#WHOLE}. */
-    Map<String, Diagnosis> of(FoundFailure found, Map<String, Reduction> minimal) {
+    /** The total real time of runs after which no further seed starts. */
+    private static final Duration MOST_TIME = Duration.ofSeconds(20);
+
+    private final Trial trial;
+    
+    private final Reductions.Runner runner;
+    private final FoundFailure found;
+    /** All tests that have failed in the seed share the runs. */
+    private final Map<Experiment, RunResult> runs = new HashMap<>();
+    private final Map<String, Optional<Diagnosis>> undisturbed = new HashMap<>();
+    private long spentNanos;
+
+    /** A variant of the seed that is {@code distance} after the failing one. */
+    private record Experiment(Variant variant, int distance) {
+    }
+
+    private enum Variant {
+        UNDISTURBED, UNDELAYED
+    }
+
+    Classifier(Trial trial, Reductions.Runner runner, FoundFailure found) {
+        this.trial = trial;
+        this.runner = runner;
+        this.found = found;
+        
+    }
+
+    /** Returns the diagnoses by test, or that of a simulation under {@link Again#WHOLE}. An experiment that breaks does not hide the failure. */
+    Map<String, Diagnosis> classify(Map<String, Reduction> minimal) {
         var diagnoses = new LinkedHashMap<String, Diagnosis>();
         Optional.ofNullable(minimal.get(Again.WHOLE)).flatMap(Classifier::ofTrigger)
                 .ifPresent(diagnosis -> diagnoses.put(Again.WHOLE, diagnosis));
         for (String test : found.tests()) {
-            var experiments = new Experiments(trial, runner, test, found.run().of(test));
-            ofTest(experiments, Optional.ofNullable(minimal.get(test)))
+            undisturbed(test).or(() -> guarded(() -> disturbed(test, Optional.ofNullable(minimal.get(test)).flatMap(Classifier::ofTrigger))))
                     .ifPresent(diagnosis -> diagnoses.put(test, diagnosis));
         }
         return diagnoses;
     }
 
-    private Optional<Diagnosis> ofTest(Experiments test, Optional<Reduction> minimal) {
-        if (test.failsIn(0, UndisturbedRun::of)) {
-            return Optional.of(withoutTrigger(test));
-        }
-        var needed = minimal.flatMap(Classifier::ofTrigger);
-        boolean needsNoDelay = needed.filter(found -> found.category() == Category.THREAD_SWITCH).isPresent()
-                || IntStream.range(0, UNDELAYED_SEEDS)
-                        .anyMatch(seed -> test.failsIn(seed, options -> options.heldUp(Delays.NONE)));
-        return needsNoDelay ? Optional.of(Category.THREAD_SWITCH.alone()) : needed;
+    /** Returns the failed tests for which shrinking may find a trigger. */
+    Set<String> worthShrinking() {
+        return found.tests().stream().filter(test -> undisturbed(test).filter(known -> known.category().needsNoTrigger()).isEmpty())
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    private Diagnosis withoutTrigger(Experiments test) {
-        if (!IntStream.rangeClosed(1, FEW_SEEDS).allMatch(seed -> test.failsIn(seed, UndisturbedRun::of))) {
+    private static Optional<Diagnosis> guarded(Supplier<Optional<Diagnosis>> experiments) {
+        try {
+            return experiments.get();
+        } catch (RuntimeException e) {
+            return Optional.of(Category.UNKNOWN.with("an experiment failed with " + e));
+        }
+    }
+
+    /** Returns empty unless the test also fails without preemptions, delays and faults. */
+    private Optional<Diagnosis> undisturbed(String test) {
+        return undisturbed.computeIfAbsent(test, _ -> guarded(() -> trial.subject().orderDependence().isPresent()
+                ? Optional.of(comparedWithPlainJvm(test))
+                : Optional.of(test).filter(_ -> failsAlike(test, run(Variant.UNDISTURBED, 0))).map(this::withoutTrigger)));
+    }
+
+    private Optional<Diagnosis> disturbed(String test, Optional<Diagnosis> ofTrigger) {
+        boolean needsNoDelay = ofTrigger.filter(needed -> needed.category() == Category.THREAD_SWITCH).isPresent()
+                || runs(Variant.UNDELAYED, UNDELAYED_SEEDS).anyMatch(run -> failsAlike(test, run));
+        return needsNoDelay ? Optional.of(Category.THREAD_SWITCH.alone()) : ofTrigger.or(() -> ofAllDelays(test));
+    }
+
+    /** A test that passes only when it is delayed counts as one that always fails: it relies on its operations being slow. */
+    private Diagnosis withoutTrigger(String test) {
+        if (runs(Variant.UNDISTURBED, 1 + FEW_SEEDS).anyMatch(run -> passes(test, run))) {
             return Category.INPUTS.alone();
         }
-        if (!IntStream.rangeClosed(1, FEW_SEEDS).allMatch(seed -> test.failsIn(seed, options -> options))
-                || test.run().seed() != trial.plan().seeds().at(0)) {
-            return Category.THREAD_SWITCH.alone();
-        }
-        var order = trial.subject().orderDependence();
+        return runs(Variant.UNDELAYED, UNDELAYED_SEEDS).anyMatch(run -> passes(test, run)) ? Category.THREAD_SWITCH.alone()
+                : comparedWithPlainJvm(test);
+    }
+
+    private Diagnosis comparedWithPlainJvm(String test) {
         return PlainJvm.failures(trial.subject(), trial.around().system())
-                .map(failed -> !failed.contains(test.id()) ? Category.SIMULATION_LIMIT.with(likelyLimit(test.run()))
-                        : order.map(Category.TEST_ORDER::with).orElseGet(Category.PLAIN_JVM::alone))
-                .orElseGet(() -> Category.UNKNOWN.with("every seed fails, and a run on a plain JVM did not finish"));
+                .map(failed -> !failed.contains(test) ? Category.SIMULATION_LIMIT.with(likelyLimit(found.run()))
+                        : trial.subject().orderDependence().or(() -> dependenceInClass(test)).map(Category.TEST_ORDER::with).orElseGet(Category.PLAIN_JVM::alone))
+                .orElseGet(() -> Category.UNKNOWN.with("it needs no trigger, and a run on a plain JVM did not finish"));
+    }
+
+    private Optional<String> dependenceInClass(String test) {
+        return trial.subject().separated(Set.of(test))
+                .filter(alone -> !alone.equals(trial.subject()) && passes(test, runner.run(alone, UndisturbedRun.of(options(0)))))
+                .map(_ -> "it passes alone, but fails after other tests of its class, which -Ddetsim.hunt=1m finds");
     }
 
     private static String likelyLimit(RunResult run) {
-        return "every seed fails without any preemption, delay or fault, but a plain JVM passes. "
+        return "it fails without any preemption, delay or fault, but passes on a plain JVM. "
                 + (run.counters().containsKey(CounterNames.COLLECTIONS)
                         ? "The test calls System.gc(), and a simulation has no garbage collection"
                         : !run.missingServers().isEmpty() ? "The test calls a server outside the simulation"
-                                : "The test may rely on garbage collection, real time or the host's settings");
+                                : "The test may rely on garbage collection, real or CPU time, or the host's settings");
     }
 
     private static Optional<Diagnosis> ofTrigger(Reduction minimal) {
@@ -90,15 +147,44 @@ record Classifier(Trial trial, Reductions.Runner runner) {
                 : Optional.empty();
     }
 
-    /** The runs of a subject that end with one of its tests, which has failed in {@code run}. */
-    private record Experiments(Trial trial, Reductions.Runner runner, String id, RunResult run) {
-        /** Returns whether the test fails in the same way in a variant of the seed that is so far after the failing one. */
-        boolean failsIn(int distance, UnaryOperator<RunOptions> variant) {
-            var options = variant.apply(trial.plan().options(run.seed() + distance)).shown(Printing.NOTHING);
-            return Optional.ofNullable(runner.run(trial.subject().endingWith(id), options).tests().get(id))
-                    .flatMap(RunResult.Verdict::failure)
-                    .filter(thrown -> Failure.symptom(thrown).equals(Failure.symptom(run.failure().orElseThrow())))
-                    .isPresent();
-        }
+    /** Without a minimal trigger, all delays of the seed up to the end of the test give an upper bound. */
+    private Optional<Diagnosis> ofAllDelays(String test) {
+        var recorded = new RecordingPlan(Long.MAX_VALUE, Optional.empty()).withSwitches();
+        var run = runner.run(trial.subject().endingWith(test), options(0).recorded(recorded));
+        long nanos = run.recording().switches().stream()
+                .mapToLong(injected -> injected instanceof Delay delay ? delay.nanos() : 0).sum();
+        return nanos > 0 && failsAlike(test, run)
+                ? Optional.of(Category.DELAY.lasting(nanos, "at most " + Durations.text(nanos)))
+                : Optional.empty();
+    }
+
+    private Stream<RunResult> runs(Variant variant, int seeds) {
+        return IntStream.range(0, seeds)
+                .takeWhile(seed -> runs.containsKey(new Experiment(variant, seed)) || spentNanos < MOST_TIME.toNanos())
+                .mapToObj(seed -> run(variant, seed));
+    }
+
+    private RunResult run(Variant variant, int distance) {
+        var subject = found.tests().size() > 1 ? trial.subject()
+                : trial.subject().endingWith(found.tests().iterator().next());
+        long start = trial.around().clocks().nanos();
+        var result = runs.computeIfAbsent(new Experiment(variant, distance),
+                _ -> runner.run(subject, variant == Variant.UNDISTURBED ? UndisturbedRun.of(options(distance))
+                        : options(distance).heldUp(Delays.NONE)));
+        spentNanos += trial.around().clocks().nanos() - start;
+        return result;
+    }
+
+    private RunOptions options(int distance) {
+        return trial.plan().options(found.run().seed() + distance).shown(Printing.NOTHING);
+    }
+
+    private boolean failsAlike(String test, RunResult run) {
+        String symptom = Failure.symptom(found.run().of(test).failure().orElseThrow());
+        return run.tests().containsKey(test) && run.of(test).failure().map(Failure::symptom).equals(Optional.of(symptom));
+    }
+
+    private static boolean passes(String test, RunResult run) {
+        return run.tests().containsKey(test) && run.of(test).passed();
     }
 }

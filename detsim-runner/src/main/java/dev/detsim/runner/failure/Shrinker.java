@@ -15,6 +15,7 @@ import dev.detsim.runner.trial.Budget;
 import dev.detsim.runner.trial.RunFiles;
 import dev.detsim.runner.trial.Trial;
 import java.util.Map;
+import java.util.Set;
 
 /** Shrinks a replayed failure to its minimal trigger, and then records the reads and writes of the smallest run. */
 record Shrinker(Trial trial, Budget budget, RunFiles files) {
@@ -35,11 +36,11 @@ record Shrinker(Trial trial, Budget budget, RunFiles files) {
         return new ShrunkFailure(replayed.found(), evidence);
     }
 
-    /** Once the time for fresh JVMs is used up, the failure of a plain test is still classified, by runs in this JVM. */
+    /** If no fresh JVM has reproduced the failure of a plain test, it is still classified, by runs in this JVM. */
     private Again classifiedHere(ReplayedFailure replayed) {
         var run = replayed.found().run();
         var execution = trial.settings().execution();
-        if (!trial.subject().isOrdinary() || !budget.isSpent() || execution.explain().isZero()
+        if (!trial.subject().isOrdinary() || execution.explain().isZero()
                 || execution.forks().isPresent()
                 || trial.needsOtherJvm() || run.tainted() || feasibility(trial, run) != Shrinking.ATTEMPTED) {
             return replayed.replay();
@@ -50,9 +51,9 @@ record Shrinker(Trial trial, Budget budget, RunFiles files) {
             } catch (ReflectiveOperationException e) {
                 throw new IllegalStateException("cannot run " + subject.spoken(), e);
             }
-        });
+        }, replayed.found());
         return replayed.replay().taking(Map.of(),
-                new Analysis(Shrinking.NOT_REPLAYED, Map.of(), classifier.of(replayed.found(), Map.of())));
+                new Analysis(Shrinking.NOT_REPLAYED, Map.of(), classifier.classify(Map.of())));
     }
 
     private Again analyze(ReplayedFailure replayed, Reproduction reproduction) {
@@ -61,10 +62,11 @@ record Shrinker(Trial trial, Budget budget, RunFiles files) {
         if (status == Shrinking.UNSAFE) {
             return replayed.replay().taking(Map.of(), new Analysis(status, Map.of()));
         }
+        var classifier = new Classifier(trial, (subject, options) -> Replayer.run(reproduction.jvm(), subject, options), found);
         Map<String, Reduction> minimal = Map.of();
-        if (status == Shrinking.ATTEMPTED && trial.subject().orderDependence().isEmpty()) {
+        if (status == Shrinking.ATTEMPTED ) {
             try {
-                minimal = minimize(found, reproduction);
+                minimal = minimize(found, classifier.worthShrinking(), reproduction);
                 status = budget.isSpent() ? Shrinking.OUT_OF_TIME : status;
             } catch (RuntimeException e) {
                 trial.print("detsim: warning: shrinking seed " + found.run().seed() + " failed: " + e);
@@ -74,13 +76,12 @@ record Shrinker(Trial trial, Budget budget, RunFiles files) {
         var detailed = new DetailedRuns(trial, (subject, options) -> Replayer.run(reproduction.jvm(), subject, options),
                 reproduction.watch(), budget::isSpent);
         var runs = detailed.of(found.run(), found.tests(), minimal);
-        var classifier =
-                new Classifier(trial, (subject, options) -> Replayer.run(reproduction.jvm(), subject, options));
+        
         return replayed.replay().taking(minimal, new Analysis(status, runs,
-                status == Shrinking.SINGLE_SEED ? Map.of() : classifier.of(found, minimal)));
+                status == Shrinking.SINGLE_SEED ? Map.of() : classifier.classify(minimal)));
     }
 
-    private Map<String, Reduction> minimize(FoundFailure found, Reproduction reproduction) {
+    private Map<String, Reduction> minimize(FoundFailure found, Set<String> tests, Reproduction reproduction) {
         var jvm = reproduction.jvm();
         // This JVM has just run the sweep, so its code is compiled. Only the other one can record fields.
         var warm = isWarm(found) ? budget.count(() -> new InProcessJvm(trial)) : jvm;
@@ -90,7 +91,7 @@ record Shrinker(Trial trial, Budget budget, RunFiles files) {
             return Replayer.run(options.recording().isPresent() ? jvm : warm, subject,
                     watching(options, reproduction.watch()));
         }, time::usedShare);
-        return !found.run().tests().isEmpty() ? reductions.of(found.tests())
+        return !found.run().tests().isEmpty() ? reductions.of(tests)
                 : reductions.of(trial.subject(), found.run(), reproduction.plan())
                         .map(reduction -> Map.of(Again.WHOLE, reduction)).orElse(Map.of());
     }

@@ -107,7 +107,8 @@ public record Failure(Subject test, RunResult first, Again again, List<RunResult
     Optional<Diagnosis> diagnosis() {
         return Optional.ofNullable(again.analysis().diagnoses().get(Again.WHOLE))
                 .or(() -> test.orderDependence().map(Diagnosis.Category.TEST_ORDER::with))
-                .filter(_ -> isDeterministic());
+                .filter(found -> isDeterministic() || found.category().needsNoTrigger())
+                .map(found -> found.category().needsNoTrigger() ? found : found.after(test.before()));
     }
 
     /** Returns the result of shrinking. */

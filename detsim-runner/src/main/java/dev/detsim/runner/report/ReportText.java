@@ -5,10 +5,8 @@ import dev.detsim.core.trace.LastValues;
 import dev.detsim.core.trace.TraceEvent;
 import dev.detsim.runner.cause.CausalChain.Row;
 import dev.detsim.runner.option.Settings;
-import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.sweep.LostSeed;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -123,9 +121,7 @@ final class ReportText {
 
     /** A failure that every seed has needs no trigger. */
     private Optional<String> trigger(int items) {
-        boolean isCertain =
-                failure.diagnosis().map(Diagnosis::category).filter(EnumSet.of(Diagnosis.Category.TEST_ORDER,
-                        Diagnosis.Category.SIMULATION_LIMIT, Diagnosis.Category.PLAIN_JVM)::contains).isPresent();
+        boolean isCertain = failure.diagnosis().filter(found -> found.category().needsNoTrigger()).isPresent();
         return isCertain ? Optional.empty() : Optional.of(MinimalTrigger.of(failure, items));
     }
 

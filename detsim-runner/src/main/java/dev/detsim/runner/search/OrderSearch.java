@@ -2,18 +2,21 @@ package dev.detsim.runner.search;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.detsim.runner.report.Figures;
 import dev.detsim.runner.shrink.DeltaDebugger;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
-import java.util.SequencedMap;
-import java.util.function.BooleanSupplier;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.DoubleSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,64 +26,94 @@ import java.util.stream.Stream;
  * delays. If a test both passes and fails, delta debugging finds the tests that decide.
  */
 public final class OrderSearch {
-    private static final int MOST_ORDERS = 20;
+    /** The least number of rounds. Small classes need few, but the order of the classes should still vary. */
+    private static final int LEAST_ROUNDS = 10;
     /** The number of seeds that must agree on a finding. Otherwise the test is flaky for another reason. */
     private static final int CONFIRMATIONS = 3;
 
     private final List<String> names;
-    private final Probe probe;
-    private final BooleanSupplier isOver;
+    private final TestRuns runs;
+    private final Consumer<String> progress;
     private final Map<String, List<String>> failedAfter = new LinkedHashMap<>();
     private final Map<String, List<String>> passedAfter = new HashMap<>();
+    private final Set<List<String>> tried = new HashSet<>();
+    /** The results of delta debugging. One polluter often has many victims. */
+    private final Set<List<String>> causes = new LinkedHashSet<>();
+    private final Map<Dependence, List<String>> findings = new LinkedHashMap<>();
 
-    /** Runs tests in one simulation. */
-    @FunctionalInterface
-    public interface Probe {
-        /** Returns whether each test that ran has passed, in the order in which they ran. */
-        SequencedMap<String, Boolean> run(List<String> names, int seed);
+    /** Creates a search in the named tests. Those of a class must be adjacent. */
+    public OrderSearch(List<String> names, TestRuns runs, Consumer<String> progress) {
+        this.names = names;
+        this.runs = runs;
+        this.progress = progress;
     }
 
     /**
-     * A test that depends on others.
+     * Returns the order-dependent tests by their dependence. The first two orders always run, and have each pair of tests in both orders.
+     * If tests leave threads at work, a {@link LeakSearch} gets half of the time.
      *
-     * @param before the tests after which it fails; empty if it fails alone
+     * @param usedTime gives the share of the search's time that is used
      */
-    public record Dependence(String test, List<String> before, String explanation) {
-    }
-
-    /** Creates a search in tests with names such as {@code com.example.CacheTest#fills}. Those of a class must be adjacent. */
-    public OrderSearch(List<String> names, Probe probe, BooleanSupplier isOver) {
-        this.names = names;
-        this.probe = probe;
-        this.isOver = isOver;
-    }
-
-    /** Tries orders, and returns their number. The first two always run, and have each pair of tests in both orders. */
-    public int explore() {
-        var tried = new HashSet<List<String>>();
-        for (int round = 0; round < MOST_ORDERS && (round < 2 || !isOver.getAsBoolean()); round++) {
-            List<String> order = round == 0 ? names : round == 1 ? names.reversed() : shuffled(new Random(round));
-            if (tried.add(order)) {
-                observe(order);
-            }
+    public Map<Dependence, List<String>> search(DoubleSupplier usedTime) {
+        progress.accept("running " + Figures.count(names.size(), "test") + " in different orders");
+        observe(names);
+        observe(names.reversed());
+        var leaking = usedTime.getAsDouble() < 1 ? runs.leavingBusyThreads(alwaysPassed()) : List.<String>of();
+        double share = leaking.isEmpty() ? 1 : 0.5;
+        furtherOrders().takeWhile(_ -> usedTime.getAsDouble() < share).forEach(this::observe);
+        progress.accept("tried " + Figures.count(tried.size(), "order") + "; examining the tests that failed");
+        failedAfter.keySet().forEach(test -> examine(test).ifPresent(dependence -> add(test, dependence)));
+        if (!leaking.isEmpty()) {
+            progress.accept("running tests after the " + Figures.count(leaking.size(), "test") + " whose threads stay at work");
+            new LeakSearch(runs, leaking).search(alwaysPassed(), () -> usedTime.getAsDouble() >= 1, this::add);
         }
-        return tried.size();
+        progress.accept("found " + Figures.count(findings.values().stream().mapToInt(List::size).sum(), "order-dependent test"));
+        return findings;
     }
 
-    private List<String> shuffled(Random random) {
-        var classes = new ArrayList<>(names.stream()
-                .collect(Collectors.groupingBy(OrderSearch::classOf, LinkedHashMap::new,
-                        Collectors.toCollection(ArrayList::new)))
-                .values());
-        Collections.shuffle(classes, random);
-        classes.forEach(methods -> Collections.shuffle(methods, random));
-        return classes.stream().flatMap(List::stream).toList();
+    private List<String> alwaysPassed() {
+        return names.stream().filter(test -> passedAfter.containsKey(test) && !failedAfter.containsKey(test)).toList();
+    }
+
+    private void add(String test, Dependence dependence) {
+        if (!findings.containsKey(dependence)) {
+            progress.accept(test + ": " + dependence.explanation());
+        }
+        findings.computeIfAbsent(dependence, _ -> new ArrayList<>()).add(test);
+    }
+
+    /** A test between two others can reset the state, so these orders cover adjacent pairs. At the end, each test runs alone. */
+    private Stream<List<String>> furtherOrders() {
+        List<List<String>> classes = List.copyOf(names.stream()
+                .collect(Collectors.groupingBy(OrderSearch::classOf, LinkedHashMap::new, Collectors.toList())).values());
+        int rounds = classes.stream().mapToInt(List::size).reduce(LEAST_ROUNDS, Math::max);
+        return Stream.concat(IntStream.range(0, rounds).boxed().flatMap(round -> orders(classes, round)), names.stream().map(List::of));
+    }
+
+    /** Returns two orders in which each class ends with the same test, once before and once after each other class. */
+    private static Stream<List<String>> orders(List<List<String>> classes, int round) {
+        var rows = new ArrayList<>(classes.stream().map(methods -> balancedRow(methods, round)).toList());
+        Collections.shuffle(rows, new SplittableRandom(round));
+        return Stream.of(rows.stream().flatMap(List::stream).toList(),
+                rows.reversed().stream()
+                        .flatMap(row -> Stream.concat(row.reversed().stream().skip(1), Stream.of(row.getLast())))
+                        .toList());
+    }
+
+    /** Returns a row of a balanced Latin square. Over all rows, each method is first once, last once, and next to each other one. */
+    private static List<String> balancedRow(List<String> methods, int row) {
+        return IntStream.range(0, methods.size())
+                .mapToObj(i -> methods.get(Math.floorMod(row + (i % 2 == 0 ? -i / 2 : i / 2 + 1), methods.size())))
+                .toList();
     }
 
     /** A deadlock or a refused call ends a simulation, so the remaining tests get another one. */
     private void observe(List<String> order) {
+        if (!tried.add(order)) {
+            return;
+        }
         for (var left = order; !left.isEmpty();) {
-            var results = probe.run(left, 0);
+            var results = runs.undisturbed(left, 0);
             var earlier = new ArrayList<String>();
             results.forEach((test, hasPassed) -> {
                 (hasPassed ? passedAfter : failedAfter).computeIfAbsent(test, _ -> List.copyOf(earlier));
@@ -90,28 +123,26 @@ public final class OrderSearch {
         }
     }
 
-    /** Examines each test that has failed in some order. */
-    public List<Dependence> findings() {
-        return failedAfter.keySet().stream().flatMap(test -> examine(test).stream()).toList();
-    }
-
     private Optional<Dependence> examine(String test) {
         if (always(List.of(), test, true)) {
             return deciding(requireNonNull(failedAfter.get(test)), test, false)
-                    .map(polluters -> new Dependence(test, polluters,
-                            "it passes alone, but fails after " + String.join(", ", polluters)));
+                    .map(polluters -> new Dependence(polluters,
+                            "it passes alone, but fails after " + String.join(", ", polluters), true));
         }
         return Optional.ofNullable(passedAfter.get(test)).filter(_ -> always(List.of(), test, false))
                 .flatMap(earlier -> deciding(earlier, test, true))
-                .map(setters -> new Dependence(test, List.of(),
-                        "it fails alone, but passes after " + String.join(", ", setters)));
+                .map(setters -> new Dependence(List.of(),
+                        "it fails alone, but passes after " + String.join(", ", setters), true));
     }
 
     /** Returns a minimal part of the earlier tests after which a test always has this result. */
     private Optional<List<String>> deciding(List<String> earlier, String test, boolean passes) {
-        return Optional.of(earlier).filter(all -> !all.isEmpty() && ends(all, test, 0, passes))
-                .map(all -> DeltaDebugger.minimize(all, () -> false, some -> ends(some, test, 0, passes)))
+        var known = causes.stream().filter(cause -> earlier.containsAll(cause) && ends(cause, test, 0, passes)).findFirst();
+        var cause = known.or(() -> Optional.of(earlier).filter(all -> !all.isEmpty() && ends(all, test, 0, passes)))
+                .map(all -> all.size() == 1 ? all : DeltaDebugger.minimize(all, () -> false, some -> ends(some, test, 0, passes)))
                 .filter(some -> always(some, test, passes));
+        cause.ifPresent(causes::add);
+        return cause;
     }
 
     private boolean always(List<String> earlier, String test, boolean passes) {
@@ -120,7 +151,7 @@ public final class OrderSearch {
 
     private boolean ends(List<String> earlier, String test, int seed, boolean passes) {
         return Boolean.valueOf(passes)
-                .equals(probe.run(Stream.concat(earlier.stream(), Stream.of(test)).toList(), seed).get(test));
+                .equals(runs.undisturbed(Stream.concat(earlier.stream(), Stream.of(test)).toList(), seed).get(test));
     }
 
     /** Returns the class in the name of a test. */

@@ -10,6 +10,7 @@ import dev.detsim.runner.launch.Interrupts;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.report.Figures;
+import dev.detsim.runner.report.Heartbeat;
 import dev.detsim.runner.report.NeverHeld;
 import dev.detsim.runner.shard.Results;
 import dev.detsim.runner.summary.SummaryRow;
@@ -105,11 +106,16 @@ public final class SubjectRunner implements AutoCloseable {
                 .map(_ -> resources.time().share(left));
     }
 
-    /** Runs the seed with this index once, without faults, delays, preemptions or output. Nothing is reported. */
-    public RunResult probe(Subject subject, Defaults defaults, int index) throws ReflectiveOperationException {
+    /** Runs the seed with this index once, without output. It has no fault, delay or preemption unless it {@code isDisturbed}. */
+    public RunResult probe(Subject subject, Defaults defaults, int index, boolean isDisturbed) throws ReflectiveOperationException {
         var trial = new Planner(subject, subject.body(), defaults, now.orElse(created)).trial(settings, around);
-        return trial.runHere(
-                UndisturbedRun.of(trial.plan().options(trial.plan().seeds().at(0) + index)).shown(Printing.NOTHING));
+        var options = trial.plan().options(trial.plan().seeds().at(0) + index).shown(Printing.NOTHING);
+        return trial.runHere(isDisturbed ? options : UndisturbedRun.of(options));
+    }
+
+    /** Starts progress lines for work between sweeps. */
+    public Heartbeat announce(String activity) {
+        return new Heartbeat(activity, settings.output().progress(), this::print);
     }
 
     /** Returns the rows of the closing table. */

@@ -115,10 +115,10 @@ final class SweepRun {
         Worlds.prefixOutput(trial.settings().output().nodes() == NodeOutput.PREFIXED);
     }
 
-    /** A single seed prints its own result. */
+    /** A single seed prints its own result, and so does the search for order-dependent tests. */
     private void announce(RunResult failed) {
         boolean isNew = !trial.isFlakySearch() && signatures.add(FailureGroup.signature(failed));
-        if (!trial.isSingleSeed() && Refusals.of(trial.subject(), failed).isEmpty()
+        if (!trial.isSingleSeed() && trial.subject().orderDependence().isEmpty() && Refusals.of(trial.subject(), failed).isEmpty()
                 && (named++ < MOST_NAMED || isNew)) {
             trial.print("detsim: " + Failure.inBrief(trial.subject(), failed));
         }

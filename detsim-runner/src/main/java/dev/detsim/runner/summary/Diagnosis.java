@@ -1,5 +1,7 @@
 package dev.detsim.runner.summary;
 
+import java.util.List;
+
 /**
  * What experiments have shown a failure to depend on.
  *
@@ -7,6 +9,11 @@ package dev.detsim.runner.summary;
  * @param text       the same in words, such as {@code needs a delay (2.00 ms in total)}
  */
 public record Diagnosis(Category category, long delayNanos, String text) {
+    /** Returns a copy that names the tests that ran first, if there are any. */
+    public Diagnosis after(List<String> tests) {
+        return tests.isEmpty() ? this : new Diagnosis(category, delayNanos, text + ", after " + String.join(", ", tests));
+    }
+
     /** The classes of failures, from the most to the least likely to be a bug that users meet. */
     public enum Category {
         /** The order of threads decides, without any injected delay. */
@@ -18,7 +25,7 @@ public record Diagnosis(Category category, long delayNanos, String text) {
         /** Other tests decide, through the state that they leave. */
         TEST_ORDER("depends on test order"),
         /** Some seeds fail and others pass, although none is preempted or delayed. */
-        INPUTS("depends on the seed's random values, date or processor count"),
+        INPUTS("depends on the seed's random values, clock or processor count"),
         /** The experiments did not run, or had no clear result. */
         UNKNOWN("not classified"),
         /** The simulation is at fault. */
@@ -30,6 +37,11 @@ public record Diagnosis(Category category, long delayNanos, String text) {
 
         Category(String text) {
             this.text = text;
+        }
+
+        /** Returns whether failures of this class need no preemption, delay or fault, and were compared with a plain JVM. */
+        public boolean needsNoTrigger() {
+            return this == TEST_ORDER || this == SIMULATION_LIMIT || this == PLAIN_JVM;
         }
 
         /** Returns a diagnosis without details. */

@@ -37,9 +37,13 @@ public record SummaryRow(Section section, String rank, String subject, long test
     /** Returns the row of a failed test. */
     public static SummaryRow failed(String test, long failingSeeds, long seeds, Diagnosis diagnosis) {
         String rank = String.format(Locale.ROOT, "%s%019d",
-                (char) ('a' + List.of(Diagnosis.Category.values()).indexOf(diagnosis.category())),
+                rankOf(diagnosis.category()),
                 diagnosis.delayNanos());
         return new SummaryRow(Section.FAILED, rank, test, 1, share(failingSeeds, seeds) + "  " + diagnosis.text());
+    }
+
+    static char rankOf(Diagnosis.Category category) {
+        return (char) ('a' + List.of(Diagnosis.Category.values()).indexOf(category));
     }
 
     /** Returns a text such as {@code 3 of 10 seeds}. */

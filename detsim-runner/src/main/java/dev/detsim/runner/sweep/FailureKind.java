@@ -6,7 +6,9 @@ import dev.detsim.StuckError;
 import dev.detsim.TimeLimitError;
 import dev.detsim.UncaughtError;
 import dev.detsim.core.plan.MissedPlace;
+import dev.detsim.core.trace.CounterNames;
 import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
@@ -59,6 +61,12 @@ public enum FailureKind {
     /** Returns the kind of exactly this class, for result files that were written before kinds were stored. */
     public static FailureKind ofClassName(String name) {
         return Arrays.stream(values()).filter(kind -> kind.type.getName().equals(name)).findFirst().orElse(EXCEPTION);
+    }
+
+    /** Returns whether a run exceeded its time limit mostly because the clock was sped up for threads that never paused. */
+    public static boolean wasBusyUntilTimeLimit(RunResult run) {
+        return TIME_LIMIT.ended(run)
+                && TimeUnit.MILLISECONDS.toNanos(run.counters().getOrDefault(CounterNames.SPED_UP_MILLIS, 0L)) > run.nanos() / 2;
     }
 
     /** Returns whether the run failed with this kind of failure. */

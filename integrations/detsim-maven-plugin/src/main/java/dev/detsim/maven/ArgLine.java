@@ -17,6 +17,9 @@ final class ArgLine {
     private static final Pattern AGENT =
             Pattern.compile("(?<=\")-javaagent:[^\"]*|(?<=')-javaagent:[^']*|-javaagent:\\S+");
 
+    /** A JaCoCo agent before version 0.8.7, which fails on JUnit 6 or ends the JVM. */
+    private static final Pattern OLD_JACOCO = Pattern.compile("(?<=-javaagent:)[^=]*org\\.jacoco\\.agent-0\\.([0-7]\\.[\\d.]+|8\\.[0-6])-runtime\\.jar");
+
     private ArgLine() {
     }
 
@@ -27,6 +30,17 @@ final class ArgLine {
         var spared =
                 AGENT.matcher(late).replaceAll(found -> Matcher.quoteReplacement(Jacoco.withExclusions(found.group())));
         return spared.contains("detsim-agent") ? spared : ("\"-javaagent:" + agent + "\" " + spared).strip();
+    }
+
+    /** Returns whether these options start a JaCoCo agent that cannot read the class files of Java 17. */
+    static boolean hasOldJacoco(String options) {
+        return AGENT.matcher(options).results().anyMatch(agent -> OLD_JACOCO.matcher(agent.group()).find());
+    }
+
+    /** Replaces the jar of such an agent, and keeps the agent's options. */
+    static String withJacoco(String options, String jar) {
+        return AGENT.matcher(options).replaceAll(agent -> Matcher.quoteReplacement(
+                OLD_JACOCO.matcher(agent.group()).replaceFirst(Matcher.quoteReplacement(jar))));
     }
 
     /** Puts a collector and a compiler before these options, unless they or the environment choose one. */

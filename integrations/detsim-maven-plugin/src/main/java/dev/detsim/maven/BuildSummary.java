@@ -1,6 +1,8 @@
 package dev.detsim.maven;
 
+import dev.detsim.agent.JdkVersion;
 import dev.detsim.runner.summary.ClosingTable;
+import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.summary.SummaryRow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugin.logging.Log;
 
@@ -15,6 +19,7 @@ import org.apache.maven.plugin.logging.Log;
 final class BuildSummary {
     private final Path directory;
     private final List<String> failures = new ArrayList<>();
+    private final Set<String> upgrades = new TreeSet<>();
     private int modulesLeft;
 
     /** Starts the summary of so many modules, and removes the rows of an earlier build from the directory. */
@@ -40,6 +45,11 @@ final class BuildSummary {
         failures.add(module + ": " + failure.getMessage());
     }
 
+    /** Notes libraries that the tests get in newer versions than the project's. */
+    synchronized void addUpgrades(Set<String> libraries) {
+        upgrades.addAll(libraries);
+    }
+
     /** Notes the end of a module, and returns whether it was the last one. */
     synchronized boolean endModule() {
         return --modulesLeft == 0;
@@ -49,6 +59,10 @@ final class BuildSummary {
     synchronized void close(Log log, boolean isRequired) throws MojoFailureException, IOException {
         var table = new ClosingTable(SummaryRow.load(directory));
         table.lines().forEach(log::info);
+        if (table.hasFailureOf(Diagnosis.Category.PLAIN_JVM)) {
+            log.info("If a test that fails on a plain JVM passes in your own build, compare the versions. Both runs here used "
+                    + JdkVersion.supported() + (upgrades.isEmpty() ? "." : ", with " + String.join(", ", upgrades) + "."));
+        }
         if (!failures.isEmpty()) {
             throw new MojoFailureException(String.join("\n", failures));
         }

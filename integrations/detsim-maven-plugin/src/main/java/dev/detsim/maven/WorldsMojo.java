@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ResourceBundle;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.maven.artifact.Artifact;
@@ -121,7 +123,7 @@ abstract class WorldsMojo extends AbstractMojo {
         try {
             var runs = runner.executions(tested);
             if (!runs.isEmpty()) {
-                prepare(tested);
+                summary.addUpgrades(prepare(tested));
             }
             for (var run : runs) {
                 run(tested, run, summary);
@@ -148,7 +150,8 @@ abstract class WorldsMojo extends AbstractMojo {
         }
     }
 
-    private void prepare(MavenProject tested) throws MojoExecutionException, MojoFailureException {
+    /** Selects the JDK and the class path, and returns the libraries that were upgraded. */
+    private Set<String> prepare(MavenProject tested) throws MojoExecutionException, MojoFailureException {
         others().run(OtherPlugins.plugin("maven-toolchains-plugin", "3.3.0"), "select-jdk-toolchain",
                 new TestExecution("detsim", Dom.of("configuration", Dom.leaf("version", JdkVersion.RANGE))));
         var libraries = new Libraries(session, repositories);
@@ -158,6 +161,7 @@ abstract class WorldsMojo extends AbstractMojo {
         if (!path.changes().isEmpty()) {
             getLog().info("Upgraded for this run only: " + String.join(", ", path.changes()));
         }
+        return path.changes();
     }
 
     private List<Artifact> serverModules(Libraries libraries) {
@@ -186,6 +190,7 @@ abstract class WorldsMojo extends AbstractMojo {
         var own = run.configuration();
         var argLine = ArgLine.of(agent(), text(Dom.value(own, "argLine").orElse("${argLine}")),
                 tested.getProperties(), session.getUserProperties());
+        argLine = ArgLine.hasOldJacoco(argLine) ? withNewJacoco(argLine) : argLine;
         var environment = new HashMap<>(System.getenv());
         Optional.ofNullable(own.getChild("environmentVariables")).stream().flatMap(all -> Stream.of(all.getChildren()))
                 .forEach(variable -> environment.put(variable.getName(), String.valueOf(variable.getValue())));
@@ -200,6 +205,18 @@ abstract class WorldsMojo extends AbstractMojo {
             runInSharedTime(tested, run.id(), configuration);
         } else {
             others().run(runner.of(tested), runner.goal(), new TestExecution(run.id(), configuration));
+        }
+    }
+
+    private String withNewJacoco(String argLine) throws MojoExecutionException {
+        String version = ResourceBundle.getBundle("dev.detsim.maven.versions").getString("jacoco");
+        try {
+            var agent = new Libraries(session, repositories).withDependencies("org.jacoco:org.jacoco.agent:jar:runtime:" + version).get(0);
+            getLog().info("Upgraded for this run only: JaCoCo's agent " + version);
+            return ArgLine.withJacoco(argLine, agent.getFile().getAbsolutePath());
+        } catch (DependencyResolutionException e) {
+            throw new MojoExecutionException(("The project's JaCoCo agent is too old for JUnit 6, and Maven cannot resolve version [%s]. "
+                    + "Check your repositories and offline mode, or add -Djacoco.skip. Cause: %s").formatted(version, e.getMessage()), e);
         }
     }
 
@@ -239,6 +256,8 @@ abstract class WorldsMojo extends AbstractMojo {
         properties.put("detsim.all", all);
         properties.put(SummaryRow.DIRECTORY, summary.directory().toString());
         properties.put("detsim.command", command());
+        // The project has not chosen JUnit 6, so its advice to migrate from JUnit 4 is of no use here.
+        properties.put("junit.vintage.discovery.issue.reporting.enabled", "false");
         properties.keySet().removeAll(session.getUserProperties().keySet());
         return properties;
     }

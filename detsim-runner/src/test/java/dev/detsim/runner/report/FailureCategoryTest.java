@@ -1,4 +1,4 @@
-package dev.detsim.junit.suite;
+package dev.detsim.runner.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

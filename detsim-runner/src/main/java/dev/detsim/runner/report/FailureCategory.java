@@ -1,4 +1,4 @@
-package dev.detsim.junit.suite;
+package dev.detsim.runner.report;
 
 import dev.detsim.runner.sweep.FailureKind;
 import java.util.Comparator;
@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /** The categories of the flaky-test table, from the most specific to the least. */
-enum FailureCategory {
+public enum FailureCategory {
     /** Threads wait for each other. */
     DEADLOCK,
     /** Something took too long. */
@@ -23,7 +23,7 @@ enum FailureCategory {
     private static final int MAX_DEPTH = 10;
 
     /** Returns the most specific category of an exception and its causes. */
-    static FailureCategory of(Throwable failure) {
+    public static FailureCategory of(Throwable failure) {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_DEPTH)
                 .map(FailureCategory::withoutCauses).min(Comparator.naturalOrder()).orElseThrow();
     }

@@ -1,0 +1,17 @@
+package dev.detsim.junit.suite;
+
+import java.util.Comparator;
+import java.util.List;
+import org.testng.IMethodInstance;
+import org.testng.IMethodInterceptor;
+import org.testng.ITestContext;
+
+/** Orders TestNG's methods as a system property lists them. TestNG creates it by its name, and cannot pass configuration parameters. */
+public final class TestNgOrder implements IMethodInterceptor {
+    @Override
+    public List<IMethodInstance> intercept(List<IMethodInstance> methods, ITestContext context) {
+        List<String> listed = System.getProperty(ListedMethodOrder.METHODS, "").lines().toList();
+        return methods.stream().sorted(Comparator.comparingInt(
+                method -> ListedMethodOrder.position(listed, method.getMethod().getMethodName()))).toList();
+    }
+}
