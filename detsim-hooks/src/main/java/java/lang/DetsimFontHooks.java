@@ -1,6 +1,5 @@
 package java.lang;
 
-
 /** The hooks of the JVM's font manager, which all simulations share. */
 public final class DetsimFontHooks {
     private DetsimFontHooks() {

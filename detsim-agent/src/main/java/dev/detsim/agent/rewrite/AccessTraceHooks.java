@@ -100,6 +100,8 @@ public final class AccessTraceHooks {
             before.add(operands.argument(Opcodes.ISTORE, i, base));
         }
         before.add(new InsnNode(operands.hasTarget ? Opcodes.DUP : Opcodes.ACONST_NULL));
+        // The verifier of old class files would load the classes of two targets to merge them, and a holder of statics may not exist yet.
+        before.add(new TypeInsnNode(Opcodes.CHECKCAST, OBJECT.getInternalName()));
         before.add(new VarInsnNode(Opcodes.ASTORE, base));
         if (site.kind == Kind.CALL) {
             before.add(new FieldInsnNode(Opcodes.GETSTATIC, HOOKS, "PENDING", OBJECT.getDescriptor()));

@@ -83,8 +83,9 @@ final class Hunt {
     /** One of these tests may reset the state on which the later ones depend, so those that pass run again without it. */
     private Verdicts runInOrder(SuiteClass suite) throws ReflectiveOperationException {
         var found = runner.run(suite, ENDLESS,
- seen -> seen.seeds() >= (suite.orderDependence().isPresent() ? SEEDS_TO_SEE : SEEDS_OF_RACE));
-        var failing = suite.tests().stream().filter(test -> FailedWorlds.only(List.of(test), found).hasFailedTest()).toList();
+                seen -> seen.seeds() >= (suite.orderDependence().isPresent() ? SEEDS_TO_SEE : SEEDS_OF_RACE));
+        var failing =
+                suite.tests().stream().filter(test -> FailedWorlds.only(List.of(test), found).hasFailedTest()).toList();
         if (failing.isEmpty()) {
             return Verdicts.NONE;
         }
@@ -127,7 +128,8 @@ final class Hunt {
     private void note(SuiteClass suite, long seeds, Verdict verdict, String plain) {
         if (verdict.outcome().isFailed()) {
             var kind = FailureCategory.of(verdict.run().failure().orElseThrow()).toString();
-            results.addFailure(suite.type(), new HuntTable.Row(((About) verdict.about()).names().legacy(), verdict.run().seed(), kind, verdict.failed(), seeds, plain));
+            results.addFailure(suite.type(), new HuntTable.Row(((About) verdict.about()).names().legacy(),
+                    verdict.run().seed(), kind, verdict.failed(), seeds, plain));
         }
     }
 

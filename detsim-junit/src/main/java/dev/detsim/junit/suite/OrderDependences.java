@@ -8,6 +8,7 @@ import dev.detsim.runner.session.SubjectRunner;
 import dev.detsim.runner.sweep.FailureKind;
 import dev.detsim.runner.trial.Defaults;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,7 +44,8 @@ final class OrderDependences implements TestRuns {
         List<String> names = nameById.values().stream().distinct().toList();
         if (names.size() > 1) {
             try (var _ = runner.announce("the search for order-dependent tests")) {
-                unreported.putAll(new OrderSearch(names, this, line -> runner.print("detsim: " + line)).search(usedTime));
+                unreported
+                        .putAll(new OrderSearch(names, this, line -> runner.print("detsim: " + line)).search(usedTime));
             }
         }
     }
@@ -60,7 +62,7 @@ final class OrderDependences implements TestRuns {
 
     @Override
     public List<String> leavingBusyThreads(List<String> names) {
-        var counters = probe(names, true, 0, false).counters();
+        Map<String, Long> counters = probe(names, true, 0, false).counters();
         return nameById.keySet().stream().filter(counters::containsKey).map(nameById::get).distinct().toList();
     }
 
@@ -68,7 +70,8 @@ final class OrderDependences implements TestRuns {
         var finite = names.stream().filter(name -> !endless.contains(name)).toList();
         SuiteClass any = classes.getFirst();
         try {
-            return runner.probe(new OrderProbe(any.type(), finite, any.parameters(), findsLeaks), defaults, seed, isDisturbed);
+            return runner.probe(new OrderProbe(any.type(), finite, any.parameters(), findsLeaks), defaults, seed,
+                    isDisturbed);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("cannot run " + names, e);
         }
@@ -93,20 +96,29 @@ final class OrderDependences implements TestRuns {
 
     /** Returns the IDs of the tests of a class that were busy until the time limit. */
     Set<String> endlessIn(SuiteClass suite) {
-        return nameById.keySet().stream().filter(id -> endless.contains(nameById.get(id))
-                && OrderSearch.classOf(nameById.get(id)).equals(suite.type().getName())
-                && (suite.tests().isEmpty() || suite.tests().contains(id))).collect(Collectors.toSet());
+        return idsOf(own(suite, endless)).stream().filter(id -> suite.tests().isEmpty() || suite.tests().contains(id))
+                .collect(Collectors.toSet());
+    }
+
+    private static List<String> own(SuiteClass suite, Collection<String> names) {
+        return names.stream().filter(name -> OrderSearch.classOf(name).equals(suite.type().getName())).toList();
+    }
+
+    private List<String> idsOf(List<String> names) {
+        return nameById.keySet().stream().filter(id -> names.contains(nameById.get(id))).toList();
     }
 
     /** Returns the order-dependent tests of a class, each only once. Tests with the same certain dependence share a subject. */
     List<SuiteClass> takeFailing(SuiteClass suite) {
         var subjects = new ArrayList<SuiteClass>();
         unreported.forEach((found, names) -> {
-            var own = names.stream().filter(name -> OrderSearch.classOf(name).equals(suite.type().getName())).toList();
-            var order = new SuiteClass.Order(found.before(), Optional.of(found.explanation()).filter(_ -> found.isCertain()));
+            var own = own(suite, names);
+            var order = new SuiteClass.Order(found.before(),
+                    Optional.of(found.explanation()).filter(_ -> found.isCertain()));
             if (names.removeAll(own)) {
-                (found.isCertain() ? Stream.of(own) : own.stream().map(List::of)).forEach(group -> subjects.add(suite.ordered(order)
-                        .selecting(nameById.keySet().stream().filter(id -> group.contains(nameById.get(id))).toList())));
+                (found.isCertain() ? Stream.of(own) : own.stream().map(List::of))
+                        .forEach(group -> subjects.add(suite.ordered(order)
+                                .selecting(idsOf(group))));
             }
         });
         return subjects;

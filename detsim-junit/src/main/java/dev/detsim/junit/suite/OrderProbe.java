@@ -19,7 +19,8 @@ import java.util.stream.Stream;
  *
  * @param findsLeaks whether the run yields instead a counter for the ID of each test after which another thread is still at work
  */
-record OrderProbe(Class<?> type, List<String> names, Map<String, String> parameters, boolean findsLeaks) implements Subject, HostedBody {
+record OrderProbe(Class<?> type, List<String> names, Map<String, String> parameters,
+        boolean findsLeaks) implements Subject, HostedBody {
     @Override
     public Optional<String> method() {
         return Optional.empty();
@@ -52,7 +53,8 @@ record OrderProbe(Class<?> type, List<String> names, Map<String, String> paramet
         var more = new HashMap<String, String>();
         Stream.of(Framework.values()).forEach(framework -> more.putAll(framework.worldly(parameters, sim.seed())));
         new TestSequence(names, type.getClassLoader(), parameters).run(
-                _ -> new TestRecorder(findsLeaks ? (test, _, _) -> countLeak(sim, test) : TestSink.of(Worlds.tests()), Optional.empty()),
+                _ -> new TestRecorder(findsLeaks ? (test, _, _) -> countLeak(sim, test) : TestSink.of(Worlds.tests()),
+                        Optional.empty()),
                 more);
     }
 

@@ -50,7 +50,9 @@ record TestSequence(List<String> names, ClassLoader loader, Map<String, String> 
             settings.put(ListedMethodOrder.METHODS, String.join("\n", methods));
             if (frameworks.contains(Framework.TESTNG)) {
                 System.setProperty(ListedMethodOrder.METHODS, String.join("\n", methods));
-                settings.put("testng.listeners", (parameters.getOrDefault("testng.listeners", "") + ",dev.detsim.junit.suite.TestNgOrder").replaceFirst("^,", ""));
+                settings.put("testng.listeners",
+                        (parameters.getOrDefault("testng.listeners", "") + ",dev.detsim.junit.suite.TestNgOrder")
+                                .replaceFirst("^,", ""));
             }
         }
         var unseen = new TreeSet<>(methods);

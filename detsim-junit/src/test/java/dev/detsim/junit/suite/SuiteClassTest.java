@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 class SuiteClassTest {
     private static final String TYPE = "[engine:junit-jupiter]/[class:" + OneAfterAnother.class.getName() + "]/";
     private static final SuiteClass SUITE =
-            new SuiteClass(Framework.JUPITER, OneAfterAnother.class, List.of(), Map.of(), false, Optional.empty(), new SuiteClass.Order(List.of(), Optional.empty()));
+            new SuiteClass(Framework.JUPITER, OneAfterAnother.class, List.of(), Map.of(), false, Optional.empty(),
+                    new SuiteClass.Order(List.of(), Optional.empty()));
 
     /** What a failure takes is looked for without the tests that come later. */
     @Test

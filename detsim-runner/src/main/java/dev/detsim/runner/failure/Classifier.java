@@ -40,7 +40,7 @@ final class Classifier {
     private static final Duration MOST_TIME = Duration.ofSeconds(20);
 
     private final Trial trial;
-    
+
     private final Reductions.Runner runner;
     private final FoundFailure found;
     /** All tests that have failed in the seed share the runs. */
@@ -60,7 +60,7 @@ final class Classifier {
         this.trial = trial;
         this.runner = runner;
         this.found = found;
-        
+
     }
 
     /** Returns the diagnoses by test, or that of a simulation under {@link Again#WHOLE}. An experiment that breaks does not hide the failure. */
@@ -69,7 +69,9 @@ final class Classifier {
         Optional.ofNullable(minimal.get(Again.WHOLE)).flatMap(Classifier::ofTrigger)
                 .ifPresent(diagnosis -> diagnoses.put(Again.WHOLE, diagnosis));
         for (String test : found.tests()) {
-            undisturbed(test).or(() -> guarded(() -> disturbed(test, Optional.ofNullable(minimal.get(test)).flatMap(Classifier::ofTrigger))))
+            undisturbed(test)
+                    .or(() -> guarded(() -> disturbed(test,
+                            Optional.ofNullable(minimal.get(test)).flatMap(Classifier::ofTrigger))))
                     .ifPresent(diagnosis -> diagnoses.put(test, diagnosis));
         }
         return diagnoses;
@@ -77,7 +79,8 @@ final class Classifier {
 
     /** Returns the failed tests for which shrinking may find a trigger. */
     Set<String> worthShrinking() {
-        return found.tests().stream().filter(test -> undisturbed(test).filter(known -> known.category().needsNoTrigger()).isEmpty())
+        return found.tests().stream()
+                .filter(test -> undisturbed(test).filter(known -> known.category().needsNoTrigger()).isEmpty())
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
@@ -93,7 +96,8 @@ final class Classifier {
     private Optional<Diagnosis> undisturbed(String test) {
         return undisturbed.computeIfAbsent(test, _ -> guarded(() -> trial.subject().orderDependence().isPresent()
                 ? Optional.of(comparedWithPlainJvm(test))
-                : Optional.of(test).filter(_ -> failsAlike(test, run(Variant.UNDISTURBED, 0))).map(this::withoutTrigger)));
+                : Optional.of(test).filter(_ -> failsAlike(test, run(Variant.UNDISTURBED, 0)))
+                        .map(this::withoutTrigger)));
     }
 
     private Optional<Diagnosis> disturbed(String test, Optional<Diagnosis> ofTrigger) {
@@ -107,20 +111,23 @@ final class Classifier {
         if (runs(Variant.UNDISTURBED, 1 + FEW_SEEDS).anyMatch(run -> passes(test, run))) {
             return Category.INPUTS.alone();
         }
-        return runs(Variant.UNDELAYED, UNDELAYED_SEEDS).anyMatch(run -> passes(test, run)) ? Category.THREAD_SWITCH.alone()
+        return runs(Variant.UNDELAYED, UNDELAYED_SEEDS).anyMatch(run -> passes(test, run))
+                ? Category.THREAD_SWITCH.alone()
                 : comparedWithPlainJvm(test);
     }
 
     private Diagnosis comparedWithPlainJvm(String test) {
         return PlainJvm.failures(trial.subject(), trial.around().system())
                 .map(failed -> !failed.contains(test) ? Category.SIMULATION_LIMIT.with(likelyLimit(found.run()))
-                        : trial.subject().orderDependence().or(() -> dependenceInClass(test)).map(Category.TEST_ORDER::with).orElseGet(Category.PLAIN_JVM::alone))
+                        : trial.subject().orderDependence().or(() -> dependenceInClass(test))
+                                .map(Category.TEST_ORDER::with).orElseGet(Category.PLAIN_JVM::alone))
                 .orElseGet(() -> Category.UNKNOWN.with("it needs no trigger, and a run on a plain JVM did not finish"));
     }
 
     private Optional<String> dependenceInClass(String test) {
         return trial.subject().separated(Set.of(test))
-                .filter(alone -> !alone.equals(trial.subject()) && passes(test, runner.run(alone, UndisturbedRun.of(options(0)))))
+                .filter(alone -> !alone.equals(trial.subject())
+                        && passes(test, runner.run(alone, UndisturbedRun.of(options(0)))))
                 .map(_ -> "it passes alone, but fails after other tests of its class, which -Ddetsim.hunt=1m finds");
     }
 
@@ -181,7 +188,8 @@ final class Classifier {
 
     private boolean failsAlike(String test, RunResult run) {
         String symptom = Failure.symptom(found.run().of(test).failure().orElseThrow());
-        return run.tests().containsKey(test) && run.of(test).failure().map(Failure::symptom).equals(Optional.of(symptom));
+        return run.tests().containsKey(test)
+                && run.of(test).failure().map(Failure::symptom).equals(Optional.of(symptom));
     }
 
     private static boolean passes(String test, RunResult run) {

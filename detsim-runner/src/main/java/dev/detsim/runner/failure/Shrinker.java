@@ -62,9 +62,10 @@ record Shrinker(Trial trial, Budget budget, RunFiles files) {
         if (status == Shrinking.UNSAFE) {
             return replayed.replay().taking(Map.of(), new Analysis(status, Map.of()));
         }
-        var classifier = new Classifier(trial, (subject, options) -> Replayer.run(reproduction.jvm(), subject, options), found);
+        var classifier =
+                new Classifier(trial, (subject, options) -> Replayer.run(reproduction.jvm(), subject, options), found);
         Map<String, Reduction> minimal = Map.of();
-        if (status == Shrinking.ATTEMPTED ) {
+        if (status == Shrinking.ATTEMPTED) {
             try {
                 minimal = minimize(found, classifier.worthShrinking(), reproduction);
                 status = budget.isSpent() ? Shrinking.OUT_OF_TIME : status;
@@ -76,7 +77,7 @@ record Shrinker(Trial trial, Budget budget, RunFiles files) {
         var detailed = new DetailedRuns(trial, (subject, options) -> Replayer.run(reproduction.jvm(), subject, options),
                 reproduction.watch(), budget::isSpent);
         var runs = detailed.of(found.run(), found.tests(), minimal);
-        
+
         return replayed.replay().taking(minimal, new Analysis(status, runs,
                 status == Shrinking.SINGLE_SEED ? Map.of() : classifier.classify(minimal)));
     }

@@ -16,8 +16,10 @@ public final class Heartbeat implements AutoCloseable {
     public Heartbeat(String activity, Duration period, Consumer<String> out) {
         var beats = new AtomicLong();
         if (period.isPositive()) {
-            var _ = timer.scheduleAtFixedRate(() -> out.accept("detsim: %s has been running for %d s".formatted(activity,
-                    period.multipliedBy(beats.incrementAndGet()).toSeconds())), period.toNanos(), period.toNanos(), TimeUnit.NANOSECONDS);
+            var _ = timer.scheduleAtFixedRate(
+                    () -> out.accept("detsim: %s has been running for %d s".formatted(activity,
+                            period.multipliedBy(beats.incrementAndGet()).toSeconds())),
+                    period.toNanos(), period.toNanos(), TimeUnit.NANOSECONDS);
         }
     }
 

@@ -17,7 +17,8 @@ public final class HuntResults {
 
     /** Adds a failed test, unless it has failed before. */
     public void addFailure(Class<?> type, HuntTable.Row row) {
-        if (failures.stream().noneMatch(known -> known.getKey() == type && known.getValue().test().equals(row.test()))) {
+        if (failures.stream()
+                .noneMatch(known -> known.getKey() == type && known.getValue().test().equals(row.test()))) {
             failures.add(Map.entry(type, row));
         }
     }

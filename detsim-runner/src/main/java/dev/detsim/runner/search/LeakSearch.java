@@ -52,7 +52,8 @@ final class LeakSearch {
     }
 
     private boolean failsOften(List<String> names) {
-        return IntStream.range(0, CONFIRMATIONS).filter(other -> fails(names, other)).limit(LEAST_FAILURES).count() == LEAST_FAILURES;
+        return IntStream.range(0, CONFIRMATIONS).filter(other -> fails(names, other)).limit(LEAST_FAILURES)
+                .count() == LEAST_FAILURES;
     }
 
     private boolean fails(List<String> names, int index) {

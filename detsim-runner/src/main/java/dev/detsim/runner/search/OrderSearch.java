@@ -64,10 +64,12 @@ public final class OrderSearch {
         progress.accept("tried " + Figures.count(tried.size(), "order") + "; examining the tests that failed");
         failedAfter.keySet().forEach(test -> examine(test).ifPresent(dependence -> add(test, dependence)));
         if (!leaking.isEmpty()) {
-            progress.accept("running tests after the " + Figures.count(leaking.size(), "test") + " whose threads stay at work");
+            progress.accept(
+                    "running tests after the " + Figures.count(leaking.size(), "test") + " whose threads stay at work");
             new LeakSearch(runs, leaking).search(alwaysPassed(), () -> usedTime.getAsDouble() >= 1, this::add);
         }
-        progress.accept("found " + Figures.count(findings.values().stream().mapToInt(List::size).sum(), "order-dependent test"));
+        progress.accept("found "
+                + Figures.count(findings.values().stream().mapToInt(List::size).sum(), "order-dependent test"));
         return findings;
     }
 
@@ -85,9 +87,11 @@ public final class OrderSearch {
     /** A test between two others can reset the state, so these orders cover adjacent pairs. At the end, each test runs alone. */
     private Stream<List<String>> furtherOrders() {
         List<List<String>> classes = List.copyOf(names.stream()
-                .collect(Collectors.groupingBy(OrderSearch::classOf, LinkedHashMap::new, Collectors.toList())).values());
+                .collect(Collectors.groupingBy(OrderSearch::classOf, LinkedHashMap::new, Collectors.toList()))
+                .values());
         int rounds = classes.stream().mapToInt(List::size).reduce(LEAST_ROUNDS, Math::max);
-        return Stream.concat(IntStream.range(0, rounds).boxed().flatMap(round -> orders(classes, round)), names.stream().map(List::of));
+        return Stream.concat(IntStream.range(0, rounds).boxed().flatMap(round -> orders(classes, round)),
+                names.stream().map(List::of));
     }
 
     /** Returns two orders in which each class ends with the same test, once before and once after each other class. */
@@ -137,9 +141,11 @@ public final class OrderSearch {
 
     /** Returns a minimal part of the earlier tests after which a test always has this result. */
     private Optional<List<String>> deciding(List<String> earlier, String test, boolean passes) {
-        var known = causes.stream().filter(cause -> earlier.containsAll(cause) && ends(cause, test, 0, passes)).findFirst();
+        var known =
+                causes.stream().filter(cause -> earlier.containsAll(cause) && ends(cause, test, 0, passes)).findFirst();
         var cause = known.or(() -> Optional.of(earlier).filter(all -> !all.isEmpty() && ends(all, test, 0, passes)))
-                .map(all -> all.size() == 1 ? all : DeltaDebugger.minimize(all, () -> false, some -> ends(some, test, 0, passes)))
+                .map(all -> all.size() == 1 ? all
+                        : DeltaDebugger.minimize(all, () -> false, some -> ends(some, test, 0, passes)))
                 .filter(some -> always(some, test, passes));
         cause.ifPresent(causes::add);
         return cause;

@@ -107,7 +107,8 @@ public final class SubjectRunner implements AutoCloseable {
     }
 
     /** Runs the seed with this index once, without output. It has no fault, delay or preemption unless it {@code isDisturbed}. */
-    public RunResult probe(Subject subject, Defaults defaults, int index, boolean isDisturbed) throws ReflectiveOperationException {
+    public RunResult probe(Subject subject, Defaults defaults, int index, boolean isDisturbed)
+            throws ReflectiveOperationException {
         var trial = new Planner(subject, subject.body(), defaults, now.orElse(created)).trial(settings, around);
         var options = trial.plan().options(trial.plan().seeds().at(0) + index).shown(Printing.NOTHING);
         return trial.runHere(isDisturbed ? options : UndisturbedRun.of(options));

@@ -118,7 +118,8 @@ final class SweepRun {
     /** A single seed prints its own result, and so does the search for order-dependent tests. */
     private void announce(RunResult failed) {
         boolean isNew = !trial.isFlakySearch() && signatures.add(FailureGroup.signature(failed));
-        if (!trial.isSingleSeed() && trial.subject().orderDependence().isEmpty() && Refusals.of(trial.subject(), failed).isEmpty()
+        if (!trial.isSingleSeed() && trial.subject().orderDependence().isEmpty()
+                && Refusals.of(trial.subject(), failed).isEmpty()
                 && (named++ < MOST_NAMED || isNew)) {
             trial.print("detsim: " + Failure.inBrief(trial.subject(), failed));
         }

@@ -11,7 +11,8 @@ import java.util.List;
 public record Diagnosis(Category category, long delayNanos, String text) {
     /** Returns a copy that names the tests that ran first, if there are any. */
     public Diagnosis after(List<String> tests) {
-        return tests.isEmpty() ? this : new Diagnosis(category, delayNanos, text + ", after " + String.join(", ", tests));
+        return tests.isEmpty() ? this
+                : new Diagnosis(category, delayNanos, text + ", after " + String.join(", ", tests));
     }
 
     /** The classes of failures, from the most to the least likely to be a bug that users meet. */

@@ -66,7 +66,8 @@ public enum FailureKind {
     /** Returns whether a run exceeded its time limit mostly because the clock was sped up for threads that never paused. */
     public static boolean wasBusyUntilTimeLimit(RunResult run) {
         return TIME_LIMIT.ended(run)
-                && TimeUnit.MILLISECONDS.toNanos(run.counters().getOrDefault(CounterNames.SPED_UP_MILLIS, 0L)) > run.nanos() / 2;
+                && TimeUnit.MILLISECONDS
+                        .toNanos(run.counters().getOrDefault(CounterNames.SPED_UP_MILLIS, 0L)) > run.nanos() / 2;
     }
 
     /** Returns whether the run failed with this kind of failure. */

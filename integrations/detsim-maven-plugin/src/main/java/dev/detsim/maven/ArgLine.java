@@ -18,7 +18,8 @@ final class ArgLine {
             Pattern.compile("(?<=\")-javaagent:[^\"]*|(?<=')-javaagent:[^']*|-javaagent:\\S+");
 
     /** A JaCoCo agent before version 0.8.7, which fails on JUnit 6 or ends the JVM. */
-    private static final Pattern OLD_JACOCO = Pattern.compile("(?<=-javaagent:)[^=]*org\\.jacoco\\.agent-0\\.([0-7]\\.[\\d.]+|8\\.[0-6])-runtime\\.jar");
+    private static final Pattern OLD_JACOCO =
+            Pattern.compile("(?<=-javaagent:)[^=]*org\\.jacoco\\.agent-0\\.([0-7]\\.[\\d.]+|8\\.[0-6])-runtime\\.jar");
 
     private ArgLine() {
     }

@@ -60,8 +60,10 @@ final class BuildSummary {
         var table = new ClosingTable(SummaryRow.load(directory));
         table.lines().forEach(log::info);
         if (table.hasFailureOf(Diagnosis.Category.PLAIN_JVM)) {
-            log.info("If a test that fails on a plain JVM passes in your own build, compare the versions. Both runs here used "
-                    + JdkVersion.supported() + (upgrades.isEmpty() ? "." : ", with " + String.join(", ", upgrades) + "."));
+            log.info(
+                    "If a test that fails on a plain JVM passes in your own build, compare the versions. Both runs here used "
+                            + JdkVersion.supported()
+                            + (upgrades.isEmpty() ? "." : ", with " + String.join(", ", upgrades) + "."));
         }
         if (!failures.isEmpty()) {
             throw new MojoFailureException(String.join("\n", failures));

@@ -211,12 +211,16 @@ abstract class WorldsMojo extends AbstractMojo {
     private String withNewJacoco(String argLine) throws MojoExecutionException {
         String version = ResourceBundle.getBundle("dev.detsim.maven.versions").getString("jacoco");
         try {
-            var agent = new Libraries(session, repositories).withDependencies("org.jacoco:org.jacoco.agent:jar:runtime:" + version).get(0);
+            var agent = new Libraries(session, repositories)
+                    .withDependencies("org.jacoco:org.jacoco.agent:jar:runtime:" + version).get(0);
             getLog().info("Upgraded for this run only: JaCoCo's agent " + version);
             return ArgLine.withJacoco(argLine, agent.getFile().getAbsolutePath());
         } catch (DependencyResolutionException e) {
-            throw new MojoExecutionException(("The project's JaCoCo agent is too old for JUnit 6, and Maven cannot resolve version [%s]. "
-                    + "Check your repositories and offline mode, or add -Djacoco.skip. Cause: %s").formatted(version, e.getMessage()), e);
+            throw new MojoExecutionException(
+                    ("The project's JaCoCo agent is too old for JUnit 6, and Maven cannot resolve version [%s]. "
+                            + "Check your repositories and offline mode, or add -Djacoco.skip. Cause: %s")
+                            .formatted(version, e.getMessage()),
+                    e);
         }
     }
 

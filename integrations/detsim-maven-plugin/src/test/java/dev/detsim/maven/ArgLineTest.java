@@ -2,6 +2,7 @@ package dev.detsim.maven;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,18 @@ class ArgLineTest {
     void theAgentComesFirst() {
         assertThat(line("")).isEqualTo(AGENT);
         assertThat(line("-Xmx1g")).isEqualTo(AGENT + " -Xmx1g");
+    }
+
+    @Test
+    void aJacocoAgentThatCannotReadJUnit6IsReplaced() {
+        String line = "-Xmx1g \"-javaagent:/my repo/org.jacoco.agent-%s-runtime.jar=destfile=a.exec\"";
+        assertThat(List.of("0.7.9", "0.7.4.201502262128", "0.8.1", "0.8.6")).allSatisfy(version -> {
+            assertThat(ArgLine.hasOldJacoco(line.formatted(version))).isTrue();
+            assertThat(ArgLine.withJacoco(line.formatted(version), "/my repo/new.jar"))
+                    .isEqualTo("-Xmx1g \"-javaagent:/my repo/new.jar=destfile=a.exec\"");
+        });
+        assertThat(List.of("0.8.7", "0.8.12", "0.9.0"))
+                .noneMatch(version -> ArgLine.hasOldJacoco(line.formatted(version)));
     }
 
     @Test

@@ -115,6 +115,16 @@ class ProjectsTest {
                 "No test was simulated", "BUILD FAILURE");
         assertThat(maven(project, GOAL + "test", "-Dtest=ProcessTest", "-Ddetsim.allowUnsimulated=true"))
                 .contains("BUILD SUCCESS");
+        assertThat(maven(project, GOAL + "test", "-Dtest=PollutedCase,FactoryCase", "-Ddetsim.hunt=5s")).contains(
+                "4 tests simulated, 0 not simulated, 1 failed",
+                "depends on test order: it passes alone, but fails after cases.PollutedCase#opens");
+    }
+
+    @Test
+    void modulesShareABudget() throws IOException, InterruptedException {
+        assertThat(maven(folder.resolve("shop"), GOAL + "test", "-Ddetsim.budget=10s", "-Ddetsim.seeds=100000000",
+                "-Ddetsim.explain=0"))
+                .contains("because its share of detsim.budget").containsOnlyOnce(" not simulated, ");
     }
 
     @Test

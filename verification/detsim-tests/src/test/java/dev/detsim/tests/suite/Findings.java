@@ -7,13 +7,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.detsim.Sim;
 import dev.detsim.api.Detsim;
 import dev.detsim.junit.Simulation;
+import java.awt.Font;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -25,6 +32,13 @@ final class Findings {
 
     static boolean isSimulated() {
         return !Detsim.where().isEmpty();
+    }
+
+    static Optional<Path> anyFont() throws IOException {
+        Path directory = Path.of("/usr/share/fonts");
+        try (var files = Files.isDirectory(directory) ? Files.walk(directory) : Stream.<Path>empty()) {
+            return files.filter(file -> file.toString().endsWith(".ttf")).sorted().findFirst();
+        }
     }
 
     private static int startAJvm() throws IOException, InterruptedException {
@@ -172,6 +186,106 @@ final class Findings {
         @Test
         void second() {
             assertTrue(isOpen);
+        }
+    }
+
+    /** Only the last method of this class decides, because each one starts with a reset. */
+    static class Resetting {
+        @BeforeEach
+        void reset() {
+            System.clearProperty("findings.mode");
+        }
+
+        @Test
+        void a() {
+            assertNull(System.getProperty("findings.mode"));
+        }
+
+        @Test
+        void b() {
+            assertNull(System.setProperty("findings.mode", "strict"));
+        }
+
+        @Test
+        void c() {
+            assertNull(System.getProperty("findings.mode"));
+        }
+    }
+
+    static class TwoVictims extends Victim {
+        @Test
+        void alsoExpectsTheDefaultMode() {
+            assertNull(System.getProperty("findings.mode"));
+        }
+    }
+
+    static class Leak {
+        @Test
+        void leavesAThread() {
+            var flicker = new Thread(() -> {
+                for (int i = 0; i < 100; i++) {
+                    Raced.BUSY.incrementAndGet();
+                    Raced.BUSY.decrementAndGet();
+                    LockSupport.parkNanos(20_000);
+                }
+            });
+            flicker.start();
+            assertTrue(flicker.isDaemon() == Thread.currentThread().isDaemon());
+        }
+    }
+
+    static class Raced {
+        static final AtomicInteger BUSY = new AtomicInteger();
+
+        @Test
+        void findsItIdle() {
+            for (int i = 0; i < 100; i++) {
+                LockSupport.parkNanos(20_000);
+                assertEquals(0, BUSY.get());
+            }
+        }
+    }
+
+    /** JUnit 4 orders methods by the hash codes of their names. */
+    public static class OldPollution {
+        @org.junit.Test
+        public void a() {
+            assertNull(System.setProperty("findings.mode", "strict"));
+        }
+
+        @org.junit.Test
+        public void b() {
+            assertNull(System.getProperty("findings.mode"));
+        }
+    }
+
+    static class Endless {
+        @Test
+        void computes() throws InterruptedException {
+            var isDone = new AtomicBoolean(!isSimulated());
+            var worker = new Thread(() -> {
+                while (!isDone.get()) {
+                    Thread.onSpinWait();
+                }
+            });
+            worker.start();
+            worker.join();
+            assertTrue(isDone.get());
+        }
+
+        @Test
+        void isStillSimulated() {
+            assertTrue(isSimulated());
+        }
+    }
+
+    static class Fonts {
+        @Test
+        void loadsOne() throws Exception {
+            byte[] font = Detsim.escape("reads a font of the host", () -> Files.readAllBytes(anyFont().orElseThrow()));
+            try (var in = new ByteArrayInputStream(font)) {
+                assertEquals(1, Font.createFont(Font.TRUETYPE_FONT, in).getSize());
+            }
         }
     }
 

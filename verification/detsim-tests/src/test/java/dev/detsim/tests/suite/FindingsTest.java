@@ -1,6 +1,7 @@
 package dev.detsim.tests.suite;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
@@ -74,6 +75,54 @@ class FindingsTest {
                 "depends on test order: it fails alone, but passes after " + NAME + "OldCache#fills\n");
         assertThat(run.reports)
                 .anyMatch(report -> report.contains("-Ddetsim.after=" + NAME + "Polluter#switchesTheMode"));
+    }
+
+    @Test
+    void victimsOfOnePolluterShareAReplay() {
+        var run = run(Map.of("detsim.hunt", "2m"), selectClass(Findings.TwoVictims.class),
+                selectClass(Findings.Resetting.class));
+        assertThat(run.reports).hasSize(2);
+        assertThat(run.printed).containsOnlyOnce("replaying seed").containsSubsequence(
+                "TwoVictims.alsoExpectsTheDefaultMode  ",
+                "depends on test order: it passes alone, but fails after " + NAME + "Resetting#b\n",
+                "TwoVictims.expectsTheDefaultMode  ", "depends on test order");
+    }
+
+    @Test
+    void theFlakyTestSearchNamesATestThatLeavesAThread() {
+        var run = run(Map.of("detsim.hunt", "30s", "detsim.explain", "1s"), selectClass(Findings.Raced.class),
+                selectClass(Findings.Leak.class));
+        assertThat(run.reports).singleElement().asString().contains("-Ddetsim.after=" + NAME + "Leak#leavesAThread");
+        assertThat(run.printed).contains("races with a thread that " + NAME + "Leak#leavesAThread leaves at work",
+                ", after " + NAME + "Leak#leavesAThread\n");
+    }
+
+    @Test
+    void theFlakyTestSearchLeavesOutATestThatNeverEndsInASimulation() {
+        var run = run(Map.of("detsim.hunt", "5s", "detsim.timeLimit", "5s"), selectClass(Findings.Endless.class));
+        assertThat(run.reports).isEmpty();
+        assertThat(run.printed).contains("Endless.computes runs without simulation",
+                "1 test simulated, 1 not simulated, 0 failed");
+    }
+
+    @Test
+    void failuresAreClassifiedWithoutTimeForShrinking() {
+        var run = run(Map.of("detsim.all", "true", "detsim.seeds", "300", "detsim.explain", "1ms"),
+                selectClass(Findings.OldPollution.class),
+                selectClass(Findings.Sleep.class), selectClass(Findings.Race.class));
+        assertThat(run.printed).containsSubsequence("Failures, the likeliest", "Race.sellsOneSeat",
+                "needs only a thread switch\n",
+                "Sleep.waitsLongEnough", "needs a delay (at most ", "OldPollution.b",
+                "depends on test order: it passes alone, but fails after other tests of its class");
+    }
+
+    @Test
+    void seedsThatLoadAFontReplay() throws IOException {
+        assumeTrue(Findings.anyFont().isPresent(), "the host has no font");
+        var run = run(Map.of("detsim.all", "true", "detsim.seeds", "30", "detsim.check", "all"),
+                selectClass(Findings.Fonts.class));
+        assertThat(run.reports).isEmpty();
+        assertThat(run.printed).contains("no replay diverged");
     }
 
     @Test

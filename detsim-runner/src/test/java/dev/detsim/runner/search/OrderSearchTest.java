@@ -1,0 +1,88 @@
+package dev.detsim.runner.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The search on model suites, in which each test changes a set of flags or requires one. */
+class OrderSearchTest {
+    private static final List<String> NAMES = Stream.of("A", "B", "C")
+            .flatMap(type -> IntStream.range(0, 7).mapToObj(method -> type + "#m" + method)).toList();
+
+    /** A suite without threads. The model gets a test and the flags of its simulation, and returns whether the test passes. */
+    private record Suite(BiPredicate<String, Set<String>> model) implements TestRuns {
+        @Override
+        public SequencedMap<String, Boolean> undisturbed(List<String> names, int seed) {
+            var flags = new HashSet<String>();
+            var results = new LinkedHashMap<String, Boolean>();
+            names.forEach(test -> results.put(test, model.test(test, flags)));
+            return results;
+        }
+
+        @Override
+        public SequencedMap<String, Boolean> disturbed(List<String> names, int seed) {
+            return undisturbed(names, seed);
+        }
+
+        @Override
+        public List<String> leavingBusyThreads(List<String> names) {
+            return List.of();
+        }
+    }
+
+    private static Map<Dependence, List<String>> search(BiPredicate<String, Set<String>> model) {
+        return new OrderSearch(NAMES, new Suite(model), _ -> {
+        }).search(() -> 0);
+    }
+
+    static Stream<Arguments> pairs() {
+        return NAMES.stream().limit(7).flatMap(first -> NAMES.stream().limit(14).filter(second -> !second.equals(first))
+                .map(second -> Arguments.of(first, second)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("pairs")
+    void findsAPolluterThatEachOtherTestOfItsClassCleansUpAfter(String polluter, String victim) {
+        var found = search((test, flags) -> {
+            boolean passes = !test.equals(victim) || flags.isEmpty();
+            if (test.startsWith("A")) {
+                flags.clear();
+            }
+            if (test.equals(polluter)) {
+                flags.add("polluted");
+            }
+            return passes;
+        });
+        assertThat(found).containsExactly(
+                Map.entry(new Dependence(List.of(polluter), "it passes alone, but fails after " + polluter, true),
+                        List.of(victim)));
+    }
+
+    @Test
+    void findsATestThatNeedsAnyOther() {
+        var found = search((test, flags) -> {
+            flags.add(test);
+            return !test.equals("B#m3") || flags.size() > 1;
+        });
+        assertThat(found.values()).containsExactly(List.of("B#m3"));
+        assertThat(found.keySet())
+                .allMatch(dependence -> dependence.explanation().startsWith("it fails alone, but passes after"));
+    }
+
+    @Test
+    void ignoresATestThatAlwaysFails() {
+        assertThat(search((test, _) -> !test.equals("B#m3"))).isEmpty();
+    }
+}
