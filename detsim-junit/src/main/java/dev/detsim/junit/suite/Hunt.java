@@ -3,16 +3,14 @@ package dev.detsim.junit.suite;
 import dev.detsim.Simulator;
 import dev.detsim.core.race.RaceRules;
 import dev.detsim.runner.jvm.PlainJvm;
-import dev.detsim.runner.report.FailureCategory;
-import dev.detsim.runner.report.HuntResults;
 import dev.detsim.runner.report.HuntTable;
+import dev.detsim.runner.session.HuntResults;
 import dev.detsim.runner.session.SubjectRunner;
 import dev.detsim.runner.session.TimeBudget;
 import dev.detsim.runner.sweep.RealClocks;
 import dev.detsim.runner.sweep.Tally;
 import dev.detsim.runner.trial.Defaults;
 import dev.detsim.runner.verdict.Verdicts;
-import dev.detsim.runner.verdict.Verdicts.Verdict;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +29,8 @@ final class Hunt {
     private static final int SEEDS_TO_SEE = 5;
     /** A race that the order search has seen at least 3 times in 30 seeds is unlikely to be absent from so many. */
     private static final int SEEDS_OF_RACE = 60;
-    private static final String TOO_LONG = "it computes too much to finish within the time limit of a simulation";
+    private static final String TOO_LONG =
+            "its threads were busy until the time limit of the simulation, but it passes on a plain JVM";
     private final SubjectRunner runner;
     private final RealClocks clocks = RealClocks.real();
     private final Duration budget;
@@ -97,17 +96,16 @@ final class Hunt {
     /** The search for order-dependent tests comes before the first class, and gets half of the time. */
     private OrderDependences dependences() {
         if (dependences == null) {
-            long start = end() - budget.toNanos();
+            var half = Duration.ofNanos(end() - clocks.nanos()).dividedBy(2);
             dependences = new OrderDependences(classes.get(), runner, ENDLESS);
-            dependences.search(() -> 2.0 * (clocks.nanos() - start) / Math.max(1, budget.toNanos()));
+            dependences.search(half, clocks::nanos);
         }
         return dependences;
     }
 
     private Verdicts noted(SuiteClass suite, Verdicts verdicts) {
-        var plain = PlainJvm.failures(suite, System.getProperties());
-        verdicts.tests().forEach((id, verdict) -> note(suite, verdicts.seeds(), verdict,
-                plain.map(failed -> failed.contains(id) ? "also fails" : "passes").orElse("timed out")));
+        results.addFailures(suite.type(), verdicts, about -> ((About) about).names().legacy(),
+                PlainJvm.failures(suite, System.getProperties()));
         return verdicts;
     }
 
@@ -123,14 +121,6 @@ final class Hunt {
 
     private static boolean isAlone(Record about) {
         return ((About) about).alone();
-    }
-
-    private void note(SuiteClass suite, long seeds, Verdict verdict, String plain) {
-        if (verdict.outcome().isFailed()) {
-            var kind = FailureCategory.of(verdict.run().failure().orElseThrow()).toString();
-            results.addFailure(suite.type(), new HuntTable.Row(((About) verdict.about()).names().legacy(),
-                    verdict.run().seed(), kind, verdict.failed(), seeds, plain));
-        }
     }
 
     /** Prints the table. */

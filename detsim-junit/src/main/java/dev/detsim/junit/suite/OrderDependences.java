@@ -3,10 +3,12 @@ package dev.detsim.junit.suite;
 import dev.detsim.RunResult;
 import dev.detsim.runner.search.Dependence;
 import dev.detsim.runner.search.OrderSearch;
+import dev.detsim.runner.search.TestIndex;
 import dev.detsim.runner.search.TestRuns;
 import dev.detsim.runner.session.SubjectRunner;
 import dev.detsim.runner.sweep.FailureKind;
 import dev.detsim.runner.trial.Defaults;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -16,17 +18,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.opentest4j.TestAbortedException;
 
-/** The order-dependent tests of a flaky-test search. It translates between JUnit's IDs and the names of an {@link OrderSearch}. */
+/** The order-dependent tests of a flaky-test search. It runs the experiments of an {@link OrderSearch}. */
 final class OrderDependences implements TestRuns {
     private final List<SuiteClass> classes;
     private final SubjectRunner runner;
     private final Defaults defaults;
-    private final Map<String, String> nameById = new LinkedHashMap<>();
+    private final TestIndex index = new TestIndex();
     /** The tests that kept their threads busy until the time limit. Each of their runs takes long, so they get no other. */
     private final Set<String> endless = new HashSet<>();
     private final Map<Dependence, List<String>> unreported = new LinkedHashMap<>();
@@ -36,34 +37,39 @@ final class OrderDependences implements TestRuns {
         this.runner = runner;
         this.defaults = defaults;
         classes.forEach(suite -> suite.tests()
-                .forEach(id -> nameById.put(id, TestSequence.nameOf(suite.type(), id, suite.parameters()))));
+                .forEach(id -> index.add(id, TestSequence.nameOf(suite.type(), id, suite.parameters()))));
     }
 
-    /** Searches the selected tests of the classes, until the used share of the time reaches 1. */
-    void search(DoubleSupplier usedTime) {
-        List<String> names = nameById.values().stream().distinct().toList();
+    /** Searches the selected tests of the classes, for about this time. */
+    void search(Duration time, LongSupplier clock) {
+        List<String> names = index.names(_ -> true);
         if (names.size() > 1) {
             try (var _ = runner.announce("the search for order-dependent tests")) {
                 unreported
-                        .putAll(new OrderSearch(names, this, line -> runner.print("detsim: " + line)).search(usedTime));
+                        .putAll(new OrderSearch(names, this, line -> runner.print("detsim: " + line)).search(time, clock));
             }
         }
     }
 
     @Override
     public SequencedMap<String, Boolean> undisturbed(List<String> names, int seed) {
-        return results(probe(names, false, seed, false), names);
+        var run = probe(names, false, seed, false);
+        var results = index.results(run, names);
+        if (FailureKind.wasBusyUntilTimeLimit(run) && !results.isEmpty()) {
+            endless.add(results.lastEntry().getKey());
+        }
+        return results;
     }
 
     @Override
     public SequencedMap<String, Boolean> disturbed(List<String> names, int seed) {
-        return results(probe(names, false, seed, true), names);
+        return index.results(probe(names, false, seed, true), names);
     }
 
     @Override
     public List<String> leavingBusyThreads(List<String> names) {
         Map<String, Long> counters = probe(names, true, 0, false).counters();
-        return nameById.keySet().stream().filter(counters::containsKey).map(nameById::get).distinct().toList();
+        return index.names(counters::containsKey);
     }
 
     private RunResult probe(List<String> names, boolean findsLeaks, int seed, boolean isDisturbed) {
@@ -77,35 +83,15 @@ final class OrderDependences implements TestRuns {
         }
     }
 
-    /** A failure of a container counts for all of its tests. */
-    private SequencedMap<String, Boolean> results(RunResult run, List<String> order) {
-        var results = new LinkedHashMap<String, Boolean>();
-        var selected = Set.copyOf(order);
-        run.tests().forEach((id, verdict) -> {
-            boolean hasPassed = verdict.failure().filter(thrown -> !(thrown instanceof TestAbortedException)).isEmpty();
-            Stream<String> affected = nameById.containsKey(id) ? Stream.of(nameById.get(id))
-                    : hasPassed ? Stream.empty() : nameById.entrySet().stream()
-                            .filter(test -> FailedWorlds.areRelated(id, test.getKey())).map(Map.Entry::getValue);
-            affected.filter(selected::contains).forEach(name -> results.merge(name, hasPassed, Boolean::logicalAnd));
-        });
-        if (FailureKind.wasBusyUntilTimeLimit(run) && !results.isEmpty()) {
-            endless.add(results.lastEntry().getKey());
-        }
-        return results;
-    }
-
     /** Returns the IDs of the tests of a class that were busy until the time limit. */
     Set<String> endlessIn(SuiteClass suite) {
-        return idsOf(own(suite, endless)).stream().filter(id -> suite.tests().isEmpty() || suite.tests().contains(id))
+        return index.ids(own(suite, endless)).stream()
+                .filter(id -> suite.tests().isEmpty() || suite.tests().contains(id))
                 .collect(Collectors.toSet());
     }
 
     private static List<String> own(SuiteClass suite, Collection<String> names) {
         return names.stream().filter(name -> OrderSearch.classOf(name).equals(suite.type().getName())).toList();
-    }
-
-    private List<String> idsOf(List<String> names) {
-        return nameById.keySet().stream().filter(id -> names.contains(nameById.get(id))).toList();
     }
 
     /** Returns the order-dependent tests of a class, each only once. Tests with the same certain dependence share a subject. */
@@ -118,7 +104,7 @@ final class OrderDependences implements TestRuns {
             if (names.removeAll(own)) {
                 (found.isCertain() ? Stream.of(own) : own.stream().map(List::of))
                         .forEach(group -> subjects.add(suite.ordered(order)
-                                .selecting(idsOf(group))));
+                                .selecting(index.ids(group))));
             }
         });
         return subjects;

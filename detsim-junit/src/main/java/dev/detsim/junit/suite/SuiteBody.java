@@ -14,6 +14,7 @@ import dev.detsim.junit.engine.SimulationFilter;
 import dev.detsim.junit.host.WorldLauncher;
 import dev.detsim.runner.report.LaunchTool;
 import dev.detsim.runner.sweep.LeakedThreadsError;
+import dev.detsim.runner.sweep.SilentInput;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

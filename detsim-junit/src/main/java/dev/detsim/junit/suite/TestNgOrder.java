@@ -1,5 +1,6 @@
 package dev.detsim.junit.suite;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.testng.IMethodInstance;
@@ -11,7 +12,8 @@ public final class TestNgOrder implements IMethodInterceptor {
     @Override
     public List<IMethodInstance> intercept(List<IMethodInstance> methods, ITestContext context) {
         List<String> listed = System.getProperty(ListedMethodOrder.METHODS, "").lines().toList();
-        return methods.stream().sorted(Comparator.comparingInt(
-                method -> ListedMethodOrder.position(listed, method.getMethod().getMethodName()))).toList();
+        var sorted = new ArrayList<>(methods); // TestNG changes the result
+        sorted.sort(Comparator.comparingInt(method -> ListedMethodOrder.position(listed, method.getMethod().getMethodName())));
+        return sorted;
     }
 }

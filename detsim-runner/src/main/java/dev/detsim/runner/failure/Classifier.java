@@ -147,7 +147,8 @@ final class Classifier {
             return Optional.of(Category.FAULT.alone());
         }
         if (nanos > 0) {
-            return Optional.of(Category.DELAY.lasting(nanos, Durations.text(nanos)));
+            return Optional
+                    .of(Category.DELAY.lasting(nanos, (minimal.isDone() ? "" : "at most ") + Durations.text(nanos)));
         }
         return minimal.switches() > 0 || minimal.cause().pair().isPresent()
                 ? Optional.of(Category.THREAD_SWITCH.alone())

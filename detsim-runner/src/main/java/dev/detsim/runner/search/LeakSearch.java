@@ -37,7 +37,8 @@ final class LeakSearch {
                 }
                 var pool = !harmful.isEmpty() && random.nextBoolean() ? harmful : leaking;
                 String first = pool.get(random.nextInt(pool.size()));
-                if (!first.equals(test) && fails(List.of(first, test), seed++)) {
+                boolean canMeet = !runs.areClassesIsolated() || OrderSearch.classOf(first).equals(OrderSearch.classOf(test));
+                if (canMeet && !first.equals(test) && fails(List.of(first, test), seed++)) {
                     if (IntStream.range(0, CONFIRMATIONS).anyMatch(alone -> fails(List.of(test), alone))) {
                         open.remove(test); // the sweep of its class is responsible for it
                     } else if (failsOften(List.of(first, test))) {

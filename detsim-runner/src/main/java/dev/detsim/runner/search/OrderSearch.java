@@ -4,8 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import dev.detsim.runner.report.Figures;
 import dev.detsim.runner.shrink.DeltaDebugger;
+import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -15,8 +18,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -30,6 +35,8 @@ public final class OrderSearch {
     private static final int LEAST_ROUNDS = 10;
     /** The number of seeds that must agree on a finding. Otherwise the test is flaky for another reason. */
     private static final int CONFIRMATIONS = 3;
+
+    private static final Duration LEAST_EXAMINATION = Duration.ofSeconds(45);
 
     private final List<String> names;
     private final TestRuns runs;
@@ -52,17 +59,25 @@ public final class OrderSearch {
      * Returns the order-dependent tests by their dependence. The first two orders always run, and have each pair of tests in both orders.
      * If tests leave threads at work, a {@link LeakSearch} gets half of the time.
      *
-     * @param usedTime gives the share of the search's time that is used
+     * @param time the real time for trying orders. Examining the failed tests may take half as long, or {@link #LEAST_EXAMINATION}
      */
-    public Map<Dependence, List<String>> search(DoubleSupplier usedTime) {
+    public Map<Dependence, List<String>> search(Duration time, LongSupplier clock) {
+        long start = clock.getAsLong();
+        DoubleSupplier usedTime = () -> (clock.getAsLong() - start) / Math.max(1.0, (double) time.toNanos());
         progress.accept("running " + Figures.count(names.size(), "test") + " in different orders");
         observe(names);
         observe(names.reversed());
+        var unseen = names.stream().filter(test -> !passedAfter.containsKey(test) && !failedAfter.containsKey(test)).toList();
+        if (!unseen.isEmpty()) {
+            progress.accept("warning: " + Figures.count(unseen.size(), "test") + " did not run in these orders, such as " + unseen.getFirst()
+                    + ". To see why, run that test with -Ddetsim.after=" + names.getFirst());
+        }
         var leaking = usedTime.getAsDouble() < 1 ? runs.leavingBusyThreads(alwaysPassed()) : List.<String>of();
         double share = leaking.isEmpty() ? 1 : 0.5;
         furtherOrders().takeWhile(_ -> usedTime.getAsDouble() < share).forEach(this::observe);
         progress.accept("tried " + Figures.count(tried.size(), "order") + "; examining the tests that failed");
-        failedAfter.keySet().forEach(test -> examine(test).ifPresent(dependence -> add(test, dependence)));
+        long deadline = clock.getAsLong() + Math.max(time.toNanos() / 2, LEAST_EXAMINATION.toNanos());
+        examineAll(() -> clock.getAsLong() >= deadline);
         if (!leaking.isEmpty()) {
             progress.accept(
                     "running tests after the " + Figures.count(leaking.size(), "test") + " whose threads stay at work");
@@ -71,6 +86,19 @@ public final class OrderSearch {
         progress.accept("found "
                 + Figures.count(findings.values().stream().mapToInt(List::size).sum(), "order-dependent test"));
         return findings;
+    }
+
+    /** Tests that have also passed come first, because the others are probably just broken. */
+    private void examineAll(BooleanSupplier isOver) {
+        var left = new ArrayDeque<>(failedAfter.keySet().stream().sorted(Comparator.comparing(test -> !passedAfter.containsKey(test))).toList());
+        while (!left.isEmpty() && !isOver.getAsBoolean()) {
+            String test = left.removeFirst();
+            examine(test).ifPresent(dependence -> add(test, dependence));
+        }
+        if (!left.isEmpty()) {
+            progress.accept("warning: the time ran out before " + Figures.count(left.size(), "failed test") + " could be examined, such as "
+                    + left.getFirst() + ". Raise detsim.hunt, or select fewer tests");
+        }
     }
 
     private List<String> alwaysPassed() {
@@ -86,9 +114,7 @@ public final class OrderSearch {
 
     /** A test between two others can reset the state, so these orders cover adjacent pairs. At the end, each test runs alone. */
     private Stream<List<String>> furtherOrders() {
-        List<List<String>> classes = List.copyOf(names.stream()
-                .collect(Collectors.groupingBy(OrderSearch::classOf, LinkedHashMap::new, Collectors.toList()))
-                .values());
+        List<List<String>> classes = byClass(names);
         int rounds = classes.stream().mapToInt(List::size).reduce(LEAST_ROUNDS, Math::max);
         return Stream.concat(IntStream.range(0, rounds).boxed().flatMap(round -> orders(classes, round)),
                 names.stream().map(List::of));
@@ -111,11 +137,18 @@ public final class OrderSearch {
                 .toList();
     }
 
-    /** A deadlock or a refused call ends a simulation, so the remaining tests get another one. */
     private void observe(List<String> order) {
-        if (!tried.add(order)) {
-            return;
+        if (tried.add(order)) {
+            (runs.areClassesIsolated() ? byClass(order) : List.of(order)).forEach(this::observeInOneProcess);
         }
+    }
+
+    private static List<List<String>> byClass(List<String> tests) {
+        return List.copyOf(tests.stream().collect(Collectors.groupingBy(OrderSearch::classOf, LinkedHashMap::new, Collectors.toList())).values());
+    }
+
+    /** A deadlock or a refused call ends a simulation, so the remaining tests get another one. */
+    private void observeInOneProcess(List<String> order) {
         for (var left = order; !left.isEmpty();) {
             var results = runs.undisturbed(left, 0);
             var earlier = new ArrayList<String>();

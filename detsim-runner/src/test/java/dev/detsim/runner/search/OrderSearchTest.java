@@ -2,12 +2,15 @@ package dev.detsim.runner.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -22,7 +25,7 @@ class OrderSearchTest {
             .flatMap(type -> IntStream.range(0, 7).mapToObj(method -> type + "#m" + method)).toList();
 
     /** A suite without threads. The model gets a test and the flags of its simulation, and returns whether the test passes. */
-    private record Suite(BiPredicate<String, Set<String>> model) implements TestRuns {
+    private record Suite(BiPredicate<String, Set<String>> model, boolean areClassesIsolated) implements TestRuns {
         @Override
         public SequencedMap<String, Boolean> undisturbed(List<String> names, int seed) {
             var flags = new HashSet<String>();
@@ -43,8 +46,8 @@ class OrderSearchTest {
     }
 
     private static Map<Dependence, List<String>> search(BiPredicate<String, Set<String>> model) {
-        return new OrderSearch(NAMES, new Suite(model), _ -> {
-        }).search(() -> 0);
+        return new OrderSearch(NAMES, new Suite(model, false), _ -> {
+        }).search(Duration.ofMinutes(1), () -> 0);
     }
 
     static Stream<Arguments> pairs() {
@@ -79,6 +82,23 @@ class OrderSearchTest {
         assertThat(found.values()).containsExactly(List.of("B#m3"));
         assertThat(found.keySet())
                 .allMatch(dependence -> dependence.explanation().startsWith("it fails alone, but passes after"));
+    }
+
+    @Test
+    void classesWithTheirOwnJvmsDoNotPolluteEachOther() {
+        var suite = new Suite((test, flags) -> flags.add(test) && !(test.endsWith("#m3") && flags.contains("A#m0")), true);
+        var found = new OrderSearch(NAMES, suite, _ -> {
+        }).search(Duration.ofMinutes(1), () -> 0);
+        assertThat(found.values()).containsExactly(List.of("A#m3"));
+    }
+
+    @Test
+    void saysHowManyFailedTestsWereNotExamined() {
+        var minutes = new AtomicLong();
+        var lines = new ArrayList<String>();
+        new OrderSearch(NAMES, new Suite((test, _) -> !test.startsWith("B"), false), lines::add)
+                .search(Duration.ZERO, () -> Duration.ofMinutes(minutes.incrementAndGet()).toNanos());
+        assertThat(lines).anyMatch(line -> line.startsWith("warning: the time ran out before 7 failed tests could be examined"));
     }
 
     @Test

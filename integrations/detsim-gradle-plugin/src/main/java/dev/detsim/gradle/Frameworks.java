@@ -23,6 +23,12 @@ final class Frameworks {
         return task.getOptions() instanceof TestNGOptions;
     }
 
+    /** Returns whether a task uses TestNG without suite files or listeners, which TestNG's engine for the JUnit Platform would not get. */
+    static boolean canSimulateTestNg(Test task) {
+        return task.getOptions() instanceof TestNGOptions options && options.getSuiteXmlFiles().isEmpty()
+                && options.getSuiteXmlWriter() == null && options.getListeners().isEmpty();
+    }
+
     /** Appends the Vintage engine to a task's class path if that turns out to need it once it is resolved. */
     static void addVintage(Test task, FileCollection engine) {
         var path = task.getClasspath();
@@ -82,8 +88,8 @@ final class Frameworks {
         public void execute(Task task) {
             task.getLogger()
                     .warn("""
-                            detsim: [%s] does not simulate TestNG tests, and skips them unless a TestNG engine for the JUnit Platform is on the \
-                            class path: run them with the task test"""
+                            detsim: [%s] does not simulate TestNG tests that have a suite file or listeners, and skips them unless a TestNG engine \
+                            for the JUnit Platform is on the class path: run them with the task test"""
                             .formatted(task.getPath()));
         }
     }

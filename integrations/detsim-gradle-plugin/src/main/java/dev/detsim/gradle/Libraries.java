@@ -21,6 +21,9 @@ final class Libraries {
     /** The version that the Vintage engine depends on. It refuses those before 4.12, which some libraries still bring. */
     private static final String JUNIT_4 = "junit:junit:4.13.2";
 
+    private static final String TESTNG_ENGINE = "org.junit.support:testng-engine:1.1.0";
+    /** The oldest version that this engine accepts. */
+    private static final String TESTNG = "org.testng:testng:6.14.3";
     private final Project project;
     private final Configuration tests;
     private final Configuration usual;
@@ -49,6 +52,7 @@ final class Libraries {
                 DetsimPlugin.jdkOfWorlds(project).asInt());
         worlds.getDependencies().addAll(needed());
         worlds.getDependencyConstraints().add(project.getDependencies().getConstraints().create(JUNIT_4));
+        worlds.getDependencyConstraints().add(project.getDependencies().getConstraints().create(TESTNG));
         align(worlds);
         if (forTest) {
             tests.getDependencies().addAll(needed());
@@ -95,8 +99,10 @@ final class Libraries {
 
     /** The class path of {@code test} with these libraries for its own. */
     FileCollection replacedIn(Test test) {
+        var engine = project.getConfigurations().detachedConfiguration(project.getDependencies().create(TESTNG_ENGINE)).setTransitive(false);
         return project.files((Callable<Object>) () -> test.getClasspath().minus(usual), worlds,
-                ServerModules.neededBy(worlds, project));
+                ServerModules.neededBy(worlds, project),
+                (Callable<Object>) () -> Frameworks.canSimulateTestNg(test) ? engine : List.of());
     }
 
     /** Appends the modules for the project's containers to the class path of {@code test}. */

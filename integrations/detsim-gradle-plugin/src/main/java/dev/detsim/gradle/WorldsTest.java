@@ -5,6 +5,7 @@ import org.gradle.api.file.FileCollection;
 import org.gradle.api.plugins.JavaBasePlugin;
 import org.gradle.api.tasks.testing.Test;
 import org.gradle.api.tasks.testing.junitplatform.JUnitPlatformOptions;
+import org.gradle.api.tasks.testing.testng.TestNGOptions;
 import org.gradle.jvm.toolchain.JavaToolchainService;
 
 /** The task that runs the tests of {@code test} in worlds, as the project has configured them there. */
@@ -27,9 +28,12 @@ final class WorldsTest {
         to.useJUnitPlatform(options -> {
             if (from.getOptions() instanceof JUnitPlatformOptions own) {
                 options.copyFrom(own);
+            } else if (from.getOptions() instanceof TestNGOptions own) {
+                options.setIncludeTags(own.getIncludeGroups());
+                options.setExcludeTags(own.getExcludeGroups());
             }
         });
-        if (Frameworks.usesTestNg(from)) {
+        if (Frameworks.usesTestNg(from) && !Frameworks.canSimulateTestNg(from)) {
             Frameworks.warnOfTestNg(to);
         }
         to.setTestClassesDirs(from.getTestClassesDirs());

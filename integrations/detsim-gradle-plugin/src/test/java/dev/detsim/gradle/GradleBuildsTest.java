@@ -84,14 +84,14 @@ class GradleBuildsTest {
         var build = new Shell(copy("frameworks", folder, gradle));
         var output = build.run("./gradlew test :java17:detsimTest :testng:detsimTest --continue");
         for (var task : List.of("transitive/test", "old/test", "runtime/test", "files/test", "sourceset/test",
-                "testng/test", "java17/detsimTest")) {
+                "testng/test", "testng/detsimTest", "java17/detsimTest")) {
             assertThat(folder.resolve(task.replace("/", "/build/test-results/")).resolve("TEST-OldTest.xml")).as(output)
                     .content().contains("this test has run");
         }
         assertThat(output).doesNotContain(":none:test FAILED").contains(
                 "[:late:test] uses the JUnit Platform and has JUnit 4",
                 "[:testng:test] does not use the JUnit Platform",
-                "[:testng:detsimTest] does not simulate TestNG tests");
+                "detsim: OldTest: seed 0 failed");
         assertThat(folder.resolve("none/build/test-results/test/TEST-NewTest.xml")).exists();
     }
 

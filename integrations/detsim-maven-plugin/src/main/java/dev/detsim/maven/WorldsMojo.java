@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.ResourceBundle;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -190,7 +189,7 @@ abstract class WorldsMojo extends AbstractMojo {
         var own = run.configuration();
         var argLine = ArgLine.of(agent(), text(Dom.value(own, "argLine").orElse("${argLine}")),
                 tested.getProperties(), session.getUserProperties());
-        argLine = ArgLine.hasOldJacoco(argLine) ? withNewJacoco(argLine) : argLine;
+        argLine = JUnitUpgrade.withWorkingJacoco(argLine, new Libraries(session, repositories), getLog());
         var environment = new HashMap<>(System.getenv());
         Optional.ofNullable(own.getChild("environmentVariables")).stream().flatMap(all -> Stream.of(all.getChildren()))
                 .forEach(variable -> environment.put(variable.getName(), String.valueOf(variable.getValue())));
@@ -208,22 +207,6 @@ abstract class WorldsMojo extends AbstractMojo {
         }
     }
 
-    private String withNewJacoco(String argLine) throws MojoExecutionException {
-        String version = ResourceBundle.getBundle("dev.detsim.maven.versions").getString("jacoco");
-        try {
-            var agent = new Libraries(session, repositories)
-                    .withDependencies("org.jacoco:org.jacoco.agent:jar:runtime:" + version).get(0);
-            getLog().info("Upgraded for this run only: JaCoCo's agent " + version);
-            return ArgLine.withJacoco(argLine, agent.getFile().getAbsolutePath());
-        } catch (DependencyResolutionException e) {
-            throw new MojoExecutionException(
-                    ("The project's JaCoCo agent is too old for JUnit 6, and Maven cannot resolve version [%s]. "
-                            + "Check your repositories and offline mode, or add -Djacoco.skip. Cause: %s")
-                            .formatted(version, e.getMessage()),
-                    e);
-        }
-    }
-
     private boolean isSet(String option) {
         return session.getUserProperties().containsKey("detsim." + option)
                 || System.getenv("DETSIM_" + option.toUpperCase(Locale.ROOT)) != null;
@@ -235,10 +218,12 @@ abstract class WorldsMojo extends AbstractMojo {
                 runner.toString(),
                 key -> new HuntTime(
                         session.getProjects().stream().mapToInt(one -> runner.executions(one).size()).sum()));
+        boolean isIsolated = text(Dom.value(configuration, "reuseForks").orElse("${reuseForks}")).equals("false");
         try {
+            var properties = new TreeMap<>(hunt.begin(tested.getArtifactId()));
+            properties.put("dev.detsim.isolated", Boolean.toString(isIsolated));
             others().run(runner.of(tested), runner.goal(),
-                    new TestExecution(id,
-                            SurefireConfiguration.hunting(configuration, hunt.begin(tested.getArtifactId()))));
+                    new TestExecution(id, SurefireConfiguration.hunting(configuration, properties)));
         } finally {
             hunt.end(tested.getArtifactId());
         }
@@ -260,8 +245,7 @@ abstract class WorldsMojo extends AbstractMojo {
         properties.put("detsim.all", all);
         properties.put(SummaryRow.DIRECTORY, summary.directory().toString());
         properties.put("detsim.command", command());
-        // The project has not chosen JUnit 6, so its advice to migrate from JUnit 4 is of no use here.
-        properties.put("junit.vintage.discovery.issue.reporting.enabled", "false");
+        properties.putAll(JUnitUpgrade.settings(project.getArtifacts()));
         properties.keySet().removeAll(session.getUserProperties().keySet());
         return properties;
     }

@@ -1,10 +1,10 @@
-package dev.detsim.junit.suite;
+package dev.detsim.runner.sweep;
 
 import java.io.InputStream;
 import java.util.concurrent.CountDownLatch;
 
 /** The standard input of tests that Maven or an IDE runs: it stays open, and nobody types anything. */
-final class SilentInput extends InputStream {
+public final class SilentInput extends InputStream {
     private final CountDownLatch never = new CountDownLatch(1);
 
     /** Waits for ever, as no interrupt ends a read. */
