@@ -74,7 +74,9 @@ final class Hunt {
         }
         var ordered = Verdicts.NONE;
         for (var failing : order.takeFailing(suite)) {
-            ordered = ordered.and(runInOrder(failing));
+            boolean isNews = failing.orderDependence().isPresent()
+                    || !FailedWorlds.only(failing.tests(), verdicts).hasFailedTest();
+            ordered = isNews ? ordered.and(runInOrder(failing)) : ordered;
         }
         return ordered.and(verdicts.hasFailedTest() ? noted(suite, verdicts) : verdicts);
     }

@@ -46,7 +46,8 @@ final class OrderDependences implements TestRuns {
         if (names.size() > 1) {
             try (var _ = runner.announce("the search for order-dependent tests")) {
                 unreported
-                        .putAll(new OrderSearch(names, this, line -> runner.print("detsim: " + line)).search(time, clock));
+                        .putAll(new OrderSearch(names, this, line -> runner.print("detsim: " + line)).search(time,
+                                clock));
             }
         }
     }

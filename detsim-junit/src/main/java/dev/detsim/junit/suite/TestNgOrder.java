@@ -13,7 +13,8 @@ public final class TestNgOrder implements IMethodInterceptor {
     public List<IMethodInstance> intercept(List<IMethodInstance> methods, ITestContext context) {
         List<String> listed = System.getProperty(ListedMethodOrder.METHODS, "").lines().toList();
         var sorted = new ArrayList<>(methods); // TestNG changes the result
-        sorted.sort(Comparator.comparingInt(method -> ListedMethodOrder.position(listed, method.getMethod().getMethodName())));
+        sorted.sort(Comparator
+                .comparingInt(method -> ListedMethodOrder.position(listed, method.getMethod().getMethodName())));
         return sorted;
     }
 }

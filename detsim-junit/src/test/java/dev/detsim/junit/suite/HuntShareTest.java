@@ -22,4 +22,13 @@ class HuntShareTest {
         system.setProperty("dev.detsim.hunt.left", "3");
         assertThat(TimeBudget.partOfBuild(TEN, system)).isEqualTo(Duration.ofMinutes(3));
     }
+
+    @Test
+    void aModuleKeepsItsPartIfEarlierOnesOverrun() {
+        var system = new Properties();
+        system.setProperty("dev.detsim.hunt.spent", "590000");
+        system.setProperty("dev.detsim.hunt.left", "1");
+        system.setProperty("dev.detsim.hunt.jvms", "2");
+        assertThat(TimeBudget.partOfBuild(TEN, system)).isEqualTo(Duration.ofMinutes(5));
+    }
 }

@@ -1,5 +1,7 @@
 package dev.detsim.runner.failure;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.detsim.Delays;
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.Delay;
@@ -188,7 +190,7 @@ final class Classifier {
     }
 
     private boolean failsAlike(String test, RunResult run) {
-        String symptom = Failure.symptom(found.run().of(test).failure().orElseThrow());
+        String symptom = Failure.symptom(requireNonNull(found.failed().get(test)).failure().orElseThrow());
         return run.tests().containsKey(test)
                 && run.of(test).failure().map(Failure::symptom).equals(Optional.of(symptom));
     }

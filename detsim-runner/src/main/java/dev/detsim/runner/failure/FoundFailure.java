@@ -5,7 +5,6 @@ import dev.detsim.runner.report.FailureGroup;
 import dev.detsim.runner.sweep.SweepResult;
 import dev.detsim.runner.sweep.Tally;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,9 +15,12 @@ import java.util.stream.Stream;
  * Stage 1: a failing seed that gets a report.
  *
  * @param run   the seed's run in the sweep
- * @param tests the tests of the subject that this seed was the first to fail; empty if the subject is a single test
+ * @param failed the tests of the subject that this seed was the first to fail, each with its view of the run; empty if the subject is a single test
  */
-record FoundFailure(RunResult run, Set<String> tests) {
+record FoundFailure(RunResult run, Map<String, RunResult> failed) {
+    Set<String> tests() {
+        return failed.keySet();
+    }
     /** Returns the first failing seed of a sweep, followed by each other seed that was the first to fail a test. */
     static List<FoundFailure> in(SweepResult sweep) {
         var failedTests = new LinkedHashMap<>(sweep.tally().tests());
@@ -27,13 +29,15 @@ record FoundFailure(RunResult run, Set<String> tests) {
         Stream.concat(sweep.failures().stream().limit(1), failedTests.values().stream())
                 .forEach(run -> seeds.putIfAbsent(run.seed(), run));
         return seeds.values().stream().map(run -> new FoundFailure(run, failedTests.entrySet().stream()
-                .filter(test -> test.getValue().seed() == run.seed()).map(Map.Entry::getKey)
-                .collect(Collectors.toCollection(LinkedHashSet::new)))).toList();
+                .filter(test -> test.getValue().seed() == run.seed())
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (first, _) -> first,
+                        LinkedHashMap::new))))
+                .toList();
     }
 
     /** Returns the first seed of each further way in which a single test has failed. */
     static List<FoundFailure> others(SweepResult sweep) {
         return !sweep.tally().tests().isEmpty() ? List.of() : FailureGroup.of(sweep.all().failed()).stream().skip(1)
-                .map(group -> new FoundFailure(group.first(), Set.of())).toList();
+                .map(group -> new FoundFailure(group.first(), Map.of())).toList();
     }
 }

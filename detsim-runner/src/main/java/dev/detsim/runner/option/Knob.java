@@ -25,7 +25,7 @@ public enum Knob {
             "Gives each method of a plain JUnit test class its own simulation"),
     /** The tests that an order-dependent failure needs. */
     AFTER("detsim.after", Form.TEXT, "none", true,
-            "Plain JUnit tests that run first in the same simulation, such as com.example.CacheTest#fills"),
+            "Plain tests that run first in the same simulation, such as com.example.CacheTest#fills"),
     /** The failures that do not fail the build. */
     BASELINE("detsim.baseline", Form.TEXT, "none", false,
             "File of known failures, which do not fail the build"),

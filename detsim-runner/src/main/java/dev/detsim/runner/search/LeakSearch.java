@@ -11,7 +11,9 @@ import java.util.stream.IntStream;
 final class LeakSearch {
     /** The number of times that each test is tried after each leaking test, on average, if there is time. */
     private static final int TRIES_PER_PAIR = 5;
-    /** The number of seeds in which a finding must pass alone, and fail {@link #LEAST_FAILURES} times after the other test. */
+    /** The number of seeds in which a test must pass without the leaking test. It is large, because the search tries many pairs. */
+    private static final int CONTROL_SEEDS = 100;
+    /** The number of seeds in which it must fail {@link #LEAST_FAILURES} times after that test. */
     private static final int CONFIRMATIONS = 30;
     private static final int LEAST_FAILURES = 3;
 
@@ -30,19 +32,17 @@ final class LeakSearch {
     /** Searches these tests until the time is over. */
     void search(List<String> tests, BooleanSupplier isOver, BiConsumer<String, Dependence> found) {
         var open = new ArrayList<>(tests);
+        var quiet = tests.stream().filter(test -> !leaking.contains(test)).toList();
         for (int pass = 0; pass < TRIES_PER_PAIR * leaking.size(); pass++) {
             for (String test : List.copyOf(open)) {
                 if (isOver.getAsBoolean()) {
                     return;
                 }
-                var pool = !harmful.isEmpty() && random.nextBoolean() ? harmful : leaking;
-                String first = pool.get(random.nextInt(pool.size()));
-                boolean canMeet = !runs.areClassesIsolated() || OrderSearch.classOf(first).equals(OrderSearch.classOf(test));
-                if (canMeet && !first.equals(test) && fails(List.of(first, test), seed++)) {
-                    if (IntStream.range(0, CONFIRMATIONS).anyMatch(alone -> fails(List.of(test), alone))) {
-                        open.remove(test); // the sweep of its class is responsible for it
-                    } else if (failsOften(List.of(first, test))) {
-                        open.remove(test);
+                String first = anyOf(!harmful.isEmpty() && random.nextBoolean() ? harmful : leaking);
+                var pair = List.of(first, test);
+                if (canMeet(first, test) && fails(pair, seed++) && failsOften(pair)) {
+                    open.remove(test);
+                    if (!failsWithoutLeak(test, quiet)) {
                         harmful.add(first);
                         found.accept(test, new Dependence(List.of(first),
                                 "it passes alone, but races with a thread that " + first + " leaves at work", false));
@@ -50,6 +50,23 @@ final class LeakSearch {
                 }
             }
         }
+    }
+
+    private String anyOf(List<String> tests) {
+        return tests.get(random.nextInt(tests.size()));
+    }
+
+    private boolean canMeet(String first, String test) {
+        return !first.equals(test)
+                && (!runs.areClassesIsolated() || OrderSearch.classOf(first).equals(OrderSearch.classOf(test)));
+    }
+
+    /** Any earlier test changes where the delays of a seed fall, so every second run starts with a test that leaves no thread. */
+    private boolean failsWithoutLeak(String test, List<String> quiet) {
+        var others = quiet.stream().filter(other -> canMeet(other, test)).toList();
+        return IntStream.range(0, CONTROL_SEEDS)
+                .anyMatch(index -> fails(
+                        index % 2 == 0 || others.isEmpty() ? List.of(test) : List.of(anyOf(others), test), index));
     }
 
     private boolean failsOften(List<String> names) {

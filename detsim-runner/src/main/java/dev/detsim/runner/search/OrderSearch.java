@@ -67,9 +67,11 @@ public final class OrderSearch {
         progress.accept("running " + Figures.count(names.size(), "test") + " in different orders");
         observe(names);
         observe(names.reversed());
-        var unseen = names.stream().filter(test -> !passedAfter.containsKey(test) && !failedAfter.containsKey(test)).toList();
+        var unseen = names.stream().filter(test -> !passedAfter.containsKey(test) && !failedAfter.containsKey(test))
+                .toList();
         if (!unseen.isEmpty()) {
-            progress.accept("warning: " + Figures.count(unseen.size(), "test") + " did not run in these orders, such as " + unseen.getFirst()
+            progress.accept("warning: " + Figures.count(unseen.size(), "test")
+                    + " did not run in these orders, such as " + unseen.getFirst()
                     + ". To see why, run that test with -Ddetsim.after=" + names.getFirst());
         }
         var leaking = usedTime.getAsDouble() < 1 ? runs.leavingBusyThreads(alwaysPassed()) : List.<String>of();
@@ -90,13 +92,15 @@ public final class OrderSearch {
 
     /** Tests that have also passed come first, because the others are probably just broken. */
     private void examineAll(BooleanSupplier isOver) {
-        var left = new ArrayDeque<>(failedAfter.keySet().stream().sorted(Comparator.comparing(test -> !passedAfter.containsKey(test))).toList());
+        var left = new ArrayDeque<>(failedAfter.keySet().stream()
+                .sorted(Comparator.comparing(test -> !passedAfter.containsKey(test))).toList());
         while (!left.isEmpty() && !isOver.getAsBoolean()) {
             String test = left.removeFirst();
             examine(test).ifPresent(dependence -> add(test, dependence));
         }
         if (!left.isEmpty()) {
-            progress.accept("warning: the time ran out before " + Figures.count(left.size(), "failed test") + " could be examined, such as "
+            progress.accept("warning: the time ran out before " + Figures.count(left.size(), "failed test")
+                    + " could be examined, such as "
                     + left.getFirst() + ". Raise detsim.hunt, or select fewer tests");
         }
     }
@@ -144,7 +148,9 @@ public final class OrderSearch {
     }
 
     private static List<List<String>> byClass(List<String> tests) {
-        return List.copyOf(tests.stream().collect(Collectors.groupingBy(OrderSearch::classOf, LinkedHashMap::new, Collectors.toList())).values());
+        return List.copyOf(tests.stream()
+                .collect(Collectors.groupingBy(OrderSearch::classOf, LinkedHashMap::new, Collectors.toList()))
+                .values());
     }
 
     /** A deadlock or a refused call ends a simulation, so the remaining tests get another one. */

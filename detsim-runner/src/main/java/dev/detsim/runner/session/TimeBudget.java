@@ -1,6 +1,7 @@
 package dev.detsim.runner.session;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.function.LongSupplier;
@@ -17,10 +18,16 @@ public final class TimeBudget {
         unspent = Math.max(0, whole.toNanos());
     }
 
-    /** Returns this JVM's part of the time of a whole build. The Maven plugin says how much is spent, and how many JVMs are left. */
+    /**
+     * Returns this JVM's part of the time of a whole build. The Maven plugin says how much is spent, how many JVMs are left, and how many there
+     * are. A JVM gets at least an equal part, even if earlier ones have exceeded theirs.
+     */
     public static Duration partOfBuild(Duration whole, Properties system) {
         var spent = Duration.ofMillis(Long.parseLong(system.getProperty("dev.detsim.hunt.spent", "0")));
-        return whole.minus(spent).dividedBy(Long.parseLong(system.getProperty("dev.detsim.hunt.left", "1")));
+        var rest = whole.minus(spent).dividedBy(Long.parseLong(system.getProperty("dev.detsim.hunt.left", "1")));
+        return Optional.ofNullable(system.getProperty("dev.detsim.hunt.jvms"))
+                .map(jvms -> whole.dividedBy(Long.parseLong(jvms)))
+                .filter(equal -> equal.compareTo(rest) > 0).orElse(rest);
     }
 
     /** Returns the share of the next sweep, if so many are left, including that one. */

@@ -86,7 +86,8 @@ class OrderSearchTest {
 
     @Test
     void classesWithTheirOwnJvmsDoNotPolluteEachOther() {
-        var suite = new Suite((test, flags) -> flags.add(test) && !(test.endsWith("#m3") && flags.contains("A#m0")), true);
+        var suite =
+                new Suite((test, flags) -> flags.add(test) && !(test.endsWith("#m3") && flags.contains("A#m0")), true);
         var found = new OrderSearch(NAMES, suite, _ -> {
         }).search(Duration.ofMinutes(1), () -> 0);
         assertThat(found.values()).containsExactly(List.of("A#m3"));
@@ -98,7 +99,8 @@ class OrderSearchTest {
         var lines = new ArrayList<String>();
         new OrderSearch(NAMES, new Suite((test, _) -> !test.startsWith("B"), false), lines::add)
                 .search(Duration.ZERO, () -> Duration.ofMinutes(minutes.incrementAndGet()).toNanos());
-        assertThat(lines).anyMatch(line -> line.startsWith("warning: the time ran out before 7 failed tests could be examined"));
+        assertThat(lines)
+                .anyMatch(line -> line.startsWith("warning: the time ran out before 7 failed tests could be examined"));
     }
 
     @Test

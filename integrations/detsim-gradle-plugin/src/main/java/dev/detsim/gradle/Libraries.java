@@ -99,7 +99,8 @@ final class Libraries {
 
     /** The class path of {@code test} with these libraries for its own. */
     FileCollection replacedIn(Test test) {
-        var engine = project.getConfigurations().detachedConfiguration(project.getDependencies().create(TESTNG_ENGINE)).setTransitive(false);
+        var engine = project.getConfigurations().detachedConfiguration(project.getDependencies().create(TESTNG_ENGINE))
+                .setTransitive(false);
         return project.files((Callable<Object>) () -> test.getClasspath().minus(usual), worlds,
                 ServerModules.neededBy(worlds, project),
                 (Callable<Object>) () -> Frameworks.canSimulateTestNg(test) ? engine : List.of());

@@ -10,11 +10,13 @@ import java.util.Map;
 final class HuntTime {
     private final Map<String, Long> begun = new HashMap<>();
 
+    private final int runs;
     private long spent;
     private int left;
 
     /** A hunt with so many runs of tests. */
     HuntTime(int runs) {
+        this.runs = runs;
         this.left = runs;
     }
 
@@ -22,7 +24,7 @@ final class HuntTime {
     synchronized Map<String, String> begin(String module) {
         begun.put(module, System.nanoTime());
         return Map.of("dev.detsim.hunt.spent", Long.toString(spent / 1_000_000), "dev.detsim.hunt.left",
-                Integer.toString(left));
+                Integer.toString(left), "dev.detsim.hunt.jvms", Integer.toString(runs));
     }
 
     /** Notes the end of a run. What Maven does between two of them is no part of the hunt. */

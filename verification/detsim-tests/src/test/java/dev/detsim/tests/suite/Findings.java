@@ -1,6 +1,7 @@
 package dev.detsim.tests.suite;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -256,6 +257,28 @@ final class Findings {
         @org.junit.Test
         public void b() {
             assertNull(System.getProperty("findings.mode"));
+        }
+    }
+
+    /** Two tests fail in a seed that is not the first to fail the class. */
+    static class BySeed {
+        private static boolean isSeed(int seed) {
+            return Detsim.where().matches("seed\\W" + seed + "\\b.*");
+        }
+
+        @Test
+        void early() {
+            assertFalse(isSeed(0));
+        }
+
+        @Test
+        void late() {
+            assertFalse(isSeed(2));
+        }
+
+        @Test
+        void lateToo() {
+            assertFalse(isSeed(2));
         }
     }
 

@@ -117,6 +117,13 @@ class FindingsTest {
     }
 
     @Test
+    void eachTestOfASeedIsClassifiedByItsOwnSymptom() {
+        var run = run(Map.of("detsim.all", "true"), selectClass(Findings.BySeed.class));
+        assertThat(run.reports).hasSize(3)
+                .allMatch(report -> report.contains("Classification: depends on the seed's random values"));
+    }
+
+    @Test
     void seedsThatLoadAFontReplay() throws IOException {
         assumeTrue(Findings.anyFont().isPresent(), "the host has no font");
         var run = run(Map.of("detsim.all", "true", "detsim.seeds", "30", "detsim.check", "all"),
