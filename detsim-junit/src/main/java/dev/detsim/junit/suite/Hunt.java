@@ -27,7 +27,7 @@ final class Hunt {
     private static final long SHORTEST = Duration.ofSeconds(1).toNanos();
     /** After so many seeds it is clear whether a class has a second thread. */
     private static final int SEEDS_TO_SEE = 5;
-    /** A race that the order search has seen at least 3 times in 30 seeds is unlikely to be absent from so many. */
+    /** A race that the order search has seen 3 times in 30 seeds is unlikely to be absent from so many. */
     private static final int SEEDS_OF_RACE = 60;
     private static final String TOO_LONG =
             "its threads were busy until the time limit of the simulation, but it passes on a plain JVM";

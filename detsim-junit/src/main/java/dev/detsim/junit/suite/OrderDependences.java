@@ -69,16 +69,14 @@ final class OrderDependences implements TestRuns {
 
     @Override
     public List<String> leavingBusyThreads(List<String> names) {
-        Map<String, Long> counters = probe(names, true, 0, false).counters();
-        return index.names(counters::containsKey);
+        return index.names(Set.copyOf(probe(names, true, 0, false).counters().keySet())::contains);
     }
 
     private RunResult probe(List<String> names, boolean findsLeaks, int seed, boolean isDisturbed) {
         var finite = names.stream().filter(name -> !endless.contains(name)).toList();
-        SuiteClass any = classes.getFirst();
+        var probe = new OrderProbe(classes.getFirst().type(), finite, classes.getFirst().parameters(), findsLeaks);
         try {
-            return runner.probe(new OrderProbe(any.type(), finite, any.parameters(), findsLeaks), defaults, seed,
-                    isDisturbed);
+            return runner.probe(probe, defaults, seed, isDisturbed);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("cannot run " + names, e);
         }
@@ -103,9 +101,8 @@ final class OrderDependences implements TestRuns {
             var order = new SuiteClass.Order(found.before(),
                     Optional.of(found.explanation()).filter(_ -> found.isCertain()));
             if (names.removeAll(own)) {
-                (found.isCertain() ? Stream.of(own) : own.stream().map(List::of))
-                        .forEach(group -> subjects.add(suite.ordered(order)
-                                .selecting(index.ids(group))));
+                var groups = found.isCertain() ? Stream.of(own) : own.stream().map(List::of);
+                groups.forEach(group -> subjects.add(suite.ordered(order).selecting(index.ids(group))));
             }
         });
         return subjects;

@@ -21,6 +21,8 @@ import org.junit.platform.launcher.TestExecutionListener;
  * methods of a class share one run of that class.
  */
 record TestSequence(List<String> names, ClassLoader loader, Map<String, String> parameters) {
+    private static final String LISTENERS = "testng.listeners";
+
     /** Returns the name of a test, or that of its class if the methods cannot run separately. */
     static String nameOf(Class<?> top, String id, Map<String, String> parameters) {
         String method = TestMethod.of(top, id).name();
@@ -50,9 +52,8 @@ record TestSequence(List<String> names, ClassLoader loader, Map<String, String> 
             settings.put(ListedMethodOrder.METHODS, String.join("\n", methods));
             if (frameworks.contains(Framework.TESTNG)) {
                 System.setProperty(ListedMethodOrder.METHODS, String.join("\n", methods));
-                settings.put("testng.listeners",
-                        (parameters.getOrDefault("testng.listeners", "") + ",dev.detsim.junit.suite.TestNgOrder")
-                                .replaceFirst("^,", ""));
+                String own = parameters.containsKey(LISTENERS) ? parameters.get(LISTENERS) + "," : "";
+                settings.put(LISTENERS, own + "dev.detsim.junit.suite.TestNgOrder");
             }
         }
         var unseen = new TreeSet<>(methods);

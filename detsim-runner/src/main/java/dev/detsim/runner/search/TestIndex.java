@@ -31,14 +31,15 @@ public final class TestIndex {
                 .toList();
     }
 
-    /** Returns whether each of the named tests has passed in a run. A failure of a container counts for all of its tests. */
+    /** Returns whether each of the named tests has passed in a run. A skipped test counts as passed. If a container fails or is skipped, so are its tests. */
     public SequencedMap<String, Boolean> results(RunResult run, List<String> names) {
         var results = new LinkedHashMap<String, Boolean>();
         var selected = Set.copyOf(names);
         run.tests().forEach((id, verdict) -> {
             boolean hasPassed = verdict.failure().filter(thrown -> !(thrown instanceof TestAbortedException)).isEmpty();
             List<String> affected = nameById.containsKey(id) ? List.of(nameById.get(id))
-                    : hasPassed ? List.of() : names(test -> test.startsWith(id + "/") || id.startsWith(test + "/"));
+                    : verdict.failure().isEmpty() ? List.of()
+                            : names(test -> test.startsWith(id + "/") || id.startsWith(test + "/"));
             affected.stream().filter(selected::contains)
                     .forEach(name -> results.merge(name, hasPassed, Boolean::logicalAnd));
         });

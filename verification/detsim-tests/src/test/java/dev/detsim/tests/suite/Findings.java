@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -263,7 +264,7 @@ final class Findings {
     /** Two tests fail in a seed that is not the first to fail the class. */
     static class BySeed {
         private static boolean isSeed(int seed) {
-            return Detsim.where().matches("seed\\W" + seed + "\\b.*");
+            return Detsim.where().startsWith(seed + " ");
         }
 
         @Test
@@ -280,6 +281,10 @@ final class Findings {
         void lateToo() {
             assertFalse(isSeed(2));
         }
+    }
+
+    @Disabled("shows that a skipped class causes no warning")
+    static class Skipped extends Victim {
     }
 
     static class Endless {

@@ -80,9 +80,9 @@ class FindingsTest {
     @Test
     void victimsOfOnePolluterShareAReplay() {
         var run = run(Map.of("detsim.hunt", "2m"), selectClass(Findings.TwoVictims.class),
-                selectClass(Findings.Resetting.class));
+                selectClass(Findings.Resetting.class), selectClass(Findings.Skipped.class));
         assertThat(run.reports).hasSize(2);
-        assertThat(run.printed).containsOnlyOnce("replaying seed").containsSubsequence(
+        assertThat(run.printed).doesNotContain("did not run").containsOnlyOnce("replaying seed").containsSubsequence(
                 "TwoVictims.alsoExpectsTheDefaultMode  ",
                 "depends on test order: it passes alone, but fails after " + NAME + "Resetting#b\n",
                 "TwoVictims.expectsTheDefaultMode  ", "depends on test order");
