@@ -80,7 +80,7 @@ public final class OrderSearch {
         progress.accept("tried " + Figures.count(tried.size(), "order") + "; examining the tests that failed");
         long deadline = clock.getAsLong() + Math.max(time.toNanos() / 2, LEAST_EXAMINATION.toNanos());
         examineAll(() -> clock.getAsLong() >= deadline);
-        if (!leaking.isEmpty()) {
+        if (!leaking.isEmpty() && usedTime.getAsDouble() < 1) {
             progress.accept(
                     "running tests after the " + Figures.count(leaking.size(), "test") + " whose threads stay at work");
             new LeakSearch(runs, leaking).search(alwaysPassed(), () -> usedTime.getAsDouble() >= 1, this::add);
