@@ -1,6 +1,7 @@
 package dev.detsim.gradle;
 
 import java.io.File;
+import java.util.Set;
 import org.gradle.api.Action;
 import org.gradle.api.GradleException;
 import org.gradle.api.Task;
@@ -27,6 +28,20 @@ final class Frameworks {
     static boolean canSimulateTestNg(Test task) {
         return task.getOptions() instanceof TestNGOptions options && options.getSuiteXmlFiles().isEmpty()
                 && options.getSuiteXmlWriter() == null && options.getListeners().isEmpty();
+    }
+
+    /** Passes TestNG's groups to its engine. As tags, they would also filter out simulations and JUnit tests. */
+    static void copyTestNgGroups(Test from, Test to) {
+        if (from.getOptions() instanceof TestNGOptions options) {
+            setGroups(to, "testng.groups", options.getIncludeGroups());
+            setGroups(to, "testng.excludedGroups", options.getExcludeGroups());
+        }
+    }
+
+    private static void setGroups(Test task, String property, Set<String> groups) {
+        if (!groups.isEmpty()) {
+            task.systemProperty(property, String.join(",", groups));
+        }
     }
 
     /** Appends the Vintage engine to a task's class path if that turns out to need it once it is resolved. */

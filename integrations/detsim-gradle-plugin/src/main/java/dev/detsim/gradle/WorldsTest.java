@@ -5,7 +5,6 @@ import org.gradle.api.file.FileCollection;
 import org.gradle.api.plugins.JavaBasePlugin;
 import org.gradle.api.tasks.testing.Test;
 import org.gradle.api.tasks.testing.junitplatform.JUnitPlatformOptions;
-import org.gradle.api.tasks.testing.testng.TestNGOptions;
 import org.gradle.jvm.toolchain.JavaToolchainService;
 
 /** The task that runs the tests of {@code test} in worlds, as the project has configured them there. */
@@ -28,9 +27,6 @@ final class WorldsTest {
         to.useJUnitPlatform(options -> {
             if (from.getOptions() instanceof JUnitPlatformOptions own) {
                 options.copyFrom(own);
-            } else if (from.getOptions() instanceof TestNGOptions own) {
-                options.setIncludeTags(own.getIncludeGroups());
-                options.setExcludeTags(own.getExcludeGroups());
             }
         });
         if (Frameworks.usesTestNg(from) && !Frameworks.canSimulateTestNg(from)) {
@@ -42,6 +38,7 @@ final class WorldsTest {
         from.getFilter().getIncludePatterns().forEach(to.getFilter()::includeTestsMatching);
         from.getFilter().getExcludePatterns().forEach(to.getFilter()::excludeTestsMatching);
         to.setSystemProperties(from.getSystemProperties());
+        Frameworks.copyTestNgGroups(from, to);
         to.setJvmArgs(from.getJvmArgs());
         // JaCoCo gives each task an agent of its own.
         from.getJvmArgumentProviders().stream().filter(provider -> !provider.getClass().getName().contains("Jacoco"))

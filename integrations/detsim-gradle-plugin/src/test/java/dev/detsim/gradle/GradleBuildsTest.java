@@ -82,7 +82,8 @@ class GradleBuildsTest {
     @MethodSource("gradles")
     void noTestOfAnotherFrameworkIsDroppedInSilence(String gradle, @TempDir Path folder) throws Exception {
         var build = new Shell(copy("frameworks", folder, gradle));
-        var output = build.run("./gradlew test :java17:detsimTest :testng:detsimTest --continue");
+        var output =
+                build.run("./gradlew test :java17:detsimTest :testng:detsimTest :testnglistener:detsimTest --continue");
         for (var task : List.of("transitive/test", "old/test", "runtime/test", "files/test", "sourceset/test",
                 "testng/test", "testng/detsimTest", "java17/detsimTest")) {
             assertThat(folder.resolve(task.replace("/", "/build/test-results/")).resolve("TEST-OldTest.xml")).as(output)
@@ -91,7 +92,11 @@ class GradleBuildsTest {
         assertThat(output).doesNotContain(":none:test FAILED").contains(
                 "[:late:test] uses the JUnit Platform and has JUnit 4",
                 "[:testng:test] does not use the JUnit Platform",
-                "detsim: OldTest: seed 0 failed");
+                "[:testnglistener:detsimTest] does not simulate TestNG tests", "detsim: OldTest: seed 0 failed");
+        Path simulated = folder.resolve("testng/build/test-results/detsimTest");
+        assertThat(simulated.resolve("TEST-NewTest.xml")).as(output).exists();
+        assertThat(simulated.resolve("TEST-GroupedTest.xml")).content().contains("isIncluded")
+                .doesNotContain("the groups were ignored");
         assertThat(folder.resolve("none/build/test-results/test/TEST-NewTest.xml")).exists();
     }
 

@@ -1,7 +1,7 @@
 import org.testng.annotations.Test;
 
 public class OldTest {
-    @Test
+    @Test(groups = "old")
     public void fails() {
         throw new AssertionError("this test has run");
     }
