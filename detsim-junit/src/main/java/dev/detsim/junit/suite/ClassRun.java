@@ -2,6 +2,7 @@ package dev.detsim.junit.suite;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.detsim.runner.search.TestIndex;
 import dev.detsim.runner.verdict.TestOutcome;
 import dev.detsim.runner.verdict.Verdicts;
 import java.util.LinkedHashMap;
@@ -61,7 +62,7 @@ final class ClassRun {
     }
 
     private boolean isRefused(String test) {
-        return refused.stream().anyMatch(method -> FailedWorlds.areRelated(method, test));
+        return refused.stream().anyMatch(method -> TestIndex.areRelated(method, test));
     }
 
     private void simulate(TestDescriptor top, List<String> selected) {
@@ -116,7 +117,7 @@ final class ClassRun {
     private List<String> missed(List<String> selected) {
         return selected.stream().filter(LastingId::selects).filter(test -> !isRefused(test))
                 .filter(test -> results.keySet().stream().noneMatch(
-                        id -> FailedWorlds.areRelated(id, test)))
+                        id -> TestIndex.areRelated(id, test)))
                 .toList();
     }
 

@@ -2,6 +2,7 @@ package dev.detsim.junit.suite;
 
 import dev.detsim.runner.launch.BuildMemory;
 import dev.detsim.runner.launch.GradleWorker;
+import dev.detsim.runner.search.TestIndex;
 import dev.detsim.runner.verdict.Verdicts;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,19 +27,15 @@ record FailedWorlds(Suites suites, List<String> tests) {
     /** Remembers the selection of a sweep for each test that failed in it. */
     void record(SuiteClass suite, Verdicts verdicts) {
         verdicts.tests().forEach((id, verdict) -> tests.stream().filter(_ -> verdict.outcome().isFailed())
-                .filter(test -> areRelated(id, test))
+                .filter(test -> TestIndex.areRelated(id, test))
                 .forEach(test -> BuildMemory.put(key(test), "tests\0" + String.join("\0", suite.tests()))));
     }
 
     /** Returns the verdicts of a repeated world without those on the tests that the rerun has not selected. */
     static Verdicts only(List<String> selected, Verdicts verdicts) {
         var kept = new LinkedHashMap<>(verdicts.tests());
-        kept.keySet().removeIf(id -> selected.stream().noneMatch(test -> areRelated(id, test)));
+        kept.keySet().removeIf(id -> selected.stream().noneMatch(test -> TestIndex.areRelated(id, test)));
         return new Verdicts(verdicts.whole(), kept, verdicts.seeds(), verdicts.refusal(), verdicts.refusedPart());
-    }
-
-    static boolean areRelated(String one, String other) {
-        return one.equals(other) || one.startsWith(other + "/") || other.startsWith(one + "/");
     }
 
     private String key(String test) {

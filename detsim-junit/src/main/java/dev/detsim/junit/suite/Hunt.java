@@ -62,8 +62,7 @@ final class Hunt {
         var tooLong = Optional.of(order.endlessIn(suite)).filter(ids -> !ids.isEmpty()).flatMap(suite::separated)
                 .filter(part -> PlainJvm.failures(part, System.getProperties()).filter(Set::isEmpty).isPresent());
         if (tooLong.isPresent()) {
-            runner.print("detsim: " + tooLong.get().qualified() + " runs without simulation: " + TOO_LONG);
-            return Verdicts.refused(TOO_LONG, tooLong);
+            return runner.refuse(tooLong.get(), TOO_LONG);
         }
         var share = Math.max((end() - clocks.nanos()) / subjects, SHORTEST);
         var verdicts = runner.runFor(Duration.ofNanos(share), suite, ENDLESS,

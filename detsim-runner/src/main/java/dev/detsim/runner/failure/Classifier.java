@@ -42,7 +42,6 @@ final class Classifier {
     private static final Duration MOST_TIME = Duration.ofSeconds(20);
 
     private final Trial trial;
-
     private final Reductions.Runner runner;
     private final FoundFailure found;
     /** All tests that have failed in the seed share the runs. */
@@ -62,7 +61,6 @@ final class Classifier {
         this.trial = trial;
         this.runner = runner;
         this.found = found;
-
     }
 
     /** Returns the diagnoses by test, or that of a simulation under {@link Again#WHOLE}. An experiment that breaks does not hide the failure. */

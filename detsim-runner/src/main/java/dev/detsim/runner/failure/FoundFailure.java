@@ -21,6 +21,7 @@ record FoundFailure(RunResult run, Map<String, RunResult> failed) {
     Set<String> tests() {
         return failed.keySet();
     }
+
     /** Returns the first failing seed of a sweep, followed by each other seed that was the first to fail a test. */
     static List<FoundFailure> in(SweepResult sweep) {
         var failedTests = new LinkedHashMap<>(sweep.tally().tests());

@@ -19,6 +19,11 @@ public final class TestIndex {
         nameById.put(id, name);
     }
 
+    /** Returns whether two IDs are equal, or one is that of a container of the other. */
+    public static boolean areRelated(String one, String other) {
+        return one.equals(other) || one.startsWith(other + "/") || other.startsWith(one + "/");
+    }
+
     /** Returns the names of those tests whose IDs match. */
     public List<String> names(Predicate<String> ids) {
         return nameById.entrySet().stream().filter(test -> ids.test(test.getKey())).map(Map.Entry::getValue).distinct()
@@ -39,7 +44,7 @@ public final class TestIndex {
             boolean hasPassed = verdict.failure().filter(thrown -> !(thrown instanceof TestAbortedException)).isEmpty();
             List<String> affected = nameById.containsKey(id) ? List.of(nameById.get(id))
                     : verdict.failure().isEmpty() ? List.of()
-                            : names(test -> test.startsWith(id + "/") || id.startsWith(test + "/"));
+                            : names(test -> areRelated(id, test));
             affected.stream().filter(selected::contains)
                     .forEach(name -> results.merge(name, hasPassed, Boolean::logicalAnd));
         });

@@ -114,6 +114,12 @@ public final class SubjectRunner implements AutoCloseable {
         return trial.runHere(isDisturbed ? options : UndisturbedRun.of(options));
     }
 
+    /** Says that some tests of a plain test class run without simulation, and returns the verdicts that have them do so. */
+    public Verdicts refuse(Subject part, String reason) {
+        print(Refusals.text(part, reason));
+        return Verdicts.refused(reason, Optional.of(part));
+    }
+
     /** Starts progress lines for work between sweeps. */
     public Heartbeat announce(String activity) {
         return new Heartbeat(activity, settings.output().progress(), this::print);

@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.ResourceBundle;
 import java.util.Set;
 import org.apache.maven.artifact.Artifact;
-import org.apache.maven.artifact.versioning.ComparableVersion;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.logging.Log;
 import org.eclipse.aether.resolution.DependencyResolutionException;
@@ -29,8 +28,7 @@ final class JUnitUpgrade {
 
     private static boolean isOlder(Set<Artifact> project, String library, String version) {
         return project.stream().filter(artifact -> artifact.getArtifactId().equals(library))
-                .allMatch(artifact -> new ComparableVersion(artifact.getVersion())
-                        .compareTo(new ComparableVersion(version)) < 0);
+                .allMatch(artifact -> TestClassPath.isOlder(artifact, version));
     }
 
     /** Returns JVM options in which a JaCoCo agent that cannot read JUnit 6 is replaced by a newer one. */

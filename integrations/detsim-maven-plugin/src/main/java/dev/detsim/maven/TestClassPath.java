@@ -64,7 +64,7 @@ record TestClassPath(Set<Artifact> artifacts, Set<String> changes) {
                 || artifact.getArtifactId().equals("detsim-maven-plugin");
     }
 
-    private static boolean isOlder(Artifact artifact, String version) {
+    static boolean isOlder(Artifact artifact, String version) {
         return new ComparableVersion(artifact.getVersion()).compareTo(new ComparableVersion(version)) < 0;
     }
 
