@@ -13,6 +13,8 @@ public final class Relevance {
     private static final int BITS = 1 << 13;
     private static final byte[] INITIALIZER = "<clinit>".getBytes(StandardCharsets.US_ASCII);
 
+    private static final byte[] SERVICE_LOADER = "java/util/ServiceLoader".getBytes(StandardCharsets.US_ASCII);
+
     private final RewriteTable table;
     private final boolean[] shapes = new boolean[BITS];
 
@@ -25,7 +27,13 @@ public final class Relevance {
 
     /** True if the class must be looked at closely; false if no row concerns it. */
     public boolean concerns(String className, byte[] classFile) {
-        return table.hasBodies(className) || usesTarget(className, classFile);
+        return table.hasBodies(className) || usesTarget(className, classFile) || initializesServices(classFile);
+    }
+
+    /** An initializer that looks for service providers reads the class path, which takes virtual time in a directory that a node has changed. */
+    private boolean initializesServices(byte[] classFile) {
+        ConstantPool pool = new ConstantPool(classFile);
+        return table.hasInitializers() && pool.hasUtf8(SERVICE_LOADER) && pool.hasUtf8(INITIALIZER);
     }
 
     /** Whether some row may concern a class outside {@code java.base}, whose initialiser is always rewritten. */

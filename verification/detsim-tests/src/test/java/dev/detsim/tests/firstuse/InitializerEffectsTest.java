@@ -9,6 +9,9 @@ import java.net.CookieManager;
 import java.net.MalformedURLException;
 import java.net.URI;
 import java.net.URL;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.Security;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +42,32 @@ class InitializerEffectsTest {
                 .filter(line -> line.startsWith(MARK)).toList();
 
         assertThat(hashes).hasSize(2).containsOnly(hashes.getFirst());
+    }
+
+    @Test
+    void anInitializerThatSearchesAChangedClassPathTakesNoTime() throws Exception {
+        List<String> hashes =
+                AnotherJvm.run(AnotherJvm.agent().toList(), ChangedClassPath.class, List.of()).succeeded().stream()
+                        .filter(line -> line.startsWith(MARK)).toList();
+
+        assertThat(hashes).hasSize(2).containsOnly(hashes.getFirst());
+    }
+
+    /** Runs in a JVM of its own. It writes to a directory of the class path, in which the JDK then looks for a selector provider. */
+    static final class ChangedClassPath {
+        private ChangedClassPath() {
+        }
+
+        public static void main(String[] args) throws Exception {
+            var classes = Path.of(ChangedClassPath.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+            for (int i = 0; i < 2; i++) {
+                var run = Simulator.seed(0).run(sim -> {
+                    Files.createDirectories(classes.resolve("META-INF/services/new"));
+                    ServerSocketChannel.open().close();
+                });
+                System.out.println(MARK + run.nanos() + " ns, " + run.hash());
+            }
+        }
     }
 
     /** Its initializer passes a scheduling point that would end a long computation. */
