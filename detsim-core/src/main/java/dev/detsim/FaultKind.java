@@ -49,5 +49,10 @@ public enum FaultKind {
      * Some statements of a database server, such as that of {@code detsim-postgres}, take until the fault ends. They keep their locks, and
      * the server's timeouts apply. {@link Faults#swarm} leaves it out.
      */
-    SLOW_STATEMENT
+    SLOW_STATEMENT,
+    /**
+     * The targets are restarted one after another, as in a deployment. Each gets {@code SIGTERM}, and is killed if it has not ended after 30 s.
+     * The next one is stopped when this one listens on its ports again. {@link Faults#swarm} leaves it out.
+     */
+    ROLLING_RESTART
 }

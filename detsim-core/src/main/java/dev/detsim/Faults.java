@@ -35,11 +35,13 @@ public record Faults(Set<FaultKind> kinds, Duration meanQuiet, Duration meanFaul
     }
 
     /**
-     * All kinds but {@link FaultKind#DISK_ERROR} and {@link FaultKind#SLOW_STATEMENT}; quiet windows of 400 ms and faults of 600 ms on
-     * average; a {@link #MAJORITY} stays up.
+     * All kinds but {@link FaultKind#DISK_ERROR}, {@link FaultKind#SLOW_STATEMENT} and {@link FaultKind#ROLLING_RESTART}; quiet windows of
+     * 400 ms and faults of 600 ms on average; a {@link #MAJORITY} stays up.
      */
     public static Faults swarm() {
-        return new Faults(EnumSet.complementOf(EnumSet.of(FaultKind.DISK_ERROR, FaultKind.SLOW_STATEMENT)),
+        return new Faults(
+                EnumSet.complementOf(
+                        EnumSet.of(FaultKind.DISK_ERROR, FaultKind.SLOW_STATEMENT, FaultKind.ROLLING_RESTART)),
                 Duration.ofMillis(400), Duration.ofMillis(600), MAJORITY);
     }
 

@@ -3,6 +3,7 @@ package dev.detsim;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 
 /**
  * The view of a world for a module that drives real software as part of it, as {@code detsim-postgres} drives a database server. Tests do
@@ -34,6 +35,33 @@ public interface Integration {
 
     /** Adds an event that probably explains a failure. The console report shows up to ten lines of the last such event. */
     void highlight(String type, String text);
+
+    /**
+     * Adds an event of a client's operation. The trace viewer draws these events as a history, with one lane for each client. It does not change
+     * the run or its trace hash.
+     *
+     * @param number identifies the operation; an {@link Phase#INVOKED} event can reuse the number of an earlier history
+     * @param client the name of the client
+     * @param text   the input, followed by the outcome if there is one. It is called outside the simulation, and only if the run records events
+     */
+    void operation(int number, String client, Phase phase, Supplier<String> text);
+
+    /** What has happened to a client's operation. */
+    enum Phase {
+        /** The client is about to send it. */
+        INVOKED,
+        /** It has returned. */
+        OK,
+        /** It certainly had no effect. */
+        FAILED,
+        /** It has ended without an answer, and may still take effect. */
+        UNKNOWN,
+        /** A checker has found it to be part of an anomaly. */
+        ANOMALY
+    }
+
+    /** Returns whether a node has a program to run, which {@link Node#main} has set. */
+    boolean hasMain(Node node);
 
     /** Returns the name of the node with this address, or else the address as text. It makes no simulated lookup. */
     String nodeName(InetAddress address);

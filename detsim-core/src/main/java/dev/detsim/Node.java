@@ -111,6 +111,23 @@ public interface Node {
      */
     void stop(Duration patience);
 
+    /**
+     * Waits in virtual time until a process of this node listens on a TCP port. It opens no connection.
+     *
+     * @return this node
+     * @throws AssertionError if the timeout expires first. The message has the node's other ports, or how its process ended
+     */
+    Node awaitPort(int port, Duration timeout) throws InterruptedException;
+
+    /**
+     * Waits in virtual time until the current process has ended, for example after {@link #stop}. Returns at once if it has ended already.
+     *
+     * @return how it ended
+     * @throws AssertionError        if the timeout expires first
+     * @throws IllegalStateException if the node has never been started, or has lost its power
+     */
+    Exit awaitExit(Duration timeout) throws InterruptedException;
+
     /** How its last process ended; empty if none has, or if it lost its power. */
     Optional<Exit> exit();
 

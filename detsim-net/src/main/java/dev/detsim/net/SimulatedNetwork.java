@@ -31,6 +31,7 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The network of one world. Hosts are joined by links with a latency; what a node sends to itself takes microseconds and knows
@@ -204,6 +205,11 @@ public final class SimulatedNetwork extends PickedTraffic implements NetworkDriv
     @Override
     public List<String> unread() {
         return sockets.unread();
+    }
+
+    @Override
+    public Set<Integer> listeningPorts(Owner process) {
+        return sockets.listeningPorts(process);
     }
 
     @Override

@@ -6,11 +6,15 @@ import dev.detsim.Node;
 import dev.detsim.Partition;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 
 /** The network of one world: what the code under test reaches through the hooks, and the verbs that a test has for it. */
 public interface NetworkDriver extends DetsimNetwork, Network {
     /** All sockets of {@code process} close as those of a killed process do: its peers see FIN or RST. */
     void processEnded(Owner process);
+
+    /** Returns the TCP ports on which a process listens, in ascending order. */
+    Set<Integer> listeningPorts(Owner process);
 
     /** The open sockets of all nodes, for reports: a line for each node and each socket. */
     String netstat();

@@ -131,7 +131,7 @@ public final class DrawnFaults implements Iterator<FaultEvent> {
                     List.of(databases.get(draws.below(databases.size()))), 10 + draws.below(91));
             case CLOCK_JUMP -> new FaultEvent(kind, time, duration, some(1), jump());
             case BANDWIDTH -> new FaultEvent(kind, time, duration, List.of(), 20 + draws.below(181));
-            case BRIDGE, MAJORITIES_RING -> new FaultEvent(kind, time, duration, shuffled(), 0);
+            case BRIDGE, MAJORITIES_RING, ROLLING_RESTART -> new FaultEvent(kind, time, duration, shuffled(), 0);
         };
     }
 

@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 
@@ -245,6 +246,33 @@ public final class SimNode implements Node {
     @Override
     public void stop(Duration patience) {
         supervisor.stop(patience);
+    }
+
+    @Override
+    public Node awaitPort(int port, Duration timeout) throws InterruptedException {
+        waits().awaitPort(port, timeout);
+        return this;
+    }
+
+    @Override
+    public Exit awaitExit(Duration timeout) throws InterruptedException {
+        return waits().awaitExit(timeout);
+    }
+
+    private NodeWaits waits() {
+        threads.checkInside("node [" + name() + "]");
+        return new NodeWaits(this, time);
+    }
+
+    /** Returns whether it has a program to run. */
+    public boolean hasMain() {
+        return supervisor.hasMain();
+    }
+
+    /** Returns the TCP ports on which its running process listens. */
+    public Set<Integer> ports() {
+        var network = drivers.network();
+        return network == null ? Set.of() : supervisor.process().map(network::listeningPorts).orElse(Set.of());
     }
 
     @Override

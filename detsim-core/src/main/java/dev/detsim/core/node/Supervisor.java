@@ -77,6 +77,10 @@ final class Supervisor {
         main = body;
     }
 
+    boolean hasMain() {
+        return main != null;
+    }
+
     /** Sets the class loader of the next process. */
     void loadsFrom(ProgramLoader loader) {
         program = loader;

@@ -20,6 +20,7 @@ final class FaultDescriptions {
         return switch (fault.kind()) {
             case KILL -> names + (isOne ? " is killed" : " are killed") + restart;
             case POWER_OFF -> names + (isOne ? " has" : " have") + " a power failure" + restart;
+            case ROLLING_RESTART -> "rolling restart of " + names + " with SIGTERM, each down for " + time;
             case PAUSE -> names + " is paused" + lasts;
             case PARTITION -> "network partition between " + targets + " and " + others(targets, nodes) + lasts;
             case PARTITION_ONE_WAY -> "one-way network partition drops packets from " + targets + " to "

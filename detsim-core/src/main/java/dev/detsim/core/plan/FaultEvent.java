@@ -108,7 +108,7 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
     public static boolean disables(FaultKind kind) {
         return switch (kind) {
             case KILL, PAUSE, PARTITION, PARTITION_ONE_WAY, HOLD, BRIDGE, MAJORITIES_RING, POWER_OFF, DISK_STALL,
-                    DISK_ERROR ->
+                    DISK_ERROR, ROLLING_RESTART ->
                 true;
             case CLOCK_JUMP, SLOW_LINK, LOSS, REORDERING, CORRUPTION, BANDWIDTH, RESET, RESET_ONE_WAY,
                     SILENT_CONNECTION, SLOW_STATEMENT ->
@@ -136,6 +136,9 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
     public List<String> disabled() {
         if (!disables()) {
             return List.of();
+        }
+        if (kind == FaultKind.ROLLING_RESTART) {
+            return targets.subList(0, 1);
         }
         return arranges(kind) ? targets.subList(0, (targets.size() - 1) / 2) : targets;
     }

@@ -100,7 +100,7 @@ final class FaultReader {
             case LOSS, REORDERING, CORRUPTION, DISK_ERROR, SLOW_STATEMENT -> Strength.SHARE;
             case BANDWIDTH -> Strength.RATE;
             case KILL, PAUSE, PARTITION, PARTITION_ONE_WAY, HOLD, BRIDGE, MAJORITIES_RING, POWER_OFF, DISK_STALL,
-                    RESET, RESET_ONE_WAY, SILENT_CONNECTION ->
+                    RESET, RESET_ONE_WAY, SILENT_CONNECTION, ROLLING_RESTART ->
                 Strength.NONE;
         };
     }
@@ -114,7 +114,7 @@ final class FaultReader {
                     SLOW_STATEMENT ->
                 check(kind, targets, 1, 1, "one node");
             case SLOW_LINK -> check(kind, targets, 1, 2, "the sender, or sender and receiver as in n1,n2");
-            case KILL, POWER_OFF, PARTITION, PARTITION_ONE_WAY ->
+            case KILL, POWER_OFF, PARTITION, PARTITION_ONE_WAY, ROLLING_RESTART ->
                 check(kind, targets, 1, Integer.MAX_VALUE, "one or more nodes, such as n1 or n1,n3");
             case BRIDGE -> check(kind, targets, 3, Integer.MAX_VALUE, "three nodes or more, such as n1,n2,n3");
             case MAJORITIES_RING ->

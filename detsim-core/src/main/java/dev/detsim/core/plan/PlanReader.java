@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 final class PlanReader {
     /** The latest format. */
-    static final int FORMAT = 8;
+    static final int FORMAT = 9;
     private static final int FIRST_WITH_FAILURE = 6;
     /** Of seconds. */
     static final String NUMBER = "(\\d{1,20}(?:\\.\\d{1,20})?)";

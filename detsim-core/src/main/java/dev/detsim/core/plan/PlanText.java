@@ -113,6 +113,9 @@ public final class PlanText {
     /** Returns the earliest format that has all lines of the plan, so that older releases can still read most plans. */
     private static int format(RunPlan plan) {
         List<FaultEvent> faults = plan.faults().orElse(List.of());
+        if (faults.stream().anyMatch(fault -> fault.kind() == FaultKind.ROLLING_RESTART)) {
+            return 9;
+        }
         if (plan.settings().get(PlanSettings.Option.TARGETS).or(() -> plan.settings().get(PlanSettings.Option.AFTER))
                 .isPresent()
                 || faults.stream().anyMatch(fault -> fault.kind() == FaultKind.SLOW_STATEMENT)) {
@@ -195,7 +198,8 @@ public final class PlanText {
             case SLOW_LINK, CLOCK_JUMP -> " by " + e.strength() + "ms";
             case LOSS, REORDERING, CORRUPTION, DISK_ERROR, SLOW_STATEMENT -> " of " + e.strength() + "%";
             case BANDWIDTH -> " to " + e.strength() + "kB/s";
-            case KILL, PAUSE, PARTITION, PARTITION_ONE_WAY, HOLD, BRIDGE, MAJORITIES_RING, POWER_OFF, DISK_STALL,
+            case ROLLING_RESTART, KILL, PAUSE, PARTITION, PARTITION_ONE_WAY, HOLD, BRIDGE, MAJORITIES_RING, POWER_OFF,
+                    DISK_STALL,
                     RESET, RESET_ONE_WAY, SILENT_CONNECTION ->
                 "";
         };

@@ -1,5 +1,6 @@
 package dev.detsim.core.trace;
 
+import dev.detsim.core.trace.Payload.ClientOperation.Stage;
 import dev.detsim.core.trace.Recorder.Numbered;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -7,12 +8,13 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
  * Keeps the events from which a report builds its causal chain: all faults and process changes, the events around each of the last
- * disturbances, and those before a failure. Memory use is bounded, apart from the faults and process changes.
+ * disturbances, and those before a failure. Memory use is bounded, apart from the faults, process changes and client operations.
  */
 public final class History {
     private static final int RECENT = 2_048;
@@ -22,6 +24,8 @@ public final class History {
     private final List<Numbered> landmarks = new ArrayList<>();
     /** Packets and wakeups have a lane of their own, because they would push out all other events. */
     private final List<Lane> lanes = List.of(new Lane(), new Lane());
+    /** The latest event of each operation of a workload, by its number. It is needed if the operation turns out to be part of an anomaly. */
+    private final Map<Integer, Numbered> operations = new TreeMap<>();
     private long count;
 
     private static final class Lane {
@@ -61,6 +65,13 @@ public final class History {
         if (event.kind() == Kind.FAULT || event.payload() instanceof Payload.ProcessChange
                 || event.payload() instanceof Payload.Custom custom && custom.isHighlighted()) {
             landmarks.add(numbered);
+        }
+        if (event.payload() instanceof Payload.ClientOperation operation) {
+            if (operation.stage() == Stage.ANOMALY) {
+                Optional.ofNullable(operations.get(operation.number())).ifPresent(landmarks::add);
+            } else {
+                operations.put(operation.number(), numbered);
+            }
         }
         lanes.get(event.kind() == Kind.PACKET || event.payload() instanceof Payload.Wakeup ? 1 : 0).add(numbered);
     }

@@ -43,5 +43,7 @@ public enum Kind {
     /** A module that drives real software has reported an event. */
     INTEGRATION,
     /** A link of a causal chain, such as a wakeup. Only the history of a traced run has these. */
-    LINK
+    LINK,
+    /** A client of a workload has invoked an operation, or learned its outcome. */
+    CLIENT
 }

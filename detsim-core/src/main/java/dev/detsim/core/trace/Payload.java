@@ -200,6 +200,22 @@ public sealed interface Payload {
     record Custom(String type, String text, boolean isHighlighted) implements Payload {
     }
 
+    /** An event of the operation with this number in the history of a workload. */
+    record ClientOperation(int number, String client, Stage stage, String description) implements Payload {
+        /** What has happened to the operation. The constants are those of {@code Integration.Phase}. */
+        public enum Stage {
+            INVOKED, OK, FAILED, UNKNOWN, ANOMALY
+        }
+        @Override
+        public String text() {
+            return switch (stage) {
+                case INVOKED -> "invokes " + description;
+                case OK, FAILED, UNKNOWN -> description;
+                case ANOMALY -> "finds the anomaly [" + description + "] at event " + number + " of the history";
+            };
+        }
+    }
+
     /** The effect of a power failure on a disk, with one line for each file that lost a change, the greatest loss first. */
     record DataLoss(List<String> files) implements Payload {
         @Override

@@ -11,7 +11,7 @@ public final class ProgramFrames {
     public static final int MOST_CAUSES = 3;
     /** The API and the modules; code under test lives in dev.detsim.tests and dev.detsim.samples. */
     private static final Pattern DETSIM =
-            Pattern.compile("dev\\.detsim\\.([A-Z].*|(api|core|net|fs|natives|check|runner|junit|agent)\\..*)"
+            Pattern.compile("dev\\.detsim\\.([A-Z].*|(api|core|net|fs|natives|check|workload|runner|junit|agent)\\..*)"
                     + "|java\\.lang\\.Detsim.*"
                     + "|java\\.lang\\.VirtualThread.*"
                     + "|java\\.lang\\.reflect\\..*"

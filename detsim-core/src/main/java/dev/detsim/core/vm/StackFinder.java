@@ -22,6 +22,7 @@ public final class StackFinder {
     /** The modules above the core, and how they call a test. */
     private static final List<String> MACHINERY =
             List.of("dev.detsim.fs.", "dev.detsim.net.", "dev.detsim.runner.", "dev.detsim.junit.",
+                    "dev.detsim.workload.",
                     "java.lang.reflect.", "jdk.internal.reflect.");
 
     private final Threads threads;

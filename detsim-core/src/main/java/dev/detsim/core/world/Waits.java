@@ -20,7 +20,8 @@ final class Waits extends DetsimWaits {
             "java\\.lang\\.(Object|VirtualThread|System\\$1|Detsim.*)|java\\.util\\.concurrent\\.locks\\.LockSupport|"
                     + "java\\.util\\.concurrent\\.locks\\.\\w+\\$ConditionObject|"
                     + Waits.class.getName());
-    private static final Pattern OURS = Pattern.compile("dev\\.detsim\\.(core|fs|net|natives|runner|junit)\\..*");
+    private static final Pattern OURS =
+            Pattern.compile("dev\\.detsim\\.(core|fs|net|natives|runner|junit|workload)\\..*");
     private final Threads threads;
     private final Turns turns;
     private final EventLog events;

@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The implementation of {@link Integration}. */
 final class WorldIntegration implements Integration {
@@ -81,11 +82,32 @@ final class WorldIntegration implements Integration {
     }
 
     @Override
+    public void operation(int number, String client, Phase phase, Supplier<String> text) {
+        threads.checkInside("Integration");
+        SimThread thread = requireNonNull(threads.running());
+        if (events.isRecording()) {
+            DetsimMode.enterReal();
+            try {
+                events.add(Kind.CLIENT, thread.process.host().name(), thread,
+                        () -> new Payload.ClientOperation(number, client,
+                                Payload.ClientOperation.Stage.valueOf(phase.name()), text.get()));
+            } finally {
+                DetsimMode.exitReal();
+            }
+        }
+    }
+
+    @Override
     public SlowStatements slowStatements(Node server) {
         SimNode node = nodes.checked(Collections.singletonList(server)).getFirst();
         StatementFaults faults = node.statements().orElseGet(() -> newStatementFaults.apply(node.name()));
         node.runsStatements(faults);
         return faults;
+    }
+
+    @Override
+    public boolean hasMain(Node node) {
+        return nodes.checked(Collections.singletonList(node)).getFirst().hasMain();
     }
 
     @Override

@@ -22,9 +22,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -252,6 +254,13 @@ public final class OpenSockets {
 
     private Stream<Map.Entry<Owner, Set<OpenSocket>>> inOrder() {
         return open.entrySet().stream().sorted(Comparator.comparing(each -> each.getKey().host().number()));
+    }
+
+    /** Returns the TCP ports on which a process listens. */
+    public Set<Integer> listeningPorts(Owner process) {
+        return open.getOrDefault(process, Set.of()).stream()
+                .flatMap(socket -> socket instanceof TcpSocket tcp ? tcp.listeningPort().stream() : Stream.empty())
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** All open sockets by process, a line each; as many of each process as people read. */

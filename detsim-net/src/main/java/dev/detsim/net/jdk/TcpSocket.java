@@ -14,6 +14,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.net.SocketOption;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +70,11 @@ final class TcpSocket implements InetSocket, StreamSocket {
         listener = Listener.open(port, backlog, options.settings());
         listener.watch(watcher);
         sockets.listens(process.host(), port.address().getPort());
+    }
+
+    /** Returns its port, if it listens. */
+    Optional<Integer> listeningPort() {
+        return listener == null || binding == null ? Optional.empty() : Optional.of(binding.address().getPort());
     }
 
     /** The oldest connection that waits, as a socket of the calling process; null if there is none. */

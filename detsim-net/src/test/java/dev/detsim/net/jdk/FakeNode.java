@@ -122,6 +122,16 @@ public record FakeNode(String name) implements Node {
     }
 
     @Override
+    public Node awaitPort(int port, Duration timeout) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Exit awaitExit(Duration timeout) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
     public Optional<Exit> exit() {
         throw new UnsupportedOperationException();
     }

@@ -2,6 +2,7 @@ package dev.detsim.runner.cause;
 
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Payload;
+import dev.detsim.core.trace.Payload.ClientOperation.Stage;
 import dev.detsim.core.trace.TraceEvent;
 import java.util.HashSet;
 import java.util.List;
@@ -24,10 +25,21 @@ record Roots(List<TraceEvent> events, Clues clues) {
         return Stream.of(ends.isEmpty() ? lastOfEachThread() : List.of(thrownBefore(ends.getFirst())),
                 last(event -> event.payload() instanceof Payload.Stuck && event.step() >= step, MOST),
                 ends.stream().flatMap(end -> readByCheck(events.get(end))).toList(),
-                checkedData(),
+                checkedData(), anomalies(),
                 last(event -> event.kind() == Kind.WRITE, MOST),
                 last(event -> event.payload() instanceof Payload.Custom custom && custom.isHighlighted(), 1))
                 .flatMap(List::stream).toList();
+    }
+
+    /** Returns the outcomes of the operations that a workload's check has named. */
+    private List<Integer> anomalies() {
+        var numbers = events.stream().map(TraceEvent::payload)
+                .flatMap(payload -> payload instanceof Payload.ClientOperation operation
+                        && operation.stage() == Stage.ANOMALY ? Stream.of(operation.number()) : Stream.empty())
+                .collect(Collectors.toCollection(HashSet::new));
+        return last(event -> event.payload() instanceof Payload.ClientOperation operation
+                && operation.stage() != Stage.ANOMALY
+                && numbers.remove(operation.number()), 2 * MOST);
     }
 
     /** Returns the events with the value that the failure quotes, or else the last changes of the collections that the check reads. */

@@ -2,6 +2,7 @@ package dev.detsim.runner.cause;
 
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Payload;
+import dev.detsim.core.trace.Payload.ClientOperation.Stage;
 import dev.detsim.core.trace.TraceEvent;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -51,6 +52,7 @@ final class Visibility {
                 wakeup.location().frame().filter(frame -> !frame.getClassName().startsWith("dev.detsim.postgres."))
                         .isPresent() && wakeup.location().caller().isEmpty()
                         && wakeup.location().jdkCall().filter(call -> call.endsWith(".unlock")).isEmpty();
+            case Payload.ClientOperation operation -> operation.stage() != Stage.ANOMALY;
             case Payload.DiskCall call -> call.effect() != Payload.DiskCall.Effect.DIRECTORY;
             case Payload.Routine _, Payload.Packet _, Payload.Failing _, Payload.Stuck _ -> false;
             case Payload.Text text when event.kind() == Kind.OUTPUT ->

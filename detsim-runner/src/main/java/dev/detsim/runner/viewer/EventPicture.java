@@ -28,10 +28,11 @@ public final class EventPicture implements EventFormat {
     private final OutputStream packed;
     private final EventBytes events;
     private final Spans spans = new Spans();
+    private final ClientOperations operations = new ClientOperations();
 
     /** The JSON that follows the events. The seed is a string, because JavaScript numbers have only 53 bits. */
     private record Metadata(String test, String seed, List<String> nodes, Optional<Ending.Failed> failed,
-            List<Span> spans, int count) {
+            List<Span> spans, List<ClientOperations.Bar> operations, int count) {
     }
 
     /** Writes the start of the page. The core's {@code EventFile} finds this class and constructor by reflection. */
@@ -54,6 +55,7 @@ public final class EventPicture implements EventFormat {
 
     @Override
     public void add(TraceEvent event) throws IOException {
+        operations.add(events.count(), event);
         events.add(event);
         spans.add(event);
     }
@@ -63,7 +65,8 @@ public final class EventPicture implements EventFormat {
         List<String> nodes = ending.nodes();
         List<Span> all = spans.all(nodes.subList(Math.min(1, nodes.size()), nodes.size()));
         var metadata =
-                new Metadata(ending.test(), Long.toString(ending.seed()), nodes, ending.failed(), all, events.count());
+                new Metadata(ending.test(), Long.toString(ending.seed()), nodes, ending.failed(), all, operations.all(),
+                        events.count());
         byte[] json = JsonWriter.write(metadata).getBytes(UTF_8);
         packed.write(json);
         packed.write(ByteBuffer.allocate(Integer.BYTES).putInt(json.length).array());

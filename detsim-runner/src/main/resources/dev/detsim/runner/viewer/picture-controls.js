@@ -114,6 +114,7 @@ function start(bytes) {
   addSwitches()
   tellVerdict()
   tellTrigger()
+  tellHistory()
   byId('tools').hidden = false
   byId('whole').textContent = HELP
   show()

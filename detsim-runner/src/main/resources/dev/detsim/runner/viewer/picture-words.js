@@ -4,6 +4,7 @@ const KINDS = {
   FAULT: ['fault', 'a network or disk fault began or ended'],
   PROCESS: ['process', 'a process started, exited, or was killed, paused or resumed'],
   OUTPUT: ['output', 'a node printed or logged a line'],
+  CLIENT: ['client', 'a client of a workload invoked an operation, or learned its outcome'],
   MESSAGE: ['message', 'a node sent or received a message, such as an HTTP request'],
   NETWORK: ['network', 'a connection was opened or failed, bytes arrived, or a packet was lost'],
   PACKET: ['packet', 'a packet with data was sent'],

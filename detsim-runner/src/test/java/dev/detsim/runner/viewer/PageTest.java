@@ -8,6 +8,7 @@ import dev.detsim.core.trace.Ending.Failed;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Location;
 import dev.detsim.core.trace.Payload;
+import dev.detsim.core.trace.Payload.ClientOperation.Stage;
 import dev.detsim.core.trace.Payload.FaultChange;
 import dev.detsim.core.trace.Payload.ProcessChange.Transition;
 import dev.detsim.core.trace.TraceEvent;
@@ -118,6 +119,27 @@ class PageTest {
                 "the link: " + NASTY.replace("\u202e", "\\u202e"),
                 "colours of the overview: red grey blue",
                 "the overview leads to: begins, the end");
+    }
+
+    private static TraceEvent operation(int step, int number, String client, Stage stage, String text) {
+        return event(step, "test", client, Kind.CLIENT, new Payload.ClientOperation(number, client, stage, text));
+    }
+
+    @Test
+    void itShowsALaneForEachClient() throws IOException, InterruptedException {
+        Stream<TraceEvent> events = Stream.of(operation(1, 0, "c2", Stage.INVOKED, "add 1"),
+                operation(2, 1, "c1", Stage.INVOKED, "<img src=x>"),
+                operation(3, 0, "c2", Stage.OK, "add 1 -> ok"), partition(4),
+                operation(5, 3, "c2", Stage.INVOKED, "add 3"),
+                operation(6, 3, "c2", Stage.UNKNOWN, "add 3 -> unknown"), operation(7, 0, "", Stage.ANOMALY, "lost"));
+        var ending = new Ending("", 3, List.of("test"), Optional.of(new Failed(7, "lost")));
+
+        assertThat(used(EventPictureTest.page(events, ending), "page-history.js", Browser.UNTIL_IDLE)).containsExactly(
+                "lanes: c1 c2 faults",
+                "INVOKED in lane 0 from column 1: <img src=x>", "OK anomaly in lane 1 from column 0: add 1 -> ok",
+                "UNKNOWN in lane 1 from column 4: add 3 -> unknown",
+                "fault in lane 2 from column 3: partition between [n1] and [n2, n3]",
+                "selected: add 1 -> ok", "elements made of texts: 0");
     }
 
     /** The trigger comes from another run, whose times and durations differ. */

@@ -36,8 +36,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 class NemesisTest {
     private static final int NODES = 5;
     private static final int QUORUM = 3;
-    /** No node of a sweep runs statements. {@link SlowStatementsTest} covers that kind. */
-    private static final Set<FaultKind> APPLICABLE = EnumSet.complementOf(EnumSet.of(FaultKind.SLOW_STATEMENT));
+    /** No node of a sweep runs statements. {@link SlowStatementsTest} covers that kind, and {@link RollingRestartTest} the other opt-in kind. */
+    private static final Set<FaultKind> APPLICABLE =
+            EnumSet.complementOf(EnumSet.of(FaultKind.SLOW_STATEMENT, FaultKind.ROLLING_RESTART));
     private static final int KINDS = APPLICABLE.size();
     private static final Duration FAULTY = Duration.ofSeconds(3);
     /** Threads that are held up at each turn have started and answered by then. */
