@@ -10,15 +10,17 @@
   </parent>
   <artifactId>detsim-check</artifactId>
   <name>detsim-check</name>
-  <description>Histories and a linearizability checker</description>
+  <description>Histories, consistency checkers and ready-made workloads</description>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <!-- What users see. -->
-    <javadoc.files>dev/detsim/check/*.java</javadoc.files>
+    <javadoc.files>dev/detsim/*/*.java</javadoc.files>
   </properties>
   <dependencies>
+    <!-- Only for the package dev.detsim.workload. The checkers run without it. -->
+    <dependency><groupId>dev.detsim</groupId><artifactId>detsim-core</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>

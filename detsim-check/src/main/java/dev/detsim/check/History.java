@@ -125,6 +125,11 @@ public final class History<I, O> {
         return List.copyOf(operations);
     }
 
+    /** Returns the operations that certainly did not happen. Their outcome is open, because they have no output. */
+    synchronized List<Operation<I, O>> failed() {
+        return invocations.stream().flatMap(invocation -> invocation.ifFailed().stream()).toList();
+    }
+
     /** Asked without the lock: a clock may let other threads run. */
     Instant now() {
         return clock.instant();

@@ -2,6 +2,7 @@ package dev.detsim.check;
 
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,11 @@ public final class Invocation<I, O> {
         this.input = input;
         this.invoked = invoked;
         this.since = since;
+    }
+
+    /** {@return the number that identifies this operation in its history, as in {@link Operation#invoked}} */
+    public int number() {
+        return invoked;
     }
 
     /**
@@ -85,6 +91,12 @@ public final class Invocation<I, O> {
     @Nullable
     Operation<I, O> snapshot() {
         return report == Report.FAIL ? null : new Operation<>(client, input, outcome, invoked, since);
+    }
+
+    /** Returns the operation if it certainly did not happen. Call with the history's lock held. */
+    Optional<Operation<I, O>> ifFailed() {
+        return report == Report.FAIL ? Optional.of(new Operation<>(client, input, outcome, invoked, since))
+                : Optional.empty();
     }
 
     @Override

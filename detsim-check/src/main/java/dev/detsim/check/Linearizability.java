@@ -101,6 +101,29 @@ public final class Linearizability {
         return check(history.operations(), model, budget);
     }
 
+    /**
+     * Checks with {@link #BUDGET}, and reduces a violation to a few operations. No order explains their results, whether or not the other
+     * operations took effect.
+     *
+     * @param history what happened
+     * @param model what may happen
+     * @param <S> states
+     * @param <I> inputs
+     * @param <O> outputs
+     * @return an anomaly {@code not linearizable}, or {@code undecided} if the search gave up; empty if the history is linearizable
+     */
+    public static <S, I, O> List<Anomaly> anomalies(History<I, O> history, Model<S, I, O> model) {
+        var operations = history.operations();
+        var verdict = check(operations, model, BUDGET);
+        var anomalies = new Anomalies(history, input -> true);
+        if (verdict instanceof Verdict.Violation<S, I, O> violation) {
+            new Counterexample<>(model, violation, operations).reportTo(anomalies);
+        } else if (verdict instanceof Verdict.Unknown<S, I, O> unknown) {
+            anomalies.add("undecided", List.of(), unknown::explanation);
+        }
+        return anomalies.all();
+    }
+
     static <S, I, O> Verdict<S, I, O> check(List<Operation<I, O>> operations, Model<S, I, O> model, long budget) {
         if (budget < 1) {
             throw new IllegalArgumentException(

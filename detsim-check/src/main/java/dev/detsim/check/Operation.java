@@ -1,10 +1,12 @@
 package dev.detsim.check;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * One operation of a history. Events (invocations and returns) are numbered from 0 in the order in which they happened;
@@ -41,6 +43,17 @@ public record Operation<I, O>(String client, I input, Outcome<O> outcome, int in
         return outcome instanceof Outcome.Returned<O> returned ? returned.event() : NEVER;
     }
 
+    /** Returns the output of an operation that is not open. */
+    O output() {
+        return ((Outcome.Returned<O>) outcome).output();
+    }
+
+    /** Returns this operation, and the last {@code count} of those {@code others} that were invoked before it returned. */
+    List<Operation<I, O>> withLast(int count, Stream<Operation<I, O>> others) {
+        var earlier = others.filter(other -> other.invoked < end()).toList();
+        return Stream.concat(earlier.stream().skip(Math.max(0, earlier.size() - count)), Stream.of(this)).toList();
+    }
+
     /** {@return the state after this operation took effect in {@code state}, if it could have} */
     <S> Optional<S> step(Model<S, I, O> model, S state) {
         return outcome instanceof Outcome.Returned<O> returned ? model.step(state, input, returned.output())
@@ -60,9 +73,14 @@ public record Operation<I, O>(String client, I input, Outcome<O> outcome, int in
     /** {@return client, input, output and interval: {@code c1: get x -> "1" [4..7, 00:00:07.081 to 00:00:07.083]}} */
     @Override
     public String toString() {
+        return describe(isOpen() ? "?" : output().toString());
+    }
+
+    /** Returns the text of this operation with other words for its outcome. */
+    String describe(String result) {
         var interval = outcome instanceof Outcome.Returned<O> returned
                 ? returned.event() + ", " + time(since) + " to " + time(returned.at()) : ", from " + time(since);
-        return client + ": " + exchange() + " [" + invoked + ".." + interval + "]";
+        return client + ": " + input + " -> " + result + " [" + invoked + ".." + interval + "]";
     }
 
     /** Of the day, in UTC, as logs have it; in a simulated world that is the time since its start. */

@@ -1,7 +1,7 @@
 /**
- * Histories of client operations and a linearizability checker. {@link dev.detsim.check.Linearizability} is the place
- * to begin. Nothing here knows of the simulator: a history may come from simulated clients, from real threads, or be
- * written by hand.
+ * Histories of client operations, and checkers for them. Record a {@link dev.detsim.check.History}, and pass it to
+ * {@link dev.detsim.check.Linearizability} or to one of the classes named {@code Checker}. Nothing here uses the simulator: a history may come
+ * from simulated clients or from a real cluster.
  */
 @NullMarked
 package dev.detsim.check;

@@ -27,7 +27,8 @@ class ApiTest {
     private static final String WRITE = "mvn -pl :detsim-tests -am test -Dtest=ApiTest"
             + " -Dsurefire.failIfNoSpecifiedTests=false -Dapi.write=true";
     private static final Set<String> PACKAGES =
-            Set.of("dev.detsim", "dev.detsim.api", "dev.detsim.check", "dev.detsim.junit", "dev.detsim.runner");
+            Set.of("dev.detsim", "dev.detsim.api", "dev.detsim.check", "dev.detsim.junit", "dev.detsim.runner",
+                    "dev.detsim.workload");
 
     private final Set<String> today = today();
     private final Set<String> promised = promised();

@@ -83,6 +83,11 @@ class ArrowsTest {
         nothingBut("dev.detsim.check..", "dev.detsim.check..");
     }
 
+    @Test
+    void theWorkloadsUseOnlyTheChecksAndThePublicApi() {
+        nothingBut("dev.detsim.workload..", "dev.detsim", "dev.detsim.check", "dev.detsim.workload");
+    }
+
     /** Who runs next and what time it is can be read without knowing the JVM, and tested without a thread. */
     @Test
     void schedulesAndTimeKnowNoThreads() {

@@ -50,10 +50,12 @@ class DeterminismRulesTest {
                 .check(Product.CLASSES);
     }
 
-    /** {@code eventually} waits in a thread of the world, in virtual time. */
+    /** {@code eventually} and the waits for a node run in a thread of the world, in virtual time. */
     @Test
     void nothingSleeps() {
-        noClasses().that(resideInAnyPackage(SIMULATOR).and(not(named("dev.detsim.core.run.WorldSim"))))
+        noClasses()
+                .that(resideInAnyPackage(SIMULATOR).and(not(named("dev.detsim.core.run.WorldSim")))
+                        .and(not(named("dev.detsim.core.node.NodeWaits"))))
                 .should().callMethod(Thread.class, "sleep", long.class)
                 .orShould().callMethod(Thread.class, "sleep", Duration.class)
                 .check(Product.CLASSES);

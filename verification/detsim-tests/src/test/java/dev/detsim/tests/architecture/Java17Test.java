@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** What a project on Java 17 compiles against or loads is compiled for Java 17, and reaches newer classes only where it has checked the JDK. */
 class Java17Test {
     private static final Set<String> PACKAGES =
-            Set.of("dev.detsim", "dev.detsim.api", "dev.detsim.agent", "dev.detsim.check",
+            Set.of("dev.detsim", "dev.detsim.api", "dev.detsim.agent", "dev.detsim.check", "dev.detsim.workload",
                     "dev.detsim.junit", "dev.detsim.junit.engine", "dev.detsim.junit.entry",
                     "dev.detsim.junit.extension", "dev.detsim.runner.launch");
     /** The classes whose code for newer JDKs runs only after a check, or only inside a simulation. */

@@ -1,0 +1,66 @@
+package dev.detsim.check;
+
+import java.util.List;
+import java.util.function.ToIntFunction;
+
+/**
+ * Checks a counter. A read must include each add that was acknowledged before the read began. It may include any other add that began before the
+ * read returned. A value outside these bounds is {@code too low} or {@code too high}. The time is linear in the size of the history.
+ */
+public final class CounterChecker {
+    /** Maximum number of adds that an explanation shows. */
+    private static final int SHOWN = 4;
+
+    private CounterChecker() {
+    }
+
+    /** The sums of all positive and all negative adds up to each event of a history. */
+    private static final class Sums {
+        final long[] positive;
+        final long[] negative;
+
+        Sums(List<Operation<CounterOp, Long>> adds, int events, ToIntFunction<Operation<CounterOp, Long>> event) {
+            positive = new long[events];
+            negative = new long[events];
+            for (var add : adds) {
+                long delta = ((CounterOp.Add) add.input()).delta();
+                if (event.applyAsInt(add) != Operation.NEVER) {
+                    (delta > 0 ? positive : negative)[event.applyAsInt(add)] = delta;
+                }
+            }
+            for (int i = 1; i < events; i++) {
+                positive[i] += positive[i - 1];
+                negative[i] += negative[i - 1];
+            }
+        }
+    }
+
+    /**
+     * Checks a history. An explanation has the wrong read, and the last adds that began before its return.
+     *
+     * @param history the adds and reads of a counter that starts at 0
+     * @return at most one anomaly of each kind
+     */
+    public static List<Anomaly> check(History<CounterOp, Long> history) {
+        var anomalies = new Anomalies(history, CounterOp.Read.class::isInstance);
+        var operations = history.operations();
+        var adds = operations.stream().filter(each -> each.input() instanceof CounterOp.Add).toList();
+        int events =
+                1 + operations.stream().mapToInt(each -> each.isOpen() ? each.invoked() : each.end()).max().orElse(0);
+        var begun = new Sums(adds, events, Operation::invoked);
+        var acknowledged = new Sums(adds, events, Operation::end);
+        for (var read : operations) {
+            if (read.input() instanceof CounterOp.Read && !read.isOpen()) {
+                long least = acknowledged.positive[read.invoked()] + begun.negative[read.end()];
+                long most = acknowledged.negative[read.invoked()] + begun.positive[read.end()];
+                String kind = read.output() < least ? "too low" : "too high";
+                if ((read.output() < least || read.output() > most) && anomalies.lacks(kind)) {
+                    anomalies.add(kind, read.withLast(SHOWN, adds.stream()),
+                            () -> "the counter is " + read.output() + ", but the adds so far allow " + least + " to "
+                                    + most);
+                }
+            }
+        }
+        return anomalies.all();
+    }
+}

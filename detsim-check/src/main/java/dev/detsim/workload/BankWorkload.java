@@ -1,0 +1,75 @@
+package dev.detsim.workload;
+
+import dev.detsim.check.Anomaly;
+import dev.detsim.check.BankChecker;
+import dev.detsim.check.BankOp;
+import dev.detsim.check.History;
+import java.util.List;
+import java.util.Optional;
+
+/** Transfers money between accounts, and finds a total that changes and negative balances. See {@link BankChecker}. */
+public final class BankWorkload extends Workload<BankWorkload.Client, BankOp, List<Long>> {
+    private final int accounts;
+    private final long balance;
+
+    /** The operations of the bank. Its accounts are numbered from 0. */
+    public interface Client extends WorkloadClient {
+        /**
+         * Moves money. If the first account has too little, it changes nothing and returns normally.
+         *
+         * @param from the account that pays
+         * @param to another account
+         * @param amount from 1 to the initial balance
+         * @throws Exception if the outcome is unknown
+         */
+        void transfer(int from, int to, long amount) throws Exception;
+
+        /**
+         * Reads all accounts at once.
+         *
+         * @return the balance of each account
+         * @throws Exception if the outcome is unknown
+         */
+        List<Long> balances() throws Exception;
+    }
+
+    /**
+     * Creates the workload.
+     *
+     * @param accounts the number of accounts, which the test has created
+     * @param balance the initial balance of each account
+     * @param connector opens a client
+     */
+    public BankWorkload(int accounts, int balance, Connector<Client> connector) {
+        super(connector);
+        this.accounts = Options.atLeast(2, accounts, "the number of accounts");
+        this.balance = Options.atLeast(1, balance, "the initial balance");
+    }
+
+    @Override
+    Task<Client, BankOp, List<Long>> next(Turn turn) {
+        var random = turn.random();
+        if (random.nextInt(3) == 0) {
+            return read();
+        }
+        int from = random.nextInt(accounts);
+        int to = (from + 1 + random.nextInt(accounts - 1)) % accounts;
+        long amount = 1 + random.nextLong(balance);
+        return Task.command(new BankOp.Transfer(from, to, amount), List.of(),
+                client -> client.transfer(from, to, amount));
+    }
+
+    private static Task<Client, BankOp, List<Long>> read() {
+        return Task.query(new BankOp.Read(), client -> List.copyOf(client.balances()));
+    }
+
+    @Override
+    Optional<Task<Client, BankOp, List<Long>>> finalTask() {
+        return Optional.of(read());
+    }
+
+    @Override
+    List<Anomaly> check(History<BankOp, List<Long>> history) {
+        return BankChecker.check(history, accounts, accounts * balance);
+    }
+}

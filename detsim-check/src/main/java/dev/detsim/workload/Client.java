@@ -1,0 +1,127 @@
+package dev.detsim.workload;
+
+import dev.detsim.Sim;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+
+/** One client of a running workload. Each of its turns has a fixed time, so removing one does not move the others relative to the faults. */
+final class Client<C extends WorkloadClient, I, O> {
+    /** The nanoseconds between two parts of a final task that makes progress, such as the polls of a long backlog. */
+    private static final long SHORTEST_PAUSE = 100_000;
+
+    final String name;
+    private final int index;
+    private final Workload<C, I, O> workload;
+    private final Options options;
+    private final Sim sim;
+    private final Tally tally;
+    private final Recorder<I, O> recorder;
+    private Session<C, I, O> session;
+
+    Client(int index, WorkloadRun<C, I, O> run) {
+        this.index = index;
+        name = "client" + (index + 1);
+        workload = run.workload;
+        options = workload.options;
+        sim = run.sim;
+        tally = run.tally;
+        recorder = new Recorder<>(name, run.history, options.neverHappened, sim.integration());
+        session = newSession();
+    }
+
+    private Session<C, I, O> newSession() {
+        return new Session<>(() -> workload.connector.connect(index), recorder);
+    }
+
+    /** Returns the name by which plans list this client. The names of its operations begin with it. */
+    String nameInPlans() {
+        return options.episode == 0 ? name : "episode" + options.episode + "/" + name;
+    }
+
+    /** Takes the turns of a workload that began at {@code start}, in virtual nanoseconds. */
+    boolean takeTurns(long start) throws Exception {
+        long interval = options.interval();
+        for (int round = 0; round < options.operations; round++) {
+            if (!workload.isLocal() && now() >= start + (round + 1) * interval) {
+                continue;
+            }
+            var turn = turn(round);
+            long due = start + (long) (interval * workload.start(turn));
+            var task = workload.next(turn);
+            boolean hasRun = sim.operation(nameInPlans() + "/" + (round + 1) + " " + task.text(), () -> {
+                TimeUnit.NANOSECONDS.sleep(due - now());
+                tally.add(task, perform(task).isSuccess());
+            });
+            tally.remove(hasRun ? 0 : 1);
+        }
+        return true;
+    }
+
+    /** Takes further turns until one has succeeded, and enough in the whole run. Returns false if the deadline comes first. */
+    boolean recover(long deadline) throws InterruptedException {
+        boolean hasSucceeded = false;
+        for (int round = options.operations; now() < deadline; round++) {
+            var task = workload.next(turn(round));
+            boolean isSuccess = perform(task).isSuccess();
+            tally.add(task, isSuccess);
+            hasSucceeded |= isSuccess;
+            if (hasSucceeded && tally.isEnough()) {
+                return true;
+            }
+            TimeUnit.NANOSECONDS.sleep(pause());
+        }
+        return false;
+    }
+
+    /** Repeats a final task until it succeeds. Returns false if the deadline comes first. */
+    boolean finish(Task<C, I, O> task, long deadline) throws InterruptedException {
+        for (var result = perform(task); !result.isSuccess(); result = perform(task)) {
+            if (now() >= deadline) {
+                return false;
+            }
+            TimeUnit.NANOSECONDS.sleep(result.exception() == null ? SHORTEST_PAUSE : pause());
+        }
+        return true;
+    }
+
+    boolean close() throws InterruptedException {
+        session.close(options.timeout);
+        return true;
+    }
+
+    /** Returns the nanoseconds between two attempts after the faults: one round, if that allows 100 to 1,000 attempts. */
+    private long pause() {
+        long recovery = options.recovery.toNanos();
+        return Math.min(Math.max(options.interval(), recovery / 1000), recovery / 100);
+    }
+
+    private Session.Result perform(Task<C, I, O> task) throws InterruptedException {
+        var result = workload.isLocal() ? session.performHere(task) : performInSession(task);
+        var exception = result.exception();
+        if (exception != null) {
+            tally.threw(exception);
+        }
+        return result;
+    }
+
+    private Session.Result performInSession(Task<C, I, O> task) throws InterruptedException {
+        if (!session.isUsable()) {
+            Callable<Session<C, I, O>> start = () -> newSession().start(name);
+            try {
+                session = options.nodes.isEmpty() ? start.call() : options.nodes.get(index).call(start);
+            } catch (Exception nodeIsDown) {
+                return new Session.Result(false, nodeIsDown);
+            }
+        }
+        return session.perform(task, options.timeout);
+    }
+
+    private Turn turn(int round) {
+        return new Turn(index, round, (long) round * options.clients + index + 1,
+                sim.seed() + ((long) options.episode << 40));
+    }
+
+    private long now() {
+        return sim.now().toNanos();
+    }
+}

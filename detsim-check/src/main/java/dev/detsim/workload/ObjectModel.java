@@ -1,0 +1,94 @@
+package dev.detsim.workload;
+
+import dev.detsim.check.DeterministicModel;
+import dev.detsim.check.DeterministicModel.Answer;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A plain object as a sequential specification. It cannot be copied, so a state is a list of calls, and each step repeats them on a new object. */
+final class ObjectModel<T> implements DeterministicModel<ObjectModel.State, String, Object> {
+    private final Supplier<? extends T> factory;
+    private final Map<String, Function<T, Object>> calls;
+    private final boolean mergesStates;
+
+    /** The calls so far. Two states are equal if their {@code identity} is. */
+    record State(List<String> calls, Object identity) {
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof State state && identity.equals(state.identity);
+        }
+
+        @Override
+        public int hashCode() {
+            return identity.hashCode();
+        }
+    }
+
+    /** The results that are not objects. */
+    private record Special(String text) {
+        @Override
+        public String toString() {
+            return text;
+        }
+    }
+
+    ObjectModel(Supplier<? extends T> factory) {
+        this(factory, new TreeMap<>(), false);
+    }
+
+    private ObjectModel(Supplier<? extends T> factory, Map<String, Function<T, Object>> calls, boolean mergesStates) {
+        this.factory = factory;
+        this.calls = calls;
+        this.mergesStates = mergesStates;
+    }
+
+    /**
+     * Returns a model for which equal objects that print alike are in the same state. Its searches are much shorter, but such objects may
+     * still behave differently. It can therefore shorten an explanation, but must not decide a verdict.
+     */
+    ObjectModel<T> merging() {
+        return new ObjectModel<>(factory, calls, true);
+    }
+
+    /** Gives a call its text in the history, and returns a function that yields its comparable result. */
+    Function<T, Object> define(String text, Methods.Operation0<T> call) {
+        return calls.computeIfAbsent(text, key -> target -> resultOf(call, target));
+    }
+
+    private static <T> Object resultOf(Methods.Operation0<T> call, T target) {
+        try {
+            var result = call.call(target);
+            return result == null ? new Special("null") : Values.comparable(result);
+        } catch (Exception e) {
+            return new Special("throws " + e.getClass().getName());
+        }
+    }
+
+    @Override
+    public State initial() {
+        return state(List.of(), factory.get());
+    }
+
+    @Override
+    public Answer<State, Object> apply(State state, String call) {
+        T model = factory.get();
+        state.calls.forEach(earlier -> perform(earlier, model));
+        Object result = perform(call, model);
+        return new Answer<>(state(Stream.concat(state.calls.stream(), Stream.of(call)).toList(), model), result);
+    }
+
+    private State state(List<String> performed, T model) {
+        return new State(performed,
+                mergesStates && Values.hasEquals(model.getClass()) ? List.of(model, model.toString()) : performed);
+    }
+
+    private Object perform(String call, T model) {
+        return Objects.requireNonNull(calls.get(call)).apply(model);
+    }
+}

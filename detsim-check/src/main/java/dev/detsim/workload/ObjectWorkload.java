@@ -1,0 +1,184 @@
+package dev.detsim.workload;
+
+import dev.detsim.check.Anomaly;
+import dev.detsim.check.History;
+import dev.detsim.check.Linearizability;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+/**
+ * Calls the methods of one object from several threads, and finds results that no sequential order of the calls explains. The model is a plain
+ * object of the same type, which only one thread uses:
+ *
+ * <pre>{@code
+ * new ObjectWorkload<Map<Integer, Integer>>(new MyConcurrentMap<>(), HashMap::new)
+ *         .operation("put", (map, key, value) -> map.put(key, value))
+ *         .operation("get", (map, key) -> map.get(key))
+ *         .action("clear", map -> map.clear())
+ *         .run(sim);
+ * }</pre>
+ *
+ * <p>Each client makes 6 calls by default. Three of them start together with those of the other clients. The rest run one at a time, to fill
+ * the object before and to inspect it afterward. Calls have no timeout, so one that blocks for good fails the test as a deadlock.
+ *
+ * @param <T> a type of both the object and its model
+ */
+public final class ObjectWorkload<T> extends Workload<WorkloadClient, String, Object> {
+    private static final int CALLS = 6;
+    private static final int CONCURRENT_CALLS = 3;
+
+    private final T object;
+    private final ObjectModel<T> model;
+    private final Map<String, Method<T>> methods = new LinkedHashMap<>();
+    private int largestArgument = 4;
+
+    private record Method<T>(String name, int arity, Methods.Operation2<T> body) {
+    }
+
+    /**
+     * Creates the workload.
+     *
+     * @param object the object under test
+     * @param model creates a new model in the object's initial state. It can be of the same class, and must be deterministic and never block
+     */
+    public ObjectWorkload(T object, Supplier<? extends T> model) {
+        super(client -> new WorkloadClient() {
+        });
+        this.object = Objects.requireNonNull(object, "the object under test is [null]: expected an object");
+        this.model = new ObjectModel<>(
+                Objects.requireNonNull(model, "the model is [null]: expected a supplier, such as HashMap::new"));
+        options.operations = CALLS;
+        options.duration = Duration.ofMillis(100);
+    }
+
+    /**
+     * Adds an operation with no argument and a result.
+     *
+     * @param name its name in reports
+     * @param method calls it
+     * @return this workload
+     */
+    public ObjectWorkload<T> operation(String name, Methods.Operation0<T> method) {
+        return add(name, 0, (object, x, y) -> method.call(object));
+    }
+
+    /**
+     * Adds an operation with one argument and a result.
+     *
+     * @param name its name in reports
+     * @param method calls it
+     * @return this workload
+     */
+    public ObjectWorkload<T> operation(String name, Methods.Operation1<T> method) {
+        return add(name, 1, (object, x, y) -> method.call(object, x));
+    }
+
+    /**
+     * Adds an operation with two arguments and a result.
+     *
+     * @param name its name in reports
+     * @param method calls it
+     * @return this workload
+     */
+    public ObjectWorkload<T> operation(String name, Methods.Operation2<T> method) {
+        return add(name, 2, method);
+    }
+
+    /**
+     * Adds an operation with no argument and no result.
+     *
+     * @param name its name in reports
+     * @param method calls it
+     * @return this workload
+     */
+    public ObjectWorkload<T> action(String name, Methods.Action0<T> method) {
+        return add(name, 0, (object, x, y) -> {
+            method.call(object);
+            return "ok";
+        });
+    }
+
+    /**
+     * Adds an operation with one argument and no result.
+     *
+     * @param name its name in reports
+     * @param method calls it
+     * @return this workload
+     */
+    public ObjectWorkload<T> action(String name, Methods.Action1<T> method) {
+        return add(name, 1, (object, x, y) -> {
+            method.call(object, x);
+            return "ok";
+        });
+    }
+
+    /**
+     * Adds an operation with two arguments and no result.
+     *
+     * @param name its name in reports
+     * @param method calls it
+     * @return this workload
+     */
+    public ObjectWorkload<T> action(String name, Methods.Action2<T> method) {
+        return add(name, 2, (object, x, y) -> {
+            method.call(object, x, y);
+            return "ok";
+        });
+    }
+
+    /**
+     * Sets the range of the arguments, which begins at 1. A small range makes calls collide.
+     *
+     * @param largest the largest argument; 4 by default
+     * @return this workload
+     */
+    public ObjectWorkload<T> arguments(int largest) {
+        largestArgument = Options.atLeast(1, largest, "the largest argument");
+        return this;
+    }
+
+    private ObjectWorkload<T> add(String name, int arity, Methods.Operation2<T> body) {
+        if (methods.putIfAbsent(name, new Method<>(name, arity, body)) != null) {
+            throw new IllegalArgumentException(
+                    "there are two operations named [" + name + "]: expected a different name for each");
+        }
+        return this;
+    }
+
+    @Override
+    Task<WorkloadClient, String, Object> next(Turn turn) {
+        if (methods.isEmpty()) {
+            throw new IllegalStateException(
+                    "the workload has [0] operations: add some with operation(...) or action(...)");
+        }
+        var method = List.copyOf(methods.values()).get(turn.random().nextInt(methods.size()));
+        int x = 1 + turn.random().nextInt(largestArgument);
+        int y = 1 + turn.random().nextInt(largestArgument);
+        String text = method.name + List.of("()", "(" + x + ")", "(" + x + ", " + y + ")").get(method.arity);
+        var call = model.define(text, target -> method.body.call(target, x, y));
+        return Task.query(text, client -> call.apply(object));
+    }
+
+    @Override
+    double start(Turn turn) {
+        int first = turn.ofRun().nextInt(Math.max(1, options.operations - CONCURRENT_CALLS));
+        return turn.round() >= first && turn.round() < first + CONCURRENT_CALLS ? first
+                : turn.round() + (double) turn.client() / options.clients;
+    }
+
+    @Override
+    boolean isLocal() {
+        return true;
+    }
+
+    @Override
+    List<Anomaly> check(History<String, Object> history) {
+        var anomalies = Linearizability.anomalies(history, model);
+        var shorter = anomalies.isEmpty() ? anomalies : Linearizability.anomalies(history, model.merging());
+        return !shorter.isEmpty() && shorter.get(0).kind().equals(anomalies.get(0).kind()) ? shorter : anomalies;
+    }
+}

@@ -1,0 +1,49 @@
+package dev.detsim.workload;
+
+import dev.detsim.Node;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.function.Predicate;
+
+/** The settings of a workload, with their defaults; see the methods of {@link Workload}. */
+final class Options {
+    /** By default, one in so many planned operations must succeed. */
+    private static final int PLANNED_PER_SUCCESS = 10;
+
+    int clients = 3;
+    /** The node of each client; empty if the clients run in the test's process. */
+    List<Node> nodes = List.of();
+    int operations = 100;
+    Duration duration = Duration.ofSeconds(10);
+    Duration timeout = Duration.ofSeconds(5);
+    Duration recovery = Duration.ofSeconds(60);
+    OptionalInt minimumSuccesses = OptionalInt.empty();
+    Predicate<? super Exception> neverHappened = exception -> false;
+    int episode;
+
+    long neededSuccesses() {
+        return minimumSuccesses.isPresent() ? minimumSuccesses.getAsInt()
+                : Math.max(1, (long) clients * operations / PLANNED_PER_SUCCESS);
+    }
+
+    /** Returns the nanoseconds between two rounds. */
+    long interval() {
+        return Math.max(1, duration.toNanos() / operations);
+    }
+
+    static int atLeast(int least, int value, String what) {
+        if (value < least) {
+            throw new IllegalArgumentException(what + " is [" + value + "]: expected " + least + " or more");
+        }
+        return value;
+    }
+
+    static Duration positive(Duration value, String what) {
+        if (Objects.requireNonNull(value, what + " is [null]: expected a duration").isNegative() || value.isZero()) {
+            throw new IllegalArgumentException(what + " is [" + value + "]: expected a positive duration");
+        }
+        return value;
+    }
+}

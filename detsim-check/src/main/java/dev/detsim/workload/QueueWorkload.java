@@ -1,0 +1,103 @@
+package dev.detsim.workload;
+
+import dev.detsim.check.Anomaly;
+import dev.detsim.check.Delivery;
+import dev.detsim.check.History;
+import dev.detsim.check.Ordering;
+import dev.detsim.check.QueueChecker;
+import dev.detsim.check.QueueOp;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+
+/**
+ * Sends unique numbers through a queue or log, and finds messages that are lost, duplicated or reordered. Each client both sends and receives.
+ * The queue must be empty at first. See {@link QueueChecker}.
+ */
+public final class QueueWorkload extends Workload<QueueWorkload.Client, QueueOp, List<Long>> {
+
+    private final Function<History<QueueOp, List<Long>>, List<Anomaly>> checker;
+
+    /** The operations of the queue or log. */
+    public interface Client extends WorkloadClient {
+        /**
+         * Sends a message, and waits until the system has accepted it.
+         *
+         * @param message a new number
+         * @throws Exception if the outcome is unknown
+         */
+        void send(long message) throws Exception;
+
+        /**
+         * Passes the messages that are available to the handler, and returns if there are none. A message counts as delivered when the handler gets
+         * it. For at-least-once delivery, acknowledge it afterward; for at-most-once delivery, before.
+         *
+         * @param handler takes each message; it may be kept and called later, by any thread
+         * @throws Exception if the outcome is unknown
+         */
+        void poll(LongConsumer handler) throws Exception;
+    }
+
+    private QueueWorkload(Connector<Client> connector, Function<History<QueueOp, List<Long>>, List<Anomaly>> checker) {
+        super(connector);
+        this.checker = checker;
+    }
+
+    /**
+     * Creates the workload for a queue, which delivers each message to one of its clients.
+     *
+     * @param delivery how often the queue promises to deliver a message
+     * @param ordering the order that it promises
+     * @param connector opens a client
+     * @return the workload
+     */
+    public static QueueWorkload queue(Delivery delivery, Ordering ordering, Connector<Client> connector) {
+        return new QueueWorkload(connector, history -> QueueChecker.checkQueue(history, delivery, ordering));
+    }
+
+    /**
+     * Creates the workload for a log, which delivers each message to all of its clients.
+     *
+     * @param delivery how often the log promises to deliver a message to each client
+     * @param ordering the order that it promises
+     * @param connector opens a client. It reads from the start of the log, or from where the same client has stopped
+     * @return the workload
+     */
+    public static QueueWorkload log(Delivery delivery, Ordering ordering, Connector<Client> connector) {
+        return new QueueWorkload(connector, history -> QueueChecker.checkLog(history, delivery, ordering));
+    }
+
+    @Override
+    Task<Client, QueueOp, List<Long>> next(Turn turn) {
+        if (turn.random().nextBoolean()) {
+            return Task.command(new QueueOp.Send(turn.unique()), List.of(), client -> client.send(turn.unique()));
+        }
+        return new Task<>("receive", (client, recorder) -> {
+            poll(client, recorder);
+            return true;
+        });
+    }
+
+    /** Polls until nothing arrives. It returns false in between, so that the timeout need not cover a long backlog. */
+    @Override
+    Optional<Task<Client, QueueOp, List<Long>>> finalTask() {
+        return Optional.of(new Task<>("receive", (client, recorder) -> !poll(client, recorder)));
+    }
+
+    /** Records each delivery as an operation of its own, because it counts even if the poll fails later. Returns whether there was one. */
+    private static boolean poll(Client client, Recorder<QueueOp, List<Long>> recorder) throws Exception {
+        var hasReceived = new AtomicBoolean();
+        recorder.command(new QueueOp.Receive(), List.of(), () -> client.poll(message -> {
+            hasReceived.set(true);
+            recorder.observe(new QueueOp.Receive(), List.of(message));
+        }));
+        return hasReceived.get();
+    }
+
+    @Override
+    List<Anomaly> check(History<QueueOp, List<Long>> history) {
+        return checker.apply(history);
+    }
+}

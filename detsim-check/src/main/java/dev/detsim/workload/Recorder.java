@@ -1,0 +1,87 @@
+package dev.detsim.workload;
+
+import dev.detsim.Integration;
+import dev.detsim.Integration.Phase;
+import dev.detsim.Node;
+import dev.detsim.check.History;
+import dev.detsim.check.Invocation;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Records the operations of one client in the history, and as events for the trace viewer. It updates the history outside the simulation, so
+ * the search spends no preemptions or delays there, and the recorded intervals are as short as possible.
+ */
+final class Recorder<I, O> {
+    private final String client;
+    private final History<I, O> history;
+    private final Predicate<? super Exception> neverHappened;
+    private final Integration world;
+
+    Recorder(String client, History<I, O> history, Predicate<? super Exception> neverHappened, Integration world) {
+        this.client = client;
+        this.history = history;
+        this.neverHappened = neverHappened;
+        this.world = world;
+    }
+
+    /** Performs an operation, and returns its result. */
+    O query(I input, Callable<O> call) throws Exception {
+        return perform(input, call, Object::toString);
+    }
+
+    /** Performs an operation that has no result. */
+    void command(I input, O done, Node.Main action) throws Exception {
+        perform(input, () -> {
+            action.run();
+            return done;
+        }, output -> "ok");
+    }
+
+    /** Records a result that has just arrived. */
+    void observe(I input, O output) {
+        end(begin(input), invocation -> invocation.ok(output), Phase.OK, () -> input + " -> " + output);
+    }
+
+    private O perform(I input, Callable<O> call, Function<O, String> result) throws Exception {
+        var invocation = begin(input);
+        O output;
+        try {
+            output = call.call();
+        } catch (Exception e) {
+            var thrown = e instanceof NotApplied && e.getCause() instanceof Exception cause ? cause : e;
+            if (e instanceof NotApplied || neverHappened.test(e)) {
+                end(invocation, Invocation::fail, Phase.FAILED, () -> input + " -> failed: " + thrown);
+            } else {
+                end(invocation, Invocation::unknown, Phase.UNKNOWN, () -> input + " -> unknown: " + thrown);
+            }
+            throw thrown;
+        }
+        end(invocation, open -> open.ok(output), Phase.OK, () -> input + " -> " + result.apply(output));
+        return output;
+    }
+
+    private Invocation<I, O> begin(I input) {
+        var invocation = outside(() -> history.invoke(client, input));
+        world.operation(outside(invocation::number), client, Phase.INVOKED, input::toString);
+        return invocation;
+    }
+
+    private void end(Invocation<I, O> invocation, Consumer<Invocation<I, O>> how, Phase phase, Supplier<String> text) {
+        world.operation(outside(() -> {
+            how.accept(invocation);
+            return invocation.number();
+        }), client, phase, text);
+    }
+
+    private <T> T outside(Callable<T> update) {
+        try {
+            return world.call(update);
+        } catch (Exception e) {
+            throw new AssertionError("bug in detsim: cannot record an operation of " + client, e);
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package dev.detsim.workload;
+
+import dev.detsim.check.Anomaly;
+import dev.detsim.check.History;
+import dev.detsim.check.SetChecker;
+import dev.detsim.check.SetOp;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Adds unique numbers to a set, and finds acknowledged writes that are lost or that come from nowhere. Only the final reads must be complete, so it
+ * also suits eventually consistent systems. The set must be empty at first. See {@link SetChecker}.
+ */
+public final class SetWorkload extends Workload<SetWorkload.Client, SetOp, List<Long>> {
+    /** One operation in so many is a read. */
+    private static final int READS = 10;
+
+    /** The operations of the set. */
+    public interface Client extends WorkloadClient {
+        /**
+         * Adds an element.
+         *
+         * @param element a new number
+         * @throws Exception if the outcome is unknown
+         */
+        void add(long element) throws Exception;
+
+        /**
+         * Reads the set.
+         *
+         * @return all elements, in any order
+         * @throws Exception if the outcome is unknown
+         */
+        Collection<Long> read() throws Exception;
+    }
+
+    /**
+     * Creates the workload.
+     *
+     * @param connector opens a client
+     */
+    public SetWorkload(Connector<Client> connector) {
+        super(connector);
+    }
+
+    @Override
+    Task<Client, SetOp, List<Long>> next(Turn turn) {
+        return turn.random().nextInt(READS) == 0 ? read()
+                : Task.command(new SetOp.Add(turn.unique()), List.of(), client -> client.add(turn.unique()));
+    }
+
+    private static Task<Client, SetOp, List<Long>> read() {
+        return Task.query(new SetOp.Read(), client -> List.copyOf(client.read()));
+    }
+
+    @Override
+    Optional<Task<Client, SetOp, List<Long>>> finalTask() {
+        return Optional.of(read());
+    }
+
+    @Override
+    List<Anomaly> check(History<SetOp, List<Long>> history) {
+        return SetChecker.check(history);
+    }
+}

@@ -1,0 +1,48 @@
+package dev.detsim.workload;
+
+/**
+ * What a client does in one turn: usually one operation of the history. Shrinking keeps or removes it as a whole.
+ *
+ * @param text its description, whose first word is its kind
+ */
+record Task<C, I, O>(String text, Body<C, I, O> body) {
+
+    /** The code of a task. */
+    @FunctionalInterface
+    interface Body<C, I, O> {
+        /** Performs the operations, and returns false if the system has refused them. */
+        boolean run(C connection, Recorder<I, O> recorder) throws Exception;
+    }
+
+    /** An operation with a result. */
+    @FunctionalInterface
+    interface Query<C, O> {
+        O call(C connection) throws Exception;
+    }
+
+    /** An operation without a result. */
+    @FunctionalInterface
+    interface Command<C> {
+        void run(C connection) throws Exception;
+    }
+
+    static <C, I, O> Task<C, I, O> query(I input, Query<C, O> query) {
+        return new Task<>(input.toString(), (connection, recorder) -> {
+            recorder.query(input, () -> query.call(connection));
+            return true;
+        });
+    }
+
+    /** Returns a task whose success is recorded with the output {@code done}. */
+    static <C, I, O> Task<C, I, O> command(I input, O done, Command<C> command) {
+        return new Task<>(input.toString(), (connection, recorder) -> {
+            recorder.command(input, done, () -> command.run(connection));
+            return true;
+        });
+    }
+
+    String kind() {
+        int space = text.indexOf(' ');
+        return space < 0 ? text : text.substring(0, space);
+    }
+}
