@@ -3,56 +3,23 @@ package com.example.tickets;
 import dev.detsim.Faults;
 import dev.detsim.Node;
 import dev.detsim.Sim;
-import dev.detsim.check.DeterministicModel;
-import dev.detsim.check.History;
-import dev.detsim.check.Linearizability;
 import dev.detsim.junit.Simulation;
+import dev.detsim.workload.UniqueIdWorkload;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 
-@SuppressWarnings("try") // The body of a try block need not use its partition.
 class TicketServerTest {
-    private final History<String, Integer> history = new History<>();
-    private final Set<Integer> numbers = ConcurrentHashMap.newKeySet();
-    private final AtomicInteger repeated = new AtomicInteger();
-
     @Simulation(seeds = 100)
     void givesEachNumberOnce(Sim sim) throws Exception {
-        Node server = sim.node("server").main(TicketServer.class).start();
+        Node server = sim.node("server").main(TicketServer.class).start().awaitPort(7000, Duration.ofSeconds(10));
         List<Node> clients = sim.nodes("client", 3);
-        clients.forEach(client -> client.main(() -> takeNumbers(client.name())).start());
-        sim.always("no number is given twice", () -> repeated.get() == 0);
 
         sim.faults(Faults.swarm(), List.of(server, clients.get(0))); // chosen from the seed
-        Thread.sleep(10_000); // virtual time
-        sim.heal();
-        try (var partition = sim.network().partition(List.of(server), clients)) { // lasts until the block ends
-            Thread.sleep(2000);
-        }
-
-        int before = numbers.size();
-        sim.eventually("numbers again", Duration.ofSeconds(5), () -> numbers.size() > before);
-        Linearizability.verify(history, new Counter());
-    }
-
-    private void takeNumbers(String client) throws InterruptedException {
-        while (true) {
-            try {
-                int number = history.run(client, "next", TicketServerTest::ask, e -> e instanceof ConnectException);
-                repeated.addAndGet(numbers.add(number) ? 0 : 1);
-            } catch (IOException e) {
-                System.out.println(client + " got no answer: " + e.getMessage());
-            }
-            Thread.sleep(100);
-        }
+        new UniqueIdWorkload(client -> TicketServerTest::ask).clients(clients).run(sim);
     }
 
     private static int ask() throws IOException {
@@ -60,19 +27,6 @@ class TicketServerTest {
             socket.connect(new InetSocketAddress("server", 7000), 1000);
             socket.setSoTimeout(1000);
             return new DataInputStream(socket.getInputStream()).readInt();
-        }
-    }
-
-    /** The expected behavior: each call returns the next number. */
-    record Counter() implements DeterministicModel<Integer, String, Integer> {
-        @Override
-        public Integer initial() {
-            return 0;
-        }
-
-        @Override
-        public Answer<Integer, Integer> apply(Integer last, String input) {
-            return new Answer<>(last + 1, last + 1);
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.detsim.samples.raft.simulation;
 import dev.detsim.samples.raft.client.RaftClient;
 import dev.detsim.samples.raft.client.RaftClientException;
 import dev.detsim.samples.raft.cluster.Endpoint;
+import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -12,24 +13,25 @@ final class Operator {
     private static final int MOST_PAUSE_MILLIS = 2000;
     private final SortedMap<Integer, Endpoint> servers;
     private final Thread thread = new Thread(this::work, "operator");
-    private volatile boolean over;
+    private final long endNanos;
     private int changes;
 
-    private Operator(SortedMap<Integer, Endpoint> servers) {
+    private Operator(SortedMap<Integer, Endpoint> servers, Duration duration) {
         this.servers = servers;
+        endNanos = System.nanoTime() + duration.toNanos();
     }
 
-    /** Begins. */
-    static Operator start(SortedMap<Integer, Endpoint> servers) {
-        Operator operator = new Operator(servers);
+    /** Makes changes for the given time. */
+    static Operator start(SortedMap<Integer, Endpoint> servers, Duration duration) {
+        Operator operator = new Operator(servers, duration);
         operator.thread.start();
         return operator;
     }
 
     private void work() {
         ThreadLocalRandom random = ThreadLocalRandom.current();
-        try (RaftClient client = new RaftClient(List.copyOf(servers.values()), Workload.TIMING)) {
-            while (!over) {
+        try (RaftClient client = new RaftClient(List.copyOf(servers.values()), KeyValueClient.TIMING)) {
+            while (System.nanoTime() - endNanos < 0) {
                 Thread.sleep(random.nextInt(MOST_PAUSE_MILLIS));
                 int id = 1 + random.nextInt(servers.size());
                 insist(() -> client.removeServer(id));
@@ -54,7 +56,6 @@ final class Operator {
 
     /** Waits until all servers take part again. Returns how many changes there were. */
     int finish() throws InterruptedException {
-        over = true;
         thread.join();
         return changes;
     }

@@ -45,8 +45,6 @@ class PlantedBugs {
     }
 
     private static void run(Sim sim, Storages storages) throws Exception {
-        RaftScenario raft = RaftScenario.start(sim, RaftScenario.HARSH, storages);
-        raft.suffer();
-        raft.finish();
+        RaftScenario.run(sim, RaftScenario.HARSH, storages);
     }
 }
