@@ -407,6 +407,7 @@
         <module>integrations/with-c-compiler</module>
         <module>integrations/detsim-kafka</module>
         <module>verification/services</module>
+        <module>verification/jepsen</module>
         <module>verification/example-orders</module>
       </modules>
       <build>
@@ -537,6 +538,7 @@
         <module>integrations/with-c-compiler</module>
         <module>integrations/detsim-kafka</module>
         <module>verification/services</module>
+        <module>verification/jepsen</module>
         <module>verification/example-orders</module>
       </modules>
       <properties>
