@@ -47,7 +47,7 @@ class PlanSettingsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            format 9                          | a plan of a later format needs a later release of detsim
+            format 10                         | a plan of a later format needs a later release of detsim
             format 1;format 2                 | line 1 already sets [format]
             option                            | expected option NAME VALUE, where NAME is races, memory, share,
             option seeds 3                    | expected option NAME VALUE
