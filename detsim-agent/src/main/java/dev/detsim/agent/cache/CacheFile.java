@@ -4,13 +4,17 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Comparator;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The layout that all cache files have in common: a number that marks them, a checksum of all that follows, and the key. */
 public final class CacheFile {
@@ -59,5 +63,21 @@ public final class CacheFile {
                 file.getFileName() + "." + ProcessHandle.current().pid() + "-" + System.nanoTime() + ".tmp");
         Files.write(temporary, bytes);
         Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Deletes the least recently modified files whose names begin with {@code prefix}, until the rest have at most so many bytes. */
+    public static void limit(Path directory, String prefix, long bytes) {
+        record Stored(File file, long modified) {
+        }
+        File[] files = Objects.requireNonNullElse(directory.toFile().listFiles((_, name) -> name.startsWith(prefix)),
+                new File[0]);
+        long total = 0;
+        for (Stored each : Stream.of(files).map(file -> new Stored(file, file.lastModified()))
+                .sorted(Comparator.comparingLong(Stored::modified).reversed()).toList()) {
+            total += each.file.length();
+            if (total > bytes) {
+                each.file.delete();
+            }
+        }
     }
 }

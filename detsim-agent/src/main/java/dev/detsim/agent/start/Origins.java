@@ -19,23 +19,33 @@ final class Origins {
     private static final String MARKER = "detsim-not-under-test";
     private static final Map<String, Boolean> MARKED_JARS = new ConcurrentHashMap<>();
 
+    /** The paths of jars, by those in their URLs. */
+    private static final Map<String, String> JARS = new ConcurrentHashMap<>();
+
     private Origins() {
     }
 
     static Origin of(@Nullable ClassLoader loader, @Nullable ProtectionDomain domain) {
-        return new Origin(loader, OwnClasses.contain(domain), !isMarked(domain));
+        String jar = jarOf(domain);
+        return new Origin(loader, OwnClasses.contain(domain),
+                jar.isEmpty() || !MARKED_JARS.computeIfAbsent(jar, Origins::hasMarker), jar);
     }
 
-    private static boolean isMarked(@Nullable ProtectionDomain domain) {
+    private static String jarOf(@Nullable ProtectionDomain domain) {
         CodeSource source = domain == null ? null : domain.getCodeSource();
         URL location = source == null ? null : source.getLocation();
-        return location != null && location.getProtocol().equals("file") && location.getPath().endsWith(".jar")
-                && MARKED_JARS.computeIfAbsent(location.getPath(), Origins::hasMarker);
+        if (location == null || !location.getProtocol().equals("file") || !location.getPath().endsWith(".jar")) {
+            return "";
+        }
+        return JARS.computeIfAbsent(location.getPath(), Origins::decoded);
+    }
+
+    /** In a URL's path, a plus sign stands for itself. */
+    private static String decoded(String path) {
+        return URLDecoder.decode(path.replace("+", "%2B"), StandardCharsets.UTF_8);
     }
 
     private static boolean hasMarker(String jar) {
-        // In a URL's path, a plus sign stands for itself.
-        File file = new File(URLDecoder.decode(jar.replace("+", "%2B"), StandardCharsets.UTF_8));
-        return new File(file.getParentFile(), MARKER).exists();
+        return new File(new File(jar).getParentFile(), MARKER).exists();
     }
 }

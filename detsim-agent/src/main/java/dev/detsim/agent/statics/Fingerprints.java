@@ -1,5 +1,7 @@
 package dev.detsim.agent.statics;
 
+import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 
@@ -30,5 +32,17 @@ final class Fingerprints {
     /** The same of a class file with this checksum and length. */
     static long brief(long crc, long length) {
         return crc << 32 | length << 1;
+    }
+
+    /** Returns the length of a jar and a checksum of its end, where its directory has those of its entries; empty if it cannot be read. */
+    static String ofJar(String path) {
+        try (var jar = new RandomAccessFile(path, "r")) {
+            byte[] end = new byte[(int) Math.min(jar.length(), 1 << 16)];
+            jar.seek(jar.length() - end.length);
+            jar.readFully(end);
+            return jar.length() + "|" + of(end);
+        } catch (IOException unreadable) {
+            return "";
+        }
     }
 }

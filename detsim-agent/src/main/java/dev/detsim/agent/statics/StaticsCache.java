@@ -1,11 +1,13 @@
 package dev.detsim.agent.statics;
 
 import dev.detsim.agent.cache.CacheFile;
+import java.io.FileInputStream;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -15,23 +17,32 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rewritten classes of applications, kept for the next JVM in one file for each working directory and build of the agent. An
- * entry holds as long as the class file and those of the classes that its rewriting depended on are the same. The file
- * appears whole; of JVMs that end at once, the last one's stays.
+ * Rewritten classes of applications, kept for the next JVM. For each build of the agent, there is one file for each jar's content, which all
+ * projects share, and one for the other classes of each working directory. An entry holds as long as the class file and those of the classes that
+ * its rewriting depended on are the same. A file appears whole; of JVMs that end at once, the last one's stays.
  */
 public final class StaticsCache {
+    private static final String OF_JAR = "jar-";
+    /** Maximum number of bytes in the files of all jars. */
+    private static final long JAR_BYTES = 1L << 30;
+
     private final @Nullable Path file;
+    private final String build;
     private final String key;
     private final Consumer<String> log;
     private final Map<String, Entry> entries;
     private final ClassPathFiles.Memory memory;
+    /** The caches of the jars that this JVM has loaded classes from, by their paths. */
+    private final Map<String, StaticsCache> jars = new ConcurrentHashMap<>();
     private @Nullable ClassPathFiles classPath;
     private volatile boolean changed;
 
-    private StaticsCache(@Nullable Path file, String key, Consumer<String> log, Content content) {
+    private StaticsCache(@Nullable Path file, String build, String key, Consumer<String> log) {
         this.file = file;
+        this.build = build;
         this.key = key;
         this.log = log;
+        Content content = file == null ? Content.NONE : read(file, key, log);
         this.entries = new ConcurrentHashMap<>(content.entries());
         this.memory = content.memory();
     }
@@ -60,25 +71,44 @@ public final class StaticsCache {
 
     /** A cache that lives as long as the JVM. */
     public static StaticsCache inMemory() {
-        return new StaticsCache(null, "", message -> {
-        }, Content.NONE);
+        return new StaticsCache(null, "", "", message -> {
+        });
     }
 
     /** The cache in a directory, empty if its file is damaged or made by another build. */
     public static StaticsCache open(Path directory, String agentDigest, Consumer<String> log) {
-        String key = agentDigest + "|" + System.getProperty("java.vm.version") + "|" + System.getProperty("user.dir");
-        Path file = directory.resolve(
-                "statics-" + Long.toHexString(Fingerprints.of(key.getBytes(java.nio.charset.StandardCharsets.UTF_8)))
-                        + ".cache");
-        return new StaticsCache(file, key, log, read(file, key, log));
+        return open(directory, "statics-", agentDigest + "|" + System.getProperty("java.vm.version"),
+                System.getProperty("user.dir"), log);
     }
 
+    private static StaticsCache open(Path directory, String prefix, String build, String source, Consumer<String> log) {
+        String key = build + "|" + source;
+        String name = prefix + Long.toHexString(Fingerprints.of(key.getBytes(StandardCharsets.UTF_8))) + ".cache";
+        return new StaticsCache(directory.resolve(name), build, key, log);
+    }
+
+    /** Returns the cache for the classes of a jar. It is this one if the path is empty or cannot be read, as on a simulated disk. */
+    StaticsCache of(String jar) {
+        if (file == null || jar.isEmpty()) {
+            return this;
+        }
+        StaticsCache known = jars.get(jar);
+        if (known == null) {
+            String content = Fingerprints.ofJar(jar);
+            known = content.isEmpty() ? this
+                    : open(Objects.requireNonNull(file.getParent()), OF_JAR, build, content, log);
+            known = Objects.requireNonNullElse(jars.putIfAbsent(jar, known), known);
+        }
+        return known;
+    }
+
+    /** It uses no channel, because a simulated thread may be loading a class. */
     private static Content read(Path file, String key, Consumer<String> log) {
-        if (!Files.exists(file)) {
+        if (!file.toFile().exists()) {
             return Content.NONE;
         }
-        try {
-            Optional<Content> read = StaticsFormat.read(key, Files.readAllBytes(file));
+        try (var in = new FileInputStream(file.toFile())) {
+            Optional<Content> read = StaticsFormat.read(key, in.readAllBytes());
             if (read.isEmpty()) {
                 log.accept("cache [" + file + "] is damaged or belongs to another build, so its classes are rewritten"
                         + " again");
@@ -146,13 +176,35 @@ public final class StaticsCache {
 
     /** Writes what is new; to be called when the JVM ends. A full disk costs time at the next start, nothing else. */
     public void store() {
-        if (file == null || !hasChanged()) {
+        if (file == null) {
             return;
         }
         try {
-            CacheFile.store(file, StaticsFormat.write(key, content()));
+            boolean hasGrown = false;
+            for (StaticsCache jar : jars.values()) {
+                hasGrown |= jar != this && jar.storeOfJar();
+            }
+            if (hasChanged()) {
+                CacheFile.store(file, StaticsFormat.write(key, content()));
+            }
+            if (hasGrown) {
+                CacheFile.limit(Objects.requireNonNull(file.getParent()), OF_JAR, JAR_BYTES);
+            }
         } catch (IOException e) {
             log.accept("cache [" + file + "] not stored: " + e);
         }
+    }
+
+    /** Returns whether it has written the file. It keeps what other JVMs have added meanwhile, and marks the file as used. */
+    private boolean storeOfJar() throws IOException {
+        Path own = Objects.requireNonNull(file);
+        if (changed) {
+            Map<String, Entry> all = new TreeMap<>(read(own, key, log).entries());
+            all.putAll(entries);
+            CacheFile.store(own, StaticsFormat.write(key, new Content(ClassPathFiles.Memory.NONE, all)));
+        } else {
+            own.toFile().setLastModified(System.currentTimeMillis());
+        }
+        return changed;
     }
 }

@@ -57,8 +57,9 @@ public final class StaticsTransformer {
      * @param loader the loader, or null for that of the JVM
      * @param isOwn  whether it is one of the project itself, and of none of its libraries
      * @param isUnderTest false for a class of a server that the test only uses, which gets no scheduling points
+     * @param jar    the path of its jar; empty if it has none
      */
-    public record Origin(@Nullable ClassLoader loader, boolean isOwn, boolean isUnderTest) {
+    public record Origin(@Nullable ClassLoader loader, boolean isOwn, boolean isUnderTest, String jar) {
     }
 
     /**
@@ -123,7 +124,7 @@ public final class StaticsTransformer {
         if (redefined && loadedBefore.contains(name)) {
             return rewriteEarly(from, known, level, name, classFile);
         }
-        StaticsCache.Entry entry = entry(known, level, name, classFile);
+        StaticsCache.Entry entry = entry(cache.of(from.jar()), known, level, name, classFile);
         if (entry.holder() != null && !redefined) {
             define(loader, Names.holder(name), entry.holder());
         }
@@ -179,7 +180,8 @@ public final class StaticsTransformer {
         return reported(made);
     }
 
-    private StaticsCache.Entry entry(Loader known, AccessLevel level, String name, byte[] classFile) {
+    private StaticsCache.Entry entry(StaticsCache cache, Loader known, AccessLevel level, String name,
+            byte[] classFile) {
         boolean mayCallEarly = !earlyMonitors.isEmpty() && Relevance.mentions(classFile, earlyMonitors);
         String kept = level.nameInCache(name) + (mayCallEarly ? "@" + earlyMonitors.hashCode() : "");
         StaticsCache.Entry before = known.made.get(kept);

@@ -2,9 +2,11 @@ package dev.detsim.agent.statics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.agent.cache.CacheFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -59,6 +61,38 @@ class StaticsCacheTest {
         ClassPathFiles next = open("build").classPath();
         assertThat(next.fingerprint("org/junit/jupiter/api/Test")).isEqualTo(found).isNotZero();
         assertThat(next.hasChanged()).isFalse();
+    }
+
+    private void putIntoJar(StaticsCache cache, Path jar, String name) {
+        cache.of(jar.toString()).put(name, ORIGINAL, Set.of(), fingerprints::get,
+                new StaticsRewriter.Rewritten(new byte[] {4}, null, List.of(), ""));
+    }
+
+    @Test
+    void aJarHasOneCacheWhereverItIs(@TempDir Path jars) throws IOException {
+        StaticsCache one = open("build");
+        StaticsCache other = open("build");
+        putIntoJar(one, Files.writeString(jars.resolve("a.jar"), "same"), "a/One");
+        putIntoJar(other, Files.writeString(jars.resolve("b.jar"), "same"), "a/Other");
+        one.store();
+        other.store();
+
+        assertThat(open("build").of(Files.writeString(jars.resolve("c.jar"), "same").toString()).size()).isEqualTo(2);
+        assertThat(open("build").of(Files.writeString(jars.resolve("a.jar"), "else").toString()).size()).isZero();
+        assertThat(open("other").of(jars.resolve("c.jar").toString()).size()).isZero();
+        assertThat(one.of(jars.resolve("missing.jar").toString())).isSameAs(one);
+    }
+
+    @Test
+    void theFilesThatWereUsedLastAreKeptWithinTheLimit(@TempDir Path files) throws IOException {
+        for (String name : List.of("jdk-1", "jar-2", "jar-3", "jar-4")) {
+            Files.setLastModifiedTime(Files.writeString(files.resolve(name), "ten bytes."),
+                    FileTime.fromMillis(1000L * name.charAt(4)));
+        }
+
+        CacheFile.limit(files, "jar-", 25);
+
+        assertThat(files.toFile().list()).containsExactlyInAnyOrder("jdk-1", "jar-3", "jar-4");
     }
 
     @Test

@@ -45,7 +45,7 @@ class StaticsTransformerTest {
                             throw new MethodTooLargeException(name, "large", "()V", 70_000);
                         }
                         return new byte[] {9};
-                    }, gaps::add).rewrite(new StaticsTransformer.Origin(null, false, true), "a/B", false, PROXY);
+                    }, gaps::add).rewrite(new StaticsTransformer.Origin(null, false, true, ""), "a/B", false, PROXY);
             stored.store();
         }
         assertThat(rewritten).containsExactly("a/B");
@@ -73,7 +73,8 @@ class StaticsTransformerTest {
                 (n, bytes, fallbacks) -> null, gap -> {});
         String name = Flag.class.getName().replace('.', '/');
         try (var in = Flag.class.getResourceAsStream("/" + name + ".class")) {
-            transformer.rewrite(new StaticsTransformer.Origin(Flag.class.getClassLoader(), false, isUnderTest), name,
+            transformer.rewrite(new StaticsTransformer.Origin(Flag.class.getClassLoader(), false, isUnderTest, ""),
+                    name,
                     false, in.readAllBytes());
         }
         return String.join("", transformer.siteNames());
@@ -86,6 +87,6 @@ class StaticsTransformerTest {
                 (n, bytes, fallbacks) -> {
                     rewritten.add(n);
                     return new byte[] {9};
-                }, gap -> {}).rewrite(new StaticsTransformer.Origin(null, false, true), name, false, classFile);
+                }, gap -> {}).rewrite(new StaticsTransformer.Origin(null, false, true, ""), name, false, classFile);
     }
 }

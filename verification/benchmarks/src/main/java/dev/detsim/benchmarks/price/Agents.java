@@ -21,7 +21,7 @@ record Agents(Path jar, Path cache) {
 
     /** Forgets what was rewritten of applications. */
     void forgetApplications() throws IOException {
-        deleteAll("statics-*");
+        deleteAll("{statics,jar}-*");
     }
 
     void delete() throws IOException {

@@ -2,6 +2,7 @@ package dev.detsim.tests.statics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.Simulator;
 import dev.detsim.tests.statics.cases.Cases;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,6 +37,40 @@ class CacheTest {
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(f -> f.getFileName().toString().startsWith("statics-")).findFirst().orElseThrow();
         }
+    }
+
+    /** Runs in a JVM of its own, and prints the hash of a run that uses a library's jar. */
+    static final class UsesAJar {
+        private UsesAJar() {
+        }
+
+        public static void main(String[] args) {
+            System.out.println(Simulator.seed(1).run(sim -> {
+                var other = new Thread(() -> assertThat(List.of(1, 2)).contains(2));
+                other.start();
+                assertThat("text").startsWith("t");
+                other.join();
+            }).hash());
+        }
+    }
+
+    @Test
+    void aRunHasOneHashWithAnEmptyAFilledAndADamagedCacheOfJars() throws IOException {
+        String agent = PlainJvm.agent().split("=")[0] + "=cache=" + directory;
+        List<String> cold = PlainJvm.lines(UsesAJar.class, agent);
+        Files.delete(file()); // as in another working directory
+        List<String> filled = PlainJvm.lines(UsesAJar.class, agent);
+        try (Stream<Path> files = Files.list(directory)) {
+            var ofJars = files.filter(f -> f.getFileName().toString().startsWith("jar-")).toList();
+            assertThat(ofJars).isNotEmpty();
+            for (Path each : ofJars) {
+                byte[] bytes = Files.readAllBytes(each);
+                bytes[bytes.length / 2] ^= 1;
+                Files.write(each, bytes);
+            }
+        }
+
+        assertThat(PlainJvm.lines(UsesAJar.class, agent)).hasSize(1).isEqualTo(cold).isEqualTo(filled);
     }
 
     @Test
