@@ -3,6 +3,8 @@ package dev.detsim.junit.engine;
 import dev.detsim.junit.extension.Requirements;
 import dev.detsim.runner.launch.TestHost;
 import dev.detsim.runner.launch.TestHosts;
+import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -24,12 +26,12 @@ public final class DetsimEngine implements TestEngine {
     @FunctionalInterface
     interface Hosts {
         /** Without a test class, the host only checks the options. */
-        TestHost open(Map<String, String> parameters, Optional<Class<?>> test) throws Throwable;
+        TestHost open(Map<String, String> parameters, Optional<Class<?>> test, List<Method> selected) throws Throwable;
     }
 
     /** Creates the engine as the JUnit Platform finds it. */
     public DetsimEngine() {
-        this((parameters, test) -> test.isPresent() ? TestHosts.open(HOST, parameters, test.get())
+        this((parameters, test, selected) -> test.isPresent() ? TestHosts.open(HOST, parameters, test.get(), selected)
                 : TestHost.create(HOST, parameters));
     }
 

@@ -6,6 +6,7 @@ import dev.detsim.runner.launch.GradleWorker;
 import dev.detsim.runner.launch.Interrupts;
 import dev.detsim.runner.launch.TestHost;
 import dev.detsim.runner.launch.TestHosts;
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -25,9 +26,9 @@ final class Execution {
     /** Opened for the first simulation that runs, because it may need a child JVM. */
     private @Nullable TestHost host;
     private final boolean skips;
-    private int skipped;
-    /** The number of simulations that have not started yet. */
-    private long waiting;
+    /** The number of simulations that have started, including the current one. */
+    private long started;
+    private List<Method> methods = List.of();
 
     @FunctionalInterface
     private interface Step {
@@ -43,14 +44,15 @@ final class Execution {
 
     void run() {
         var root = request.getRootTestDescriptor();
-        waiting = root.getDescendants().stream().filter(SimulationDescriptor.class::isInstance).count();
+        methods = root.getDescendants().stream().filter(SimulationDescriptor.class::isInstance)
+                .map(each -> ((SimulationDescriptor) each).test().method()).toList();
         if (!root.getChildren().isEmpty()) {
             GradleWorker.warnIfUntracked();
         }
         report(root, () -> {
             try {
                 root.getChildren().forEach(this::execute);
-                SkipOption.print(skipped);
+                SkipOption.print(skips ? methods.size() : 0);
                 if (root.getChildren().isEmpty() && TestHosts.isJdkSupported() && Requirements.missing().isEmpty()) {
                     host(Optional.empty()); // Reports a misspelled or invalid option, such as detsim.all.
                 }
@@ -63,11 +65,10 @@ final class Execution {
     }
 
     private void execute(TestDescriptor descriptor) {
-        waiting -= descriptor instanceof SimulationDescriptor ? 1 : 0;
+        started += descriptor instanceof SimulationDescriptor ? 1 : 0;
         if (descriptor instanceof Adopted adopted) {
             adopted.execute(listener);
         } else if (skips && descriptor instanceof SimulationDescriptor) {
-            skipped++;
             listener.executionSkipped(descriptor, SkipOption.REASON);
         } else if (descriptor instanceof SimulationDescriptor simulation) {
             simulation.disabled().ifPresentOrElse(reason -> listener.executionSkipped(simulation, reason),
@@ -91,11 +92,11 @@ final class Execution {
             var tests = host(Optional.of(type));
             var cases = simulation.isContainer() ? tests.cases(reference) : List.<TestHost.Case>of();
             if (cases.isEmpty()) {
-                run(tests, TestHost.Case.whole(reference).firstOf(waiting + 1));
+                run(tests, TestHost.Case.whole(reference).firstOf(methods.size() - started + 1));
             }
             var selected = simulation.selected(cases);
             selected.forEach(one -> {
-                long sweeps = (waiting + 1) * (selected.size() - selected.indexOf(one));
+                long sweeps = (methods.size() - started + 1) * (selected.size() - selected.indexOf(one));
                 var invocation = simulation.add(one);
                 listener.dynamicTestRegistered(invocation);
                 report(invocation, () -> run(tests, one.firstOf(sweeps)));
@@ -123,7 +124,7 @@ final class Execution {
             throw new AgentException(reason);
         });
         if (host == null) {
-            host = hosts.open(DetsimEngine.parameters(request.getConfigurationParameters()), test);
+            host = hosts.open(DetsimEngine.parameters(request.getConfigurationParameters()), test, methods);
         }
         return host;
     }
@@ -145,7 +146,7 @@ final class Execution {
         } catch (TestAbortedException e) {
             return TestExecutionResult.aborted(e);
         } catch (Throwable e) {
-            GradleWorker.show("detsim: " + e.getMessage());
+            GradleWorker.show("detsim: " + (e instanceof AssertionError ? e : e.getMessage())); // The whole report.
             return TestExecutionResult.failed(e);
         }
     }

@@ -74,7 +74,7 @@ final class Bench {
     }
 
     EngineTestKit.Builder kit(DiscoverySelector... selectors) {
-        return EngineTestKit.engine(new DetsimEngine((given, _) -> new SimulationHost(given, surroundings())))
+        return EngineTestKit.engine(new DetsimEngine((given, _, _) -> new SimulationHost(given, surroundings())))
                 .configurationParameters(parameters)
                 .selectors(selectors);
     }

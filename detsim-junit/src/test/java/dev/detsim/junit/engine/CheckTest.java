@@ -136,7 +136,7 @@ class CheckTest {
     @Test
     void sweepThatFailedIsNotChecked() {
         assertThat(message(run("failsFromSevenOn"))).startsWith("seed 7 failed: ");
-        assertThat(others.started).containsExactly(Conditions.SAME);
+        assertThat(others.started).containsExactly(Conditions.SAME_BRIEFLY);
         assertThat(others.seeds).as("the replay and the detailed run").containsExactly(7L, 7L);
     }
 

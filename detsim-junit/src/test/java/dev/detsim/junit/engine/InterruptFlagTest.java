@@ -54,7 +54,7 @@ class InterruptFlagTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aSweepThatAnInterruptCanceledInAnotherJvmFails(boolean aborts) {
-        var tests = EngineTestKit.engine(new DetsimEngine((_, _) -> new CanceledHost(aborts)))
+        var tests = EngineTestKit.engine(new DetsimEngine((_, _, _) -> new CanceledHost(aborts)))
                 .selectors(Platform.method(Samples.Outcomes.class, "passes")).execute().testEvents();
 
         assertThat(tests.failed().list()).singleElement().asString().contains(INTERRUPTED);

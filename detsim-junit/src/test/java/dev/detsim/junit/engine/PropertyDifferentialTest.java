@@ -142,7 +142,8 @@ class PropertyDifferentialTest {
         };
         var around = new Surroundings(real.runner(), noJvms, real.clocks(), new Surroundings.Console(out, out),
                 Map.of(), real.system(), real.start(), real.replays());
-        return run(EngineTestKit.engine(new DetsimEngine((given, _) -> new SimulationHost(given, around))), property);
+        return run(EngineTestKit.engine(new DetsimEngine((given, _, _) -> new SimulationHost(given, around))),
+                property);
     }
 
     private Outcome run(EngineTestKit.Builder engine, String property) {

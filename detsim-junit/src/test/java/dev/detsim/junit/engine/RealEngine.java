@@ -21,7 +21,7 @@ final class RealEngine {
 
     /** What fails a simulation; empty if nothing does. */
     Optional<Throwable> run(Class<?> type, String method) {
-        return EngineTestKit.engine(new DetsimEngine((given, _) -> new SimulationHost(given, surroundings())))
+        return EngineTestKit.engine(new DetsimEngine((given, _, _) -> new SimulationHost(given, surroundings())))
                 .configurationParameters(knobs)
                 .selectors(selectMethod(type, method, "dev.detsim.Sim")).execute().testEvents().finished()
                 .map(event -> event.getRequiredPayload(TestExecutionResult.class)).findFirst().orElseThrow()

@@ -13,6 +13,7 @@ import dev.detsim.runner.compare.Side;
 import dev.detsim.runner.failure.ReplayedFailure.Reproduction;
 import dev.detsim.runner.field.ClassFiles;
 import dev.detsim.runner.field.FailingLines;
+import dev.detsim.runner.jvm.Conditions;
 import dev.detsim.runner.jvm.ProcessDied;
 import dev.detsim.runner.jvm.SeedProcess;
 import dev.detsim.runner.report.Analysis.Shrinking;
@@ -34,6 +35,8 @@ import java.util.stream.Stream;
 record Replayer(Trial trial, Budget budget, RunFiles files) {
     /** Number of final steps for which source locations are recorded. */
     private static final int LOCATED_STEPS = 1000;
+    /** A run with fewer steps is too short for the optimizing compiler. */
+    private static final long FEW_STEPS = 200_000;
     /** Number of a seed's failures whose failing lines are searched for fields to watch. */
     private static final int INSPECTED_FAILURES = 4;
 
@@ -62,7 +65,7 @@ record Replayer(Trial trial, Budget budget, RunFiles files) {
         var notForkable = trial.subject().whyNotForkable();
         try {
             if (notForkable.isEmpty()) {
-                return in(budget.start(trial.subject().type(), trial.fresh()), found, options,
+                return in(budget.start(trial.subject().type(), conditions(found)), found, options,
                         run -> Again.inFreshJvm(run, divergence(found.run(), run)));
             }
             return !canRunHere(found.run()) ? withoutFork(found, options, notForkable.get())
@@ -71,6 +74,13 @@ record Replayer(Trial trial, Budget budget, RunFiles files) {
         } catch (RuntimeException noJvm) {
             return withoutFork(found, options, String.valueOf(noJvm.getMessage()));
         }
+    }
+
+    /** The JVM makes only a few runs, unless it has to shrink the failure too. */
+    private Conditions conditions(FoundFailure found) {
+        boolean isBrief = found.run().steps() < FEW_STEPS && !LostSeed.is(found.run())
+                && new Shrinker(trial, budget, files).isWarm(found);
+        return isBrief ? trial.withPlanOptions(Conditions.SAME_BRIEFLY) : trial.fresh();
     }
 
     /** Keeps the JVM for the next stage if it has reproduced the failure, and ends it otherwise. */

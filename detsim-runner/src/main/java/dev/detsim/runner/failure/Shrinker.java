@@ -98,7 +98,7 @@ record Shrinker(Trial trial, Budget budget, RunFiles files) {
     }
 
     /** Returns whether this JVM has run the sweep, and can run the failing test alone. */
-    private boolean isWarm(FoundFailure found) {
+    boolean isWarm(FoundFailure found) {
         return found.run().tests().isEmpty() && !found.run().tainted() && !budget.isSpent() && !trial.needsOtherJvm()
                 && trial.settings().execution().forks().isEmpty() && trial.subject().whyNotForkable().isEmpty();
     }

@@ -22,6 +22,9 @@ public record Conditions(String name, List<String> arguments, Use use, Overrides
     /** As this JVM was started, to see how a seed runs in it. */
     public static final Conditions SAME =
             new Conditions("a fresh JVM", List.of(), new Use(false, false, Integer.MAX_VALUE));
+    /** The same for a few short runs, which are over before C2 pays off. */
+    public static final Conditions SAME_BRIEFLY =
+            new Conditions(SAME.name, List.of("-XX:TieredStopAtLevel=1"), SAME.use);
     /** As this JVM was started, to run seeds instead of it: what they print is printed. */
     public static final Conditions FORK =
             new Conditions("a forked JVM", List.of(), new Use(false, true, Integer.MAX_VALUE));

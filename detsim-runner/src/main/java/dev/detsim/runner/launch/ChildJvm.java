@@ -41,7 +41,7 @@ record ChildJvm(List<String> command) {
     }
 
     /** Describes a child on the JDK in {@code home}, for tests such as {@code test}. */
-    static ChildJvm like(Path home, Class<?> test) throws IOException {
+    static ChildJvm like(Path home, Class<?> test, boolean isSmall) throws IOException {
         var command = new ArrayList<>(List.of(JdkFinder.launcher(home).toString(), "-XX:+IgnoreUnrecognizedVMOptions"));
         if (hasOldByteBuddy(test.getClassLoader())) {
             command.add("-Dnet.bytebuddy.experimental=true");
@@ -53,7 +53,7 @@ record ChildJvm(List<String> command) {
                 .filter(argument -> !OF_THIS_JDK.matcher(argument).matches()).map(Jacoco::withExclusions)
                 .forEach(command::add);
         command.addAll(JvmTuning.options(String.join(" ", command),
-                JvmTuning.isShort(name -> System.getProperty(name, ""))));
+                isSmall || JvmTuning.isShort(name -> System.getProperty(name, ""))));
         if (!DetsimAgent.isOnCommandLine()) {
             command.add("-javaagent:" + agent());
         }

@@ -6,8 +6,10 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 
 /** Adapts to a test JVM that Gradle has started. In any other JVM, these methods do nothing. */
 public final class GradleWorker {
@@ -15,6 +17,7 @@ public final class GradleWorker {
     private static final String RESULTS = "dev.detsim.gradle.results";
     /** The property by which a build without the plugin declares that its test task is never up to date. */
     private static final String RERUNS = "dev.detsim.gradle.reruns";
+    private static final Pattern ADVICE = Pattern.compile("-Ddetsim\\.(?!share|memory)(\\w+)=");
     private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
 
     private GradleWorker() {
@@ -28,8 +31,17 @@ public final class GradleWorker {
     /** Prints a line on Gradle's console, which by default shows neither {@code System.err} nor the message of a failure. */
     public static void show(String line) {
         if (isThisJvm() && System.getProperty("detsim.command") == null) {
-            new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8).println(line);
+            new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8)
+                    .println(System.getProperty(RESULTS) == null ? withVariables(line) : line);
         }
+    }
+
+    /** Rewrites advice such as {@code -Ddetsim.seeds=2}. Without the plugin, only environment variables are sure to reach the tests. */
+    static String withVariables(String text) {
+        var advice = ADVICE.matcher(text);
+        return !advice.find() ? text : advice.replaceAll(
+                found -> "DETSIM_" + found.group(1).replaceAll("(?=[A-Z])", "_").toUpperCase(Locale.ROOT) + "=")
+                + "\nUnder Gradle, set these options as environment variables, as in: env DETSIM_SEEDS=2 gradle test --rerun";
     }
 
     /** Warns once if Gradle may take the test task for up to date after an environment variable or the corpus has changed. */

@@ -1,12 +1,16 @@
 package dev.detsim.runner.launch;
 
 import java.io.IOException;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Array;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Chooses the collector and the compiler for a JVM that runs simulations, unless the user has. None of these options changes a run. The
@@ -17,6 +21,9 @@ public final class JvmTuning {
     private static final int FEW_PROCESSORS = 4;
     /** The optimizing compiler pays off after about 60 seeds, and a class often has several tests. */
     private static final int FEW_SEEDS = 20;
+    /** A heavy test with so many seeds is only a little slower without that compiler, and a light one much faster. */
+    private static final int SMALL_SEEDS = 100;
+    private static final Pattern OPTION = Pattern.compile("(?i)detsim[._](?!jdk$|agent_|version$).*");
     /** Arguments that read further options from a file, which may hold anything. */
     private static final String FILE = "(^|[\\s\"'])@|-XX:(Flags|VMOptionsFile)=";
     private static final Pattern COLLECTOR = Pattern.compile(FILE + "|-XX:[+-]Use\\w*GC\\b|-XX:\\+AggressiveHeap");
@@ -53,6 +60,37 @@ public final class JvmTuning {
         return !properties.apply("detsim.seed").isEmpty() || !properties.apply("detsim.plan").isEmpty()
                 || (seeds.matches("\\d{1,2}") && Integer.parseInt(seeds) <= FEW_SEEDS
                         && properties.apply("test").matches("[\\w.$]+(#\\w+)?"));
+    }
+
+    /**
+     * Returns whether these simulations are probably over before the optimizing compiler pays off. They have 100 seeds at most, and no sign of a
+     * cluster or a framework: no parameter, and no other annotation. Any option may add work.
+     *
+     * @param options the names of all system properties, configuration parameters and environment variables
+     */
+    static boolean isSmall(List<Method> simulations, Stream<String> options) {
+        return options.noneMatch(OPTION.asMatchPredicate()) && !simulations.isEmpty()
+                && simulations.stream().mapToLong(JvmTuning::smallSeeds).sum() <= SMALL_SEEDS;
+    }
+
+    /** Returns the seeds of a simulation that may be small, and else too many. This module cannot name the annotation's class. */
+    private static long smallSeeds(Method simulation) {
+        var annotations = simulation.getAnnotations();
+        try {
+            if (annotations.length == 1 && simulation.getParameterCount() == 0
+                    && simulation.getDeclaringClass().getAnnotations().length == 0
+                    && attribute(annotations[0], "enumerate").equals("")
+                    && Array.getLength(attribute(annotations[0], "seed")) == 0) {
+                return (Integer) attribute(annotations[0], "seeds");
+            }
+        } catch (ReflectiveOperationException otherAnnotation) {
+            // An annotation of the project can stand for @Simulation.
+        }
+        return Integer.MAX_VALUE;
+    }
+
+    private static Object attribute(Annotation annotation, String name) throws ReflectiveOperationException {
+        return annotation.annotationType().getMethod(name).invoke(annotation);
     }
 
     /** Where Linux does not offer them on request, the option is needless or makes the JVM print a warning. */

@@ -4,12 +4,14 @@ import dev.detsim.agent.ClassFileReader;
 import dev.detsim.agent.DetsimAgent;
 import dev.detsim.agent.JdkVersion;
 import java.lang.management.ManagementFactory;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,8 +36,10 @@ public final class TestHosts {
      * Opens a host of the given class for one test run.
      *
      * @param test any of the test classes, which stands for their class path, Java version and assertion status
+     * @param selected the methods of all simulations that will run
      */
-    public static TestHost open(String hostClass, Map<String, String> parameters, Class<?> test) throws Throwable {
+    public static TestHost open(String hostClass, Map<String, String> parameters, Class<?> test, List<Method> selected)
+            throws Throwable {
         var option = Stream.of(parameters.get(OPTION), System.getenv(VARIABLE)).filter(Objects::nonNull)
                 .map(String::strip).filter(value -> !value.isEmpty()).findFirst();
         var finder = new JdkFinder(System.getenv(), Path.of(System.getProperty("user.home")), Path.of("/"));
@@ -56,7 +60,10 @@ public final class TestHosts {
                             have no effect. To debug them, set the JDK of your run configuration to [%s]."""
                             .formatted(Runtime.version().feature(), jdk));
         }
-        var child = ChildJvm.like(jdk, test);
+        var names =
+                Stream.of(parameters.keySet(), System.getProperties().stringPropertyNames(), System.getenv().keySet())
+                        .flatMap(Set::stream);
+        var child = ChildJvm.like(jdk, test, JvmTuning.isSmall(selected, names));
         return open(child.command(), child::start, hostClass, parameters);
     }
 

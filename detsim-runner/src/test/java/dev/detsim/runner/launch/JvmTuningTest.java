@@ -2,7 +2,11 @@ package dev.detsim.runner.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,5 +40,43 @@ class JvmTuningTest {
         var properties = Map.of("detsim.seed", seed, "detsim.seeds", seeds, "test", test);
 
         assertThat(JvmTuning.isShort(name -> properties.getOrDefault(name, ""))).isEqualTo(isShort);
+    }
+
+    /** Has the attributes of the annotation in detsim-junit. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @interface Seeds {
+        int seeds();
+
+        long[] seed() default {};
+
+        String enumerate() default "";
+    }
+
+    interface Samples {
+        @Seeds(seeds = 60)
+        void small();
+
+        @Seeds(seeds = 41)
+        void second();
+
+        @Seeds(seeds = 1)
+        void cluster(Object sim);
+
+        @Seeds(seeds = 1, enumerate = "schedules")
+        void exhaustive();
+
+        @Tag("other")
+        void composed();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"small, user.dir, true", "small, DETSIM_JDK, true", "small, detsim.seeds, false",
+        "small, DETSIM_CHECK, false",
+        "small|second, user.dir, false", "cluster, user.dir, false", "exhaustive, user.dir, false",
+        "composed, user.dir, false"})
+    void aSelectionIsSmallIfItHasFewSeedsAndNothingElse(String names, String option, boolean isSmall) {
+        var methods = Stream.of(Samples.class.getMethods()).filter(method -> method.getName().matches(names)).toList();
+
+        assertThat(JvmTuning.isSmall(methods, Stream.of(option))).isEqualTo(isSmall);
     }
 }

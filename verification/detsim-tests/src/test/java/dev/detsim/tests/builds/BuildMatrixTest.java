@@ -48,6 +48,7 @@ class BuildMatrixTest {
 
         assertThat(directory.resolve("plain.txt")).as(output)
                 .hasContent(parts[1] + " " + junit.replace("boot", "5.12.2"));
+        assertThat(output).contains("Trace viewer: ", "Full report: ");
         for (var test : List.of("DirectTest", "ComposedTest")) {
             var command = found("reproduce: (.*" + test + ".*)", output);
             var hash = takeHash(project, test);
