@@ -436,12 +436,25 @@
       </modules>
       <properties>
         <maven.test.skip>true</maven.test.skip>
-        <spotless.check.skip>true</spotless.check.skip>
+        <!-- Users need no linters. As after the profile "quick", the next full build compiles and lints again. -->
+        <quick.build>true</quick.build>
+        <lint>-XDlint=off</lint>
+        <lint.phase>none</lint.phase>
+        <format.phase>none</format.phase>
         <!-- Undone in the modules with a public API. -->
         <maven.javadoc.skip>true</maven.javadoc.skip>
       </properties>
       <build>
         <defaultGoal>install</defaultGoal>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration><annotationProcessorPaths combine.self="override"/></configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
         <resources>
           <resource><directory>src/main/resources</directory></resource>
           <resource>
@@ -516,10 +529,23 @@
       <properties>
         <!-- Undone in raft-sample. -->
         <maven.test.skip>true</maven.test.skip>
-        <spotless.check.skip>true</spotless.check.skip>
+        <!-- Users need no linters. As after the profile "quick", the next full build compiles and lints again. -->
+        <quick.build>true</quick.build>
+        <lint>-XDlint=off</lint>
+        <lint.phase>none</lint.phase>
+        <format.phase>none</format.phase>
       </properties>
       <build>
         <defaultGoal>test</defaultGoal>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration><annotationProcessorPaths combine.self="override"/></configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
       </build>
     </profile>
     <profile>
