@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
  *     @Simulation(seeds = 100)
  *     void answersAgainAfterAKill(Sim sim) throws Exception {
  *         Node server = sim.node("server").main(FirstTest::serve).start();
- *         Thread.sleep(Duration.ofMinutes(5)); // of virtual time
+ *         Thread.sleep(300_000); // of virtual time
  *         server.kill();
  *         server.restart();
  *         sim.eventually("an answer", Duration.ofSeconds(5), () -> ask() == 42);

@@ -41,7 +41,8 @@ class DocumentsTest {
     void theCodeOfAPageIsThatOfATest(String page) {
         String tests =
                 Repository.sources().stream()
-                        .filter(file -> file.toString().matches(".*/(services|example-orders|detsim-kafka)/.*"))
+                        .filter(file -> file.toString()
+                                .matches(".*/(services|example-orders|example-spring|detsim-kafka)/.*"))
                         .map(Repository::text).collect(Collectors.joining()).replaceAll("\\s", "");
 
         assertThat(Pattern.compile("(?s)```java\n(.*?)```").matcher(Repository.text("docs/how-to/" + page + ".md"))

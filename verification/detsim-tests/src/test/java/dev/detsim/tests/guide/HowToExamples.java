@@ -14,26 +14,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.NullMarked;
 
 /** Examples of the how-to pages. {@link HowToExamplesTest} runs the simulations. */
 @NullMarked
 class HowToExamples {
-    @Simulation(seeds = 100)
-    void loadsEachKeyOnce() {
-        var cache = new ConcurrentHashMap<String, Integer>();
-        var loads = new AtomicInteger();
-        try (var pool = Executors.newFixedThreadPool(2)) {
-            for (int i = 0; i < 2; i++) {
-                pool.execute(() -> cache.computeIfAbsent("key", _ -> loads.incrementAndGet()));
-            }
-        }
-        assertEquals(1, loads.get());
-    }
-
     @Simulation(seeds = 100)
     void keepsASavedValue(Sim sim) throws Exception {
         Node store = sim.node("store").main(() -> Thread.sleep(Long.MAX_VALUE)).start();

@@ -16,7 +16,7 @@ class HowToExamplesTest {
     void theSimulationsPass() {
         EngineTestKit.engine("detsim").selectors(selectClass(HowToExamples.class))
                 .configurationParameter("detsim.races", "off").execute().testEvents()
-                .assertStatistics(tests -> tests.started(3).succeeded(3));
+                .assertStatistics(tests -> tests.started(2).succeeded(2));
     }
 
     @Test
