@@ -169,10 +169,11 @@ public final class Simulator {
     /** A variant that decides the result is run once more, to print its output and to write its plan. */
     private RunResult search(Source from, SimBody body) {
         long captured = CapturedState.hash(body);
-        PlanSearch search = new PlanSearch(from.saved().changedTo(options.plan()), options,
+        SavedPlan saved = from.saved().changedTo(options.plan());
+        PlanSearch search = new PlanSearch(saved, options,
                 each -> Worlds.run(each, body),
                 phrase -> System.err.println("detsim: the plan " + from.file() + ": " + phrase));
-        PlanResult result = search.run(first -> CapturedState.hash(body) == captured ? Optional.empty()
+        PlanResult result = search.run(first -> CapturedState.hash(body) == captured ? PlanSearch.asEdited(saved, first)
                 : Optional.of(new PlanResult(PlanResult.Kind.NO_LONGER_APPLIES, SIDE_EFFECTS, options.plan(), first)));
         System.err.println(result.line(from.file()));
         if (result.plan().equals(options.plan()) || result.run().tainted()) {

@@ -27,11 +27,8 @@ final class SharedRunner {
 
     /** Runs a sweep, and throws unless it passes. */
     static synchronized void run(SweepSubject subject) {
-        try {
-            runner().run(subject, subject.defaults(), _ -> false).whole().thrown().ifPresent(SharedRunner::rethrow);
-        } catch (ReflectiveOperationException impossible) {
-            throw new IllegalStateException("cannot run " + subject.spoken(), impossible);
-        }
+        runner().run(subject, subject.defaults(), _ -> false).whole().outcome().thrown()
+                .ifPresent(SharedRunner::rethrow);
     }
 
     private static SubjectRunner runner() {

@@ -6,6 +6,8 @@ import java.util.regex.Pattern;
 final class MessagePattern {
     /** Maximum number of characters that a plan states. */
     private static final int STATED = 120;
+    /** Maximum number of characters in a pattern. Baseline entries depend on it. */
+    private static final int PATTERN_LENGTH = 100;
     /** Maximum number of characters that are compared. A message can have megabytes. */
     private static final int COMPARED = 10_000;
     private static final String OPENING = "<[{";
@@ -26,8 +28,7 @@ final class MessagePattern {
 
     /** Returns the first line of a message as a plan can hold it, cut after a word if it is long. */
     static String beginning(String message) {
-        String line = message.lines().map(MessagePattern::printable).filter(text -> !text.isEmpty()).findFirst()
-                .orElse("");
+        String line = firstLine(message);
         return line.length() <= STATED ? line : line.substring(0, Math.max(0, line.lastIndexOf(' ', STATED)));
     }
 
@@ -67,5 +68,15 @@ final class MessagePattern {
             }
         }
         return words.toString();
+    }
+
+    /** Returns the first words of a message without its values. They are equal for two runs of the same bug. */
+    static String of(String message) {
+        String words = withoutValues(firstLine(message));
+        return words.substring(0, Math.min(words.length(), PATTERN_LENGTH));
+    }
+
+    private static String firstLine(String message) {
+        return message.lines().map(MessagePattern::printable).filter(text -> !text.isEmpty()).findFirst().orElse("");
     }
 }

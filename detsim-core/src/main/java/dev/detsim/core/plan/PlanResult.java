@@ -12,9 +12,9 @@ import dev.detsim.RunResult;
 public record PlanResult(Kind kind, String detail, RunPlan plan, RunResult run) {
     /** The three results. */
     public enum Kind {
-        /** The plan fails as written, or a variant has the stated failure. */
+        /** The plan or one of its variants fails. */
         FAILS("fails"),
-        /** Neither the plan nor any variant has the stated failure. */
+        /** Neither the plan nor any variant fails. */
         PASSES("passes"),
         /** The runs do not show whether the failure is still possible. */
         NO_LONGER_APPLIES("no longer applies");

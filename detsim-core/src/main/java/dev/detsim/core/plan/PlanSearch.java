@@ -10,14 +10,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Runs a saved plan. If a plan that once failed passes, this class runs its {@link Variants} until one has the stated failure. The search
+ * Runs a saved plan. If a plan that once failed passes, this class runs its {@link Variants} until one has the stated failure. A variant
+ * with another failure fails the plan too. The search
  * is bounded by counts, so it gives the same result on every machine. An instance is used once.
  */
 public final class PlanSearch {
@@ -36,8 +36,9 @@ public final class PlanSearch {
     private final RunOptions options;
     private final Function<RunOptions, RunResult> runner;
     private final Consumer<String> progress;
-    /** The failures of variants that are not the stated one. */
-    private final List<Throwable> others = new ArrayList<>();
+    /** The first variant that has failed, but not with the stated failure. */
+    private Optional<PlanResult> otherFailure = Optional.empty();
+    private BooleanSupplier isOver = () -> false;
     private Optional<String> missing = Optional.empty();
     private int tried;
 
@@ -55,10 +56,26 @@ public final class PlanSearch {
         this.progress = progress;
     }
 
+    /** Makes the search end early once a condition holds, and returns it. The plan then does not count as passing. */
+    public PlanSearch until(BooleanSupplier condition) {
+        isOver = condition;
+        return this;
+    }
+
+    /** Returns the shortcut for a plan that a user has edited and named: the user wants the verdict of that very run. */
+    public static Optional<PlanResult> asEdited(SavedPlan saved, RunResult first) {
+        return saved.origin() != Origin.EDITED ? Optional.empty()
+                : Optional
+                        .of(new PlanResult(Kind.NO_LONGER_APPLIES,
+                                ": it was edited and does not fail as written, so no variant was tried."
+                                        + " To try variants, delete the plan's comment [# trace hash]",
+                                saved.plan(), first));
+    }
+
     /** Runs the plan. If it needs a search, {@code shortcut} gets the plan's run first, and can give the result instead. */
     public PlanResult run(Function<RunResult, Optional<PlanResult>> shortcut) {
         RunResult first = runAsWritten();
-        if (first.tainted() || StatedFailure.failuresOf(first).findAny().isPresent()) {
+        if (hasFailed(first)) {
             return result(Kind.FAILS, saved.plan().failure().filter(_ -> !hasStatedFailure(first))
                     .map(" as written, but not with its stated failure [%s]"::formatted).orElse(" as written"), first);
         }
@@ -102,6 +119,9 @@ public final class PlanSearch {
     private PlanResult search(RunResult first) {
         RunResult survey = runner.apply(quiet(saved.plan())
                 .recorded(new RecordingPlan(Long.MAX_VALUE, Optional.empty()).withPositions()));
+        if (hasFailed(survey)) {
+            return result(Kind.FAILS, " as written, but only in its second run", survey);
+        }
         if (!survey.isSameAs(first)) {
             return inapplicable("a second run of it differed from the first, so its variants would show nothing."
                     + " Look for state that outlives a run", first);
@@ -112,23 +132,27 @@ public final class PlanSearch {
         long limit = Math.max(most * STEPS_PER_VARIANT, LEAST_VARIANTS * (first.steps() + points / POINTS_PER_STEP));
         PlanResult passing = result(Kind.PASSES, "", first);
         for (long steps = 0; tried < most && steps < limit;) {
+            if (isOver.getAsBoolean()) {
+                return otherFailure.orElse(inapplicable("the search was stopped after " + tried + " variants", first));
+            }
             RunPlan variant = variants.next();
             RunResult run = runner.apply(quiet(variant));
             tried++;
             if (hasStatedFailure(run)) {
-                return found(variant, run, first);
+                return found(variant, run);
             }
-            StatedFailure.failuresOf(run).findFirst().ifPresent(others::add);
-            if (isHarmful(run)) {
-                return inapplicable("the search ended at variant " + tried + ", which could not be stopped normally"
-                        + otherFailures(), first);
+            if (hasFailed(run)) {
+                otherFailure = otherFailure.or(() -> Optional.of(found(variant, run)));
+                if (isHarmful(run)) {
+                    break;
+                }
             }
             if (run.passed() && !passing.run().passed()) {
                 passing = new PlanResult(Kind.PASSES, "", variant, run);
             }
             steps = count(steps, run.steps() + points / POINTS_PER_STEP);
         }
-        return notFound(first, variants, passing);
+        return otherFailure.isPresent() ? otherFailure.get() : notFound(first, variants, passing);
     }
 
     private long count(long before, long steps) {
@@ -154,25 +178,23 @@ public final class PlanSearch {
                 .anyMatch(thrown -> StatedFailure.typeOf(thrown).equals(StuckError.class.getName()));
     }
 
-    /** A user edits a plan to see the verdict of that very run, so a variant must not fail the test. */
-    private PlanResult found(RunPlan variant, RunResult run, RunResult first) {
-        if (saved.origin() == Origin.EDITED) {
-            return inapplicable(
-                    ("it was edited and passes as written, but its failure is still possible with the faults"
-                            + " and operations that it lists: variant %d has it, with other delays or another schedule. To let"
-                            + " variants fail the test, delete the plan's comment [# trace hash]").formatted(tried),
-                    first);
-        }
-        return new PlanResult(Kind.FAILS, " again in variant " + tried + ", although it no longer fails as written"
-                + anyFailureCounts() + otherFailures(), variant, run);
+    private static boolean hasFailed(RunResult run) {
+        return run.tainted() || StatedFailure.failuresOf(run).findAny().isPresent();
+    }
+
+    private PlanResult found(RunPlan variant, RunResult run) {
+        return new PlanResult(Kind.FAILS, saved.plan().failure().filter(_ -> !hasStatedFailure(run))
+                .map(stated -> " in variant %d, but not with its stated failure [%s]".formatted(tried, stated))
+                .orElse(" again in variant " + tried + ", although it no longer fails as written" + anyFailureCounts()),
+                variant, run);
     }
 
     /** {@code passing} is the first run that passed, because the saved plan itself may have missed the place of a delay. */
     private PlanResult notFound(RunResult first, Variants variants, PlanResult passing) {
         String none = "none of " + tried + " variants has its failure";
-        Optional<String> why = whyAmbiguous().or(() -> missedPlace(passing.run())).or(() -> whyUntested(first))
+        Optional<String> why = missedPlace(passing.run()).or(() -> whyUntested(first))
                 .or(variants::whyUnanchored).or(() -> otherFaults(first));
-        return why.map(reason -> inapplicable(reason + "; " + none + anyFailureCounts() + otherFailures(), first))
+        return why.map(reason -> inapplicable(reason + "; " + none + anyFailureCounts(), first))
                 .orElseGet(() -> new PlanResult(Kind.PASSES,
                         " all " + tried + " variants" + anyFailureCounts(), passing.plan(),
                         passing.run()));
@@ -185,21 +207,9 @@ public final class PlanSearch {
                         && run.counters().keySet().stream().anyMatch(name -> name.startsWith(CounterNames.INJECTED)));
     }
 
-    /** After an edit, the same bug can show as another failure, such as a time limit instead of a deadlock. */
-    private Optional<String> whyAmbiguous() {
-        return saved.plan().failure().filter(_ -> !others.isEmpty()).map(
-                "variants fail, but not with its stated failure [%s], so correct its line [failure] if that is the same bug"::formatted);
-    }
-
     private String anyFailureCounts() {
         return saved.plan().failure().isPresent() ? ""
                 : ". An earlier release saved it without stating a failure, so any failure counts";
-    }
-
-    private String otherFailures() {
-        return others.isEmpty() ? ""
-                : ". %d of the variants failed in another way: %s".formatted(others.size(),
-                        others.stream().map(StatedFailure::of).distinct().limit(3).toList());
     }
 
     /** In a class with several tests, the aborted one may be the test that the plan was saved for. */

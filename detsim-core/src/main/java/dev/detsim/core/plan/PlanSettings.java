@@ -21,8 +21,8 @@ public record PlanSettings(Map<Option, String> options) {
 
     /** An option that changes the course or the verdict of a run. */
     public enum Option {
-        /** {@code detsim.races}, if reads may be stale. */
-        RACES("stale, perhaps with exceptions, such as stale,-com.example.Cache.hits"),
+        /** {@code detsim.races}, if reads may be stale or a data race fails the run. */
+        RACES("stale or fail, perhaps with exceptions, such as stale,-com.example.Cache.hits"),
         /** {@code detsim.memory}. */
         MEMORY("classes and packages separated by commas"),
         /** {@code detsim.share}. */
@@ -60,7 +60,7 @@ public record PlanSettings(Map<Option, String> options) {
 
         private boolean allows(String value) {
             return switch (this) {
-                case RACES -> RaceRules.parse(value).filter(rules -> rules.mode() == RaceRules.Mode.STALE).isPresent();
+                case RACES -> RaceRules.parse(value).filter(RaceRules::canFailARun).isPresent();
                 case MEMORY, SHARE -> !value.contains(" ");
                 case AFTER -> !value.isBlank();
                 case POINTS, STATICS, STRICT, LOCALE, TARGETS, OTHERS -> value.equals(expected);

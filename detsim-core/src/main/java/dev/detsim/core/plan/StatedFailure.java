@@ -73,7 +73,8 @@ public record StatedFailure(String type, String method, String message) {
                 run.tests().values().stream().flatMap(test -> test.failure().stream()));
     }
 
-    static boolean isAssumption(Throwable thrown) {
+    /** Returns whether an exception is a failed assumption. */
+    public static boolean isAssumption(Throwable thrown) {
         return typeOf(thrown).equals(ABORTED) || Stream.<Class<?>>iterate(thrown.getClass(),
                 type -> type != Object.class, Class::getSuperclass).anyMatch(type -> type.getName().equals(ABORTED));
     }
@@ -112,13 +113,25 @@ public record StatedFailure(String type, String method, String message) {
                 && MessagePattern.matches(message, UNCAUGHT.matcher(textOf(thrown)).replaceFirst(""));
     }
 
-    static String typeOf(Throwable thrown) {
+    /** Returns the first words of an exception's message without its values; empty if the message only describes the run. */
+    public static String patternOf(Throwable thrown) {
+        return KNOWN_BY_TYPE.contains(typeOf(thrown)) ? ""
+                : MessagePattern.of(UNCAUGHT.matcher(textOf(thrown)).replaceFirst(""));
+    }
+
+    /** Returns the name of a class or method without the numbers that the compiler gives to lambdas and anonymous classes. */
+    public static String withoutGeneratedParts(String name) {
+        return GENERATED.matcher(name).replaceAll("");
+    }
+
+    /** Returns the class name of an exception from this JVM or another. */
+    public static String typeOf(Throwable thrown) {
         return thrown instanceof StandIn standIn ? standIn.type() : thrown.getClass().getName();
     }
 
     private static String methodOf(Throwable thrown) {
         return ProgramFrames.withCauses(thrown).findFirst()
-                .map(frame -> GENERATED.matcher(frame.getClassName() + "." + frame.getMethodName()).replaceAll(""))
+                .map(frame -> withoutGeneratedParts(frame.getClassName() + "." + frame.getMethodName()))
                 .map(name -> PlanReader.spaced(name.replace(':', ' '))).orElse("");
     }
 

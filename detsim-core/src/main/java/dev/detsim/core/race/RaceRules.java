@@ -63,4 +63,9 @@ public record RaceRules(Mode mode, List<String> silent) {
         String rest = place.startsWith(name) ? place.substring(name.length()) : "!";
         return rest.isEmpty() || name.endsWith(".") || ".($".indexOf(rest.charAt(0)) >= 0;
     }
+
+    /** Returns whether a data race can fail a run, so that these rules belong in its plan. */
+    public boolean canFailARun() {
+        return mode == Mode.FAIL || mode == Mode.STALE;
+    }
 }

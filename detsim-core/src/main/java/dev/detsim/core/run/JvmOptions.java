@@ -67,7 +67,7 @@ public final class JvmOptions {
         });
         plan.get(Option.RACES).ifPresent(value -> {
             throw new IllegalArgumentException(
-                    "the plan has [option races " + value + "], and stale reads need a forked JVM: pass the plan to a"
+                    "the plan has [option races " + value + "], which needs a forked JVM: pass the plan to a"
                             + " @Simulation test with -Ddetsim.plan, which forks one");
         });
     }

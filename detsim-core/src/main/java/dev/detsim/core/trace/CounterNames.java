@@ -17,8 +17,8 @@ public final class CounterNames {
     public static final String IMPOSSIBLE_FAULTS = "faults that can never strike ";
     /** The calls of {@code System.gc()}, which collect nothing. */
     public static final String COLLECTIONS = "requests for a garbage collection";
-    /** Followed by the entry of the baseline file that a seed has matched. */
-    public static final String KNOWN_FAILURE = "known failure ";
+    /** A condition of the test framework has disabled the test in this run. */
+    public static final String DISABLED = "disabled by a condition";
     /** Prefix of the number of times that {@code Detsim.buggify()} returned true at a source location. */
     public static final String BUGGIFY = "buggify ";
     /** Prefix of the number of calls that ran outside the simulation for a reason. */

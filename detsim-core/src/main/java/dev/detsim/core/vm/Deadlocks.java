@@ -1,5 +1,6 @@
 package dev.detsim.core.vm;
 
+import dev.detsim.DeadlockError;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -45,14 +46,14 @@ public final class Deadlocks {
     }
 
     /** A report of such threads, or null. */
-    public @Nullable String find() {
+    public @Nullable DeadlockError find() {
         List<SimThread> waiting = waiting();
         if (waiting.size() < 2) {
             return null;
         }
         LockGraph graph = new LockGraph(waiting);
         List<SimThread> stuck = graph.deadlocked(lock -> true);
-        return stuck.isEmpty() ? null : ThreadReport.of(stuck);
+        return stuck.isEmpty() ? null : ThreadReport.ofDeadlock(stuck, DeadlockError::among);
     }
 
     /** The threads that wait for one who has the lock, in the order in which they were made. Most worlds end without any. */

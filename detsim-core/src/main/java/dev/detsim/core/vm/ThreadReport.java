@@ -2,6 +2,7 @@ package dev.detsim.core.vm;
 
 import dev.detsim.Leftover;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * The threads of a world, formatted for people: their stacks, what they wait for, and who owns that. Made while the
@@ -16,20 +17,29 @@ public final class ThreadReport {
         this.locks = locks;
     }
 
-    /** All live threads. */
-    public static String of(Threads threads) {
-        return of(threads.list());
+    /** Returns the error that {@code create} makes of a report on deadlocked threads. Its stack trace shows where they wait. */
+    public static <T extends Throwable> T ofDeadlock(List<SimThread> threads, Function<String, T> create) {
+        return error(threads, create, ThreadSummary::deadlockFrames);
     }
 
-    /** Returns a short summary of these threads, an empty line, and a thread dump. */
-    static String of(List<SimThread> threads) {
+    /** Returns the error that {@code create} makes of a report on all threads. Its stack trace shows where the test waits. */
+    public static <T extends Throwable> T ofTimeLimit(List<SimThread> threads, Function<String, T> create) {
+        return error(threads, create, ThreadSummary::testFrames);
+    }
+
+    /** The report has a short summary of these threads, an empty line, and a thread dump. */
+    private static <T extends Throwable> T error(List<SimThread> threads, Function<String, T> create,
+            Function<ThreadSummary, List<StackTraceElement>> frames) {
         DetsimMode.enterReal();
         try {
             LockGraph locks = new LockGraph(threads);
             ThreadReport dump = new ThreadReport(locks);
             locks.snapshots().forEach(dump::describe);
-            return CarrierReport.of(locks.snapshots()) + new ThreadSummary(locks).text()
-                    + "\nThread dump:\n" + dump.text;
+            ThreadSummary summary = new ThreadSummary(locks);
+            T error =
+                    create.apply(CarrierReport.of(locks.snapshots()) + summary.text() + "\nThread dump:\n" + dump.text);
+            error.setStackTrace(frames.apply(summary).toArray(StackTraceElement[]::new));
+            return error;
         } finally {
             DetsimMode.exitReal();
         }

@@ -179,4 +179,25 @@ final class ThreadSummary {
         return threads.isEmpty() ? "" : threads.stream().limit(MAX_NAMES).map(ThreadReport::name)
                 .collect(Collectors.joining(", ", label, more + "\n"));
     }
+
+    /** Returns the frames that tell one deadlock from another: those of its cycles, or else of the threads that wait for no other thread. */
+    List<StackTraceElement> deadlockFrames() {
+        Stream<SimThread> culprits = !inCycle.isEmpty() ? inCycle.stream()
+                : entries.keySet().stream()
+                        .filter(thread -> rank(thread) != Rank.IDLE && entryOf(thread).awaited.isEmpty());
+        return culprits.map(thread -> entryOf(thread).frames).sorted(Comparator.comparing(List::toString))
+                .flatMap(List::stream).distinct().toList();
+    }
+
+    /** Returns the frames of the test's thread, and of the threads that it waits for. Those may be anywhere in a loop, so they get no lines. */
+    List<StackTraceElement> testFrames() {
+        List<Entry> chain = Stream.iterate(entries.values().stream().findFirst(), Optional::isPresent,
+                last -> last.flatMap(Entry::awaited).map(entries::get)).limit(MAX_THREADS).flatMap(Optional::stream)
+                .toList();
+        return Stream.concat(chain.stream().limit(1).flatMap(entry -> entry.frames.stream()),
+                chain.stream().skip(1).flatMap(entry -> entry.frames.stream()).map(
+                        frame -> new StackTraceElement(frame.getClassName(), frame.getMethodName(), frame.getFileName(),
+                                -1)))
+                .toList();
+    }
 }

@@ -53,7 +53,8 @@ public final class WorldExtension
             Worlds.beforeTeardown(); // A failed assumption must not hide a violation in the same step.
         }
         if (context.getConfigurationParameter(WORLD).isPresent()) {
-            Worlds.failing(thrown);
+            Worlds.failing(Aborts.isAbort(thrown) && !(thrown instanceof TestAbortedException)
+                    ? Aborts.normalize(thrown) : thrown);
         }
         return thrown;
     }

@@ -4,6 +4,7 @@ import dev.detsim.Node;
 import dev.detsim.Sim;
 import dev.detsim.core.run.HostedBody;
 import dev.detsim.core.run.Worlds;
+import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.world.Containers;
 import dev.detsim.junit.engine.Annotations;
 import dev.detsim.junit.engine.Jupiter;
@@ -32,9 +33,6 @@ import org.opentest4j.TestAbortedException;
 
 /** Runs a {@link LaunchedTest} in a world, or lists its cases. */
 final class LaunchedBody implements HostedBody {
-    /** Starts the message of a run that a condition has disabled. A subclass of the exception would not survive a forked JVM. */
-    static final String DISABLED = "disabled: ";
-
     private final LaunchedTest subject;
     private final Optional<Consumer<TestIdentifier>> listing;
     private final Class<? extends TestEngine> engine;
@@ -98,6 +96,9 @@ final class LaunchedBody implements HostedBody {
                 WorldLauncher.request(List.of(selector),
                         Jupiter.isTest(method) ? once : new AsTestMethod(subject.test()), subject.parameters(), more),
                 WorldLauncher.listeners(outcome, subject.parameters()));
+        if (outcome.isDisabled && !outcome.hasPassed) {
+            sim.count(CounterNames.DISABLED, 1);
+        }
         outcome.throwUnlessPassed();
     }
 
@@ -106,10 +107,12 @@ final class LaunchedBody implements HostedBody {
         private @Nullable TestAbortedException aborted;
         private boolean hasMethod;
         private boolean hasPassed;
+        private boolean isDisabled;
 
         @Override
         public void executionSkipped(TestIdentifier test, String reason) {
-            aborted = new TestAbortedException(DISABLED + reason);
+            aborted = new TestAbortedException("disabled: " + reason);
+            isDisabled = true;
             list(test);
         }
 

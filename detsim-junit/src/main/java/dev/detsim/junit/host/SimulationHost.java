@@ -5,6 +5,7 @@ import dev.detsim.core.plan.Printing;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.run.JvmOptions;
+import dev.detsim.core.trace.CounterNames;
 import dev.detsim.junit.engine.SimulatedTest;
 import dev.detsim.runner.launch.TestHost;
 import dev.detsim.runner.option.Knobs;
@@ -18,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -74,22 +74,20 @@ public final class SimulationHost implements TestHost {
     public void run(Case one, BooleanSupplier isCanceled) throws Throwable {
         var test = checked(one.test());
         var subject = subject(test, one);
-        var skipped = new AtomicReference<Throwable>();
-        var outcome = runner().run(subject, defaults(test, subject), one.left(), tally -> {
-            if (tally.seeds() >= SEEDS_TO_SKIP && tally.aborted() == tally.seeds()) {
-                tally.assumption()
-                        .filter(reason -> String.valueOf(reason.getMessage()).startsWith(LaunchedBody.DISABLED))
-                        .ifPresent(skipped::set);
-            }
-            return skipped.get() != null || isCanceled.getAsBoolean();
-        }).whole();
-        var thrown = Optional.ofNullable(skipped.get()).filter(_ -> !outcome.isFailed()).or(outcome::thrown);
+        var session = runner().open(_ -> true, isCanceled);
+        session.run(subject, defaults(test, subject), one.left(), SimulationHost::isDisabled);
+        var thrown = session.finish().whole().outcome().thrown();
         if (thrown.isPresent()) {
             throw thrown.get();
         }
         if (one.number() == 0) {
             runner().checkPlans(List.of(subject(test, one)));
         }
+    }
+
+    private static boolean isDisabled(Tally soFar) {
+        return soFar.seeds() >= SEEDS_TO_SKIP && soFar.aborted() == soFar.seeds()
+                && soFar.counters().containsKey(CounterNames.DISABLED);
     }
 
     private Defaults defaults(SimulatedTest test, Subject subject) throws Throwable {

@@ -1,17 +1,16 @@
 package dev.detsim.junit.suite;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.detsim.runner.search.TestIndex;
+import dev.detsim.runner.session.TestSession;
+import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.verdict.TestOutcome;
-import dev.detsim.runner.verdict.Verdicts;
+import dev.detsim.runner.verdict.TestResult;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,9 +22,8 @@ import org.junit.platform.engine.support.descriptor.ClassSource;
 final class ClassRun {
     private final Suites suites;
     private final Framework framework;
-    private @Nullable Verdicts verdicts;
-    /** The tests that cannot be simulated, although the rest of the class can. */
-    private final Set<String> refused = new LinkedHashSet<>();
+    private @Nullable TestResult result;
+    private boolean isReal;
     private final Map<String, Result> results = new LinkedHashMap<>();
 
     ClassRun(Suites suites, Framework framework) {
@@ -35,15 +33,33 @@ final class ClassRun {
 
     /** Runs what filters have left of {@code top}, the class. Where a test ended the worlds of all seeds, those after it run without it. */
     void run(TestDescriptor top) {
-        var selected = selection(top).tests();
-        simulate(top, selected);
-        var plain = selected.stream().filter(this::isRefused).toList();
-        if (isReal()) {
-            results.clear();
-            suites.addUnsimulated(type(top).getName(), selected.size(),
-                    requireNonNull(verdicts).refusal().orElseThrow());
-        } else if (!plain.isEmpty()) {
-            runPlainly(suite(type(top), plain));
+        var selection = selection(top);
+        var failed = new FailedWorlds(suites, leaves(top).toList());
+        var all = SuiteBody.tests(selection.selecting(List.of()));
+        var earlier = failed.earlier(top);
+        var worlds = earlier.isEmpty() ? worlds(selection.type(), selection.tests(), all)
+                : earlier.stream().map(selection::selecting).toList();
+        // A runner of JUnit 4 can report tests that it has not announced, so only those that are known to be unselected are left out.
+        var judged = suites.judge(
+                id -> selection.includes(id) || all.stream().noneMatch(test -> TestIndex.areRelated(id, test)),
+                session -> simulate(session, selection, worlds));
+        result = judged;
+        failed.record(judged);
+        isReal = !judged.hasFailed() && judged.refusals().stream().anyMatch(refusal -> refusal.part().isEmpty());
+        if (!isReal) {
+            judged.tests().forEach((id, verdict) -> results.put(id, Result.of(verdict)));
+        }
+        var plain = new LinkedHashSet<String>();
+        for (var refusal : judged.refusals()) {
+            long count = selection.tests().stream()
+                    .filter(test -> refusal.appliesTo(test) && plain.add(test) && !hasFailureIn(test)).count();
+            if (count > 0) {
+                suites.addUnsimulated(refusal.part().map(Subject::qualified).orElse(type(top).getName()), count,
+                        refusal.reason());
+            }
+        }
+        if (!isReal && !plain.isEmpty()) {
+            runPlainly(selection.selecting(List.copyOf(plain)));
         }
     }
 
@@ -53,7 +69,7 @@ final class ClassRun {
     }
 
     private void runPlainly(SuiteClass suite) {
-        new SuiteBody(suite).runPlainly().forEach((id, result) -> results.merge(id, result, Result::and));
+        new SuiteBody(suite).runPlainly().forEach((id, plain) -> results.merge(id, plain, Result::and));
     }
 
     /** Returns what filters have left of a class. */
@@ -61,32 +77,25 @@ final class ClassRun {
         return suite(type(top), leaves(top).flatMap(this::selected).toList());
     }
 
-    private boolean isRefused(String test) {
-        return refused.stream().anyMatch(method -> TestIndex.areRelated(method, test));
-    }
-
-    private void simulate(TestDescriptor top, List<String> selected) {
-        var type = type(top);
+    private void simulate(TestSession session, SuiteClass selection, List<SuiteClass> worlds) {
         var classes = suites.left();
-        var failed = new FailedWorlds(suites, leaves(top).toList());
-        var earlier = failed.earlier(top);
-        earlier.forEach(tests -> run(suite(type, tests), failed,
-                suite -> FailedWorlds.only(selected, suites.run(suite, classes))));
-        var worlds = earlier.isEmpty() ? worlds(type, selected) : List.<SuiteClass>of();
-        for (var next = 0; next < worlds.size(); next++) {
-            var subjects = classes * (worlds.size() - next);
-            run(worlds.get(next), failed, suite -> suites.run(suite, subjects));
+        for (var next = 0; next < worlds.size() && !session.isRefused(); next++) {
+            suites.run(session, worlds.get(next), classes * (worlds.size() - next));
         }
-        for (var left = missed(selected); !left.isEmpty() && !isReal(); left = missed(selected)) {
-            run(suite(type, left), failed, suite -> suites.runRest(suite, classes));
-            if (missed(selected).equals(left)) {
-                return;
-            }
+        for (List<String> left = missed(session.soFar(), selection), tried = List.of(); !left.isEmpty()
+                && !left.equals(tried);) {
+            suites.runRest(session, selection.selecting(left), classes);
+            tried = left;
+            left = missed(session.soFar(), selection);
         }
     }
 
     /** What shares a world. A class of which all is selected goes by its own name. */
-    private List<SuiteClass> worlds(Class<?> type, List<String> selected) {
+    private List<SuiteClass> worlds(Class<?> type, List<String> selected, Set<String> all) {
+        var planned = suites.plannedTest().flatMap(suite(type, selected)::overlapping);
+        if (planned.isPresent()) {
+            return List.of((SuiteClass) planned.get());
+        }
         if (suites.options().perMethod()) {
             return selected.stream()
                     .collect(Collectors.groupingBy(test -> TestMethod.of(type, test), LinkedHashMap::new,
@@ -94,30 +103,17 @@ final class ClassRun {
                     .values().stream().map(tests -> suite(type, tests)).toList();
         }
         var whole = suite(type, List.of());
-        return List.of(Set.copyOf(selected).equals(SuiteBody.tests(whole)) ? whole : suite(type, selected));
+        return List.of(Set.copyOf(selected).equals(all) ? whole : suite(type, selected));
     }
 
-    private void run(SuiteClass suite, FailedWorlds failed, Function<SuiteClass, Verdicts> how) {
-        if (!isReal()) {
-            var found = how.apply(suite);
-            if (found.refusedPart().orElse(null) instanceof SuiteClass part) {
-                refused.addAll(part.tests());
-                suites.addUnsimulated(part.qualified(), part.tests().size(), found.refusal().orElseThrow());
-                found = Verdicts.NONE;
-            } else if (!suite.before().isEmpty() && !suite.tests().isEmpty()) {
-                found = FailedWorlds.only(suite.tests(), found);
-            }
-            failed.record(suite, found);
-            verdicts = verdicts == null ? found : verdicts.and(found);
-            verdicts.tests().forEach((id, verdict) -> results.put(id, Result.of(verdict)));
-        }
-    }
-
-    /** The tests on which there is no verdict, nor on what contains them, and that can run alone. An empty suite of JUnit 3 has none. */
-    private List<String> missed(List<String> selected) {
-        return selected.stream().filter(LastingId::selects).filter(test -> !isRefused(test))
-                .filter(test -> results.keySet().stream().noneMatch(
-                        id -> TestIndex.areRelated(id, test)))
+    /** Returns the tests that no sweep has reached, and that can run alone. An empty suite of JUnit 3 has none. */
+    private static List<String> missed(TestResult soFar, SuiteClass selection) {
+        return selection.tests().stream().filter(LastingId::selects)
+                .filter(test -> soFar.refusals().stream().noneMatch(refusal -> refusal.appliesTo(test)))
+                .filter(test -> soFar.tests().values().stream()
+                        .noneMatch(verdict -> TestIndex.areRelated(verdict.id(), test)
+                                && (verdict.evidence().isSwept()
+                                        || (verdict.outcome().isFailed() && test.startsWith(verdict.id())))))
                 .toList();
     }
 
@@ -143,7 +139,7 @@ final class ClassRun {
     }
 
     boolean hasRun() {
-        return verdicts != null;
+        return result != null;
     }
 
     /** The class at the top of a tree. */
@@ -153,13 +149,23 @@ final class ClassRun {
 
     /** Whether the class cannot run in worlds, and runs as ever. */
     boolean isReal() {
-        return verdicts != null && verdicts.refusal().isPresent();
+        return isReal;
     }
 
-    /** What failed the sweep as a whole, where that was none of the tests. */
+    /** What failed the class outside its tests. */
     Optional<Throwable> failure() {
-        return Optional.ofNullable(verdicts).filter(all -> !all.hasFailedTest()).map(Verdicts::whole)
-                .filter(TestOutcome::isFailed).flatMap(TestOutcome::thrown);
+        return Optional.ofNullable(result).map(judged -> judged.whole().outcome()).filter(TestOutcome::isFailed)
+                .flatMap(TestOutcome::thrown);
+    }
+
+    /** Returns whether a test, or anything in a container, has failed. Such a node must not be skipped. */
+    boolean hasFailureIn(UniqueId node) {
+        return hasFailureIn(LastingId.of(node));
+    }
+
+    private boolean hasFailureIn(String node) {
+        return results.entrySet().stream()
+                .anyMatch(test -> test.getValue().isFailed() && (test.getKey() + "/").startsWith(node + "/"));
     }
 
     /** Whether a test in this container has ended. */

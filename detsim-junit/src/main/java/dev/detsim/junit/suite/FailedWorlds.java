@@ -3,8 +3,7 @@ package dev.detsim.junit.suite;
 import dev.detsim.runner.launch.BuildMemory;
 import dev.detsim.runner.launch.GradleWorker;
 import dev.detsim.runner.search.TestIndex;
-import dev.detsim.runner.verdict.Verdicts;
-import java.util.LinkedHashMap;
+import dev.detsim.runner.verdict.TestResult;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.platform.engine.TestDescriptor;
@@ -24,18 +23,13 @@ record FailedWorlds(Suites suites, List<String> tests) {
                         .map(text -> Stream.of(text.split("\0")).skip(1).toList()).toList();
     }
 
-    /** Remembers the selection of a sweep for each test that failed in it. */
-    void record(SuiteClass suite, Verdicts verdicts) {
-        verdicts.tests().forEach((id, verdict) -> tests.stream().filter(_ -> verdict.outcome().isFailed())
-                .filter(test -> TestIndex.areRelated(id, test))
-                .forEach(test -> BuildMemory.put(key(test), "tests\0" + String.join("\0", suite.tests()))));
-    }
-
-    /** Returns the verdicts of a repeated world without those on the tests that the rerun has not selected. */
-    static Verdicts only(List<String> selected, Verdicts verdicts) {
-        var kept = new LinkedHashMap<>(verdicts.tests());
-        kept.keySet().removeIf(id -> selected.stream().noneMatch(test -> TestIndex.areRelated(id, test)));
-        return new Verdicts(verdicts.whole(), kept, verdicts.seeds(), verdicts.refusal(), verdicts.refusedPart());
+    /** Remembers the selection in which each test has failed. */
+    void record(TestResult result) {
+        result.tests()
+                .forEach((id, verdict) -> tests.stream()
+                        .filter(test -> verdict.outcome().isFailed() && TestIndex.areRelated(id, test))
+                        .forEach(test -> BuildMemory.put(key(test),
+                                "tests\0" + String.join("\0", ((SuiteClass) verdict.source().subject()).tests()))));
     }
 
     private String key(String test) {

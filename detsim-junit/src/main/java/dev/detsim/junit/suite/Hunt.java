@@ -3,19 +3,26 @@ package dev.detsim.junit.suite;
 import dev.detsim.Simulator;
 import dev.detsim.core.race.RaceRules;
 import dev.detsim.runner.jvm.PlainJvm;
+import dev.detsim.runner.phase.OrderPhase;
+import dev.detsim.runner.report.FailureCategory;
 import dev.detsim.runner.report.HuntTable;
-import dev.detsim.runner.session.HuntResults;
+import dev.detsim.runner.search.TestIndex;
 import dev.detsim.runner.session.SubjectRunner;
+import dev.detsim.runner.session.TestSession;
 import dev.detsim.runner.session.TimeBudget;
+import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.sweep.RealClocks;
 import dev.detsim.runner.sweep.Tally;
 import dev.detsim.runner.trial.Defaults;
-import dev.detsim.runner.verdict.Verdicts;
+import dev.detsim.runner.verdict.Check;
+import dev.detsim.runner.verdict.TestRecord;
+import dev.detsim.runner.verdict.TestResult;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +31,7 @@ final class Hunt {
     private static final Defaults ENDLESS =
             Defaults.ofPlainTest(Integer.MAX_VALUE, Integer.MAX_VALUE, RaceRules.OFF);
     /** For a class that comes after others have taken more than their share. */
-    private static final long SHORTEST = Duration.ofSeconds(1).toNanos();
+    private static final Duration SHORTEST = Duration.ofSeconds(1);
     /** After so many seeds it is clear whether a class has a second thread. */
     private static final int SEEDS_TO_SEE = 5;
     /** A race that the order search has seen 3 times in 30 seeds is unlikely to be absent from so many. */
@@ -36,8 +43,9 @@ final class Hunt {
     private final Duration budget;
     private final Supplier<List<SuiteClass>> classes;
     private @Nullable OrderDependences dependences;
-    private OptionalLong end = OptionalLong.empty();
-    private final HuntResults results = new HuntResults();
+    private Deadline end = Deadline.NONE;
+    private final Map<Class<?>, HuntTable.Worlds> runs = new LinkedHashMap<>();
+    private final Map<Class<?>, List<HuntTable.Row>> rows = new LinkedHashMap<>();
 
     /** A hunt that begins with its first class. */
     Hunt(Duration budget, SubjectRunner runner, Supplier<List<SuiteClass>> classes) {
@@ -47,67 +55,89 @@ final class Hunt {
     }
 
     /** The first world prepares the JVM, which is no part of the hunt. */
-    private long end() {
-        if (end.isEmpty()) {
+    private Deadline end() {
+        if (!end.isSet()) {
             Simulator.seed(0).run(_ -> {
             });
-            end = OptionalLong.of(clocks.nanos() + budget.toNanos());
+            end = Deadline.after(budget, clocks::nanos);
         }
-        return end.getAsLong();
+        return end;
     }
 
     /** Runs one of so many subjects that are left in its share of the time, and under one seed at least. */
-    Verdicts run(SuiteClass suite, long subjects) throws ReflectiveOperationException {
+    void run(TestSession session, SuiteClass suite, long subjects) {
         var order = dependences();
-        var tooLong = Optional.of(order.endlessIn(suite)).filter(ids -> !ids.isEmpty()).flatMap(suite::separated)
-                .filter(part -> PlainJvm.failures(part, System.getProperties()).filter(Set::isEmpty).isPresent());
+        var endless = order.endlessIn(suite);
+        var tooLong = Optional.of(endless).filter(ids -> !ids.isEmpty()).flatMap(suite::separated)
+                .filter(part -> PlainJvm.results(part, System.getProperties())
+                        .filter(plain -> endless.stream().allMatch(plain::passed)
+                                && plain.tests().keySet().stream().allMatch(plain::passed))
+                        .isPresent());
         if (tooLong.isPresent()) {
-            return runner.refuse(tooLong.get(), TOO_LONG);
+            session.refuse(tooLong.get(), TOO_LONG);
+            return;
         }
-        var share = Math.max((end() - clocks.nanos()) / subjects, SHORTEST);
-        var verdicts = runner.runFor(Duration.ofNanos(share), suite, ENDLESS,
-                seen -> seen.seeds() >= SEEDS_TO_SEE && isAlone(seen));
-        results.addRuns(suite.type(), new HuntTable.Worlds(verdicts.seeds(), isAlone(verdicts)));
-        if (verdicts.refusal().isPresent()) {
-            return verdicts;
-        }
-        var ordered = Verdicts.NONE;
+        var deadline = Deadline.after(Collections.max(List.of(end().share(subjects), SHORTEST)), clocks::nanos);
+        var record = session.search(suite, ENDLESS, deadline, seen -> seen.seeds() >= SEEDS_TO_SEE && isAlone(seen));
+        record.add(order.coverage());
         for (var failing : order.takeFailing(suite)) {
-            boolean isNews = failing.orderDependence().isPresent()
-                    || !FailedWorlds.only(failing.tests(), verdicts).hasFailedTest();
-            ordered = isNews ? ordered.and(runInOrder(failing)) : ordered;
+            if (failing.orderDependence().isPresent() || !hasFailed(List.of(record), failing.tests())) {
+                runInOrder(session, failing);
+            }
         }
-        return ordered.and(verdicts.hasFailedTest() ? noted(suite, verdicts) : verdicts);
+        for (var seen : order.takeFailingRuns(suite)) {
+            if (!hasFailed(session.soFar().records(), seen.suite().tests())) {
+                session.runInOrder(seen.suite(), ENDLESS, new OrderPhase(1, Optional.of(seen.probe())));
+            }
+        }
     }
 
     /** One of these tests may reset the state on which the later ones depend, so those that pass run again without it. */
-    private Verdicts runInOrder(SuiteClass suite) throws ReflectiveOperationException {
-        var found = runner.run(suite, ENDLESS,
-                seen -> seen.seeds() >= (suite.orderDependence().isPresent() ? SEEDS_TO_SEE : SEEDS_OF_RACE));
-        var failing =
-                suite.tests().stream().filter(test -> FailedWorlds.only(List.of(test), found).hasFailedTest()).toList();
-        if (failing.isEmpty()) {
-            return Verdicts.NONE;
+    private void runInOrder(TestSession session, SuiteClass suite) {
+        var record = session.runInOrder(suite, ENDLESS,
+                new OrderPhase(suite.orderDependence().isPresent() ? SEEDS_TO_SEE : SEEDS_OF_RACE, Optional.empty()));
+        var rest = suite.tests().stream().filter(test -> !hasFailed(List.of(record), List.of(test))).toList();
+        if (!rest.isEmpty() && rest.size() < suite.tests().size()) {
+            runInOrder(session, suite.selecting(rest));
         }
-        var failed = noted(suite, FailedWorlds.only(failing, found));
-        var rest = suite.tests().stream().filter(test -> !failing.contains(test)).toList();
-        return rest.isEmpty() ? failed : failed.and(runInOrder(suite.selecting(rest)));
+    }
+
+    private static boolean hasFailed(List<TestRecord> records, List<String> tests) {
+        return records.stream().flatMap(record -> record.findings().stream())
+                .flatMap(finding -> finding.failures().keySet().stream())
+                .anyMatch(id -> tests.stream().anyMatch(test -> TestIndex.areRelated(id, test)));
     }
 
     /** The search for order-dependent tests comes before the first class, and gets half of the time. */
     private OrderDependences dependences() {
         if (dependences == null) {
-            var half = Duration.ofNanos(end() - clocks.nanos()).dividedBy(2);
+            var half = end().share(2);
             dependences = new OrderDependences(classes.get(), runner, ENDLESS);
             dependences.search(half, clocks::nanos);
         }
         return dependences;
     }
 
-    private Verdicts noted(SuiteClass suite, Verdicts verdicts) {
-        results.addFailures(suite.type(), verdicts, about -> ((About) about).names().legacy(),
-                PlainJvm.failures(suite, System.getProperties()));
-        return verdicts;
+    /** Adds the result of a class to the table. */
+    void add(TestResult result) {
+        var type = result.whole().source().subject().type();
+        runs.put(type, new HuntTable.Worlds(
+                result.records().stream().mapToLong(record -> record.runs(Check.SEEDS)).sum(),
+                result.tests().values().stream().flatMap(test -> test.about().stream()).allMatch(Hunt::isAlone)));
+        rows.put(type, result.listed().stream().filter(test -> test.outcome().isFailed() && !test.findings().isEmpty())
+                .map(Hunt::row).toList());
+    }
+
+    private static HuntTable.Row row(TestResult.Verdict test) {
+        var first = test.findings().getFirst();
+        var plain = PlainJvm.results(first.subject(), System.getProperties())
+                .map(results -> results.passed(test.id()) ? "passes"
+                        : results.failure(test.id()).isPresent() ? "also fails" : "not reached");
+        return new HuntTable.Row(test.about().map(about -> ((About) about).names().legacy()).orElse("*"),
+                first.run().seed(),
+                FailureCategory.of(first.failureOf(test.id())).toString(), test.failingRuns(test.check()),
+                test.source().runs(test.check()),
+                plain.orElse("timed out"));
     }
 
     /** What one thread does alone is the same under each seed: the time is for those that meet. */
@@ -116,16 +146,21 @@ final class Hunt {
                 .allMatch(test -> isAlone(test.getValue().tests().get(test.getKey()).about()));
     }
 
-    private static boolean isAlone(Verdicts verdicts) {
-        return verdicts.tests().values().stream().allMatch(verdict -> isAlone(verdict.about()));
-    }
-
     private static boolean isAlone(Record about) {
         return ((About) about).alone();
     }
 
     /** Prints the table. */
     void print() {
-        runner.print(results.table());
+        var named = new LinkedHashMap<String, HuntTable.Worlds>();
+        runs.forEach((type, own) -> named.merge(name(type), own, HuntTable.Worlds::and));
+        runner.print(HuntTable.of(named, rows.keySet().stream()
+                .flatMap(type -> rows.get(type).stream().map(row -> row.in(name(type)))).toList()));
+    }
+
+    /** Returns the simple name of a class, unless another class has it too. */
+    private String name(Class<?> type) {
+        return runs.keySet().stream().filter(other -> other.getSimpleName().equals(type.getSimpleName())).count() > 1
+                ? type.getName() : type.getSimpleName();
     }
 }

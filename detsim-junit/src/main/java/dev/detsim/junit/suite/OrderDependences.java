@@ -1,16 +1,25 @@
 package dev.detsim.junit.suite;
 
 import dev.detsim.RunResult;
+import dev.detsim.runner.executor.Refusals;
+import dev.detsim.runner.phase.OrderPhase;
 import dev.detsim.runner.search.Dependence;
 import dev.detsim.runner.search.OrderSearch;
 import dev.detsim.runner.search.TestIndex;
 import dev.detsim.runner.search.TestRuns;
+import dev.detsim.runner.session.Probes;
 import dev.detsim.runner.session.SubjectRunner;
+import dev.detsim.runner.sweep.FailureKey;
 import dev.detsim.runner.sweep.FailureKind;
+import dev.detsim.runner.sweep.StopReason;
+import dev.detsim.runner.sweep.Tally;
 import dev.detsim.runner.trial.Defaults;
+import dev.detsim.runner.verdict.Check;
+import dev.detsim.runner.verdict.Coverage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,7 +27,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,16 +37,26 @@ import java.util.stream.Stream;
 final class OrderDependences implements TestRuns {
     private final List<SuiteClass> classes;
     private final SubjectRunner runner;
-    private final Defaults defaults;
+    private final Probes probes;
     private final TestIndex index = new TestIndex();
     /** The tests that kept their threads busy until the time limit. Each of their runs takes long, so they get no other. */
     private final Set<String> endless = new HashSet<>();
     private final Map<Dependence, List<String>> unreported = new LinkedHashMap<>();
+    /** The failing runs by test ID and failure key. */
+    private final Map<List<Object>, Failed> failingRuns = new LinkedHashMap<>();
+    private StopReason status = StopReason.COMPLETE;
+
+    private record Failed(String name, List<String> before, OrderPhase.Probe probe) {
+    }
+
+    /** A run of the search, and the subject that has the same order up to the failed test. */
+    record FailingRun(SuiteClass suite, OrderPhase.Probe probe) {
+    }
 
     OrderDependences(List<SuiteClass> classes, SubjectRunner runner, Defaults defaults) {
         this.classes = classes;
         this.runner = runner;
-        this.defaults = defaults;
+        this.probes = new Probes(runner, defaults);
         classes.forEach(suite -> suite.tests()
                 .forEach(id -> index.add(id, TestSequence.nameOf(suite.type(), id, suite.parameters()))));
     }
@@ -44,12 +65,15 @@ final class OrderDependences implements TestRuns {
     void search(Duration time, LongSupplier clock) {
         List<String> names = index.names(_ -> true);
         if (names.size() > 1) {
-            try (var _ = runner.announce("the search for order-dependent tests")) {
-                unreported
-                        .putAll(new OrderSearch(names, this, line -> runner.print("detsim: " + line)).search(time,
-                                clock));
-            }
+            var search = new OrderSearch(names, this, line -> runner.print("detsim: " + line));
+            probes.during(subject(names, false), () -> unreported.putAll(search.search(time, clock)));
+            status = search.isComplete() ? StopReason.COMPLETE : StopReason.OUT_OF_TIME;
         }
+    }
+
+    /** Returns how far the search has come. */
+    Coverage coverage() {
+        return new Coverage(Check.TEST_ORDER, status, probes.count(), Optional.empty());
     }
 
     @Override
@@ -73,13 +97,42 @@ final class OrderDependences implements TestRuns {
     }
 
     private RunResult probe(List<String> names, boolean findsLeaks, int seed, boolean isDisturbed) {
-        var finite = names.stream().filter(name -> !endless.contains(name)).toList();
-        var probe = new OrderProbe(classes.getFirst().type(), finite, classes.getFirst().parameters(), findsLeaks);
-        try {
-            return runner.probe(probe, defaults, seed, isDisturbed);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("cannot run " + names, e);
+        var subject = subject(names.stream().filter(name -> !endless.contains(name)).toList(), findsLeaks);
+        var probe = probes.run(subject, seed, isDisturbed);
+        // All tests of a probe share one time limit, and a failure after a refusal may be its consequence.
+        probe.run().tests().entrySet().stream().takeWhile(test -> test.getValue().failure()
+                .filter(thrown -> FailureKind.of(thrown) == FailureKind.TIME_LIMIT
+                        || Refusals.reason(subject, thrown).isPresent())
+                .isEmpty())
+                .forEach(test -> note(subject.names(), test.getKey(),
+                        new OrderPhase.Probe(probe.plan(), probe.run().of(test.getKey()))));
+        return probe.run();
+    }
+
+    /** Keeps the shortest order for each way in which a test has failed. */
+    private void note(List<String> order, String id, OrderPhase.Probe probe) {
+        if (Tally.hasFailed(probe.run())) {
+            var affected = index.names(test -> TestIndex.areRelated(id, test));
+            order.stream().filter(affected::contains).findFirst()
+                    .ifPresent(name -> failingRuns.merge(List.of(id, FailureKey.of(probe.run())),
+                            new Failed(name, order.subList(0, order.indexOf(name)), probe),
+                            BinaryOperator.minBy(Comparator.comparingInt(run -> run.before().size()))));
         }
+    }
+
+    private OrderProbe subject(List<String> names, boolean findsLeaks) {
+        return new OrderProbe(classes.getFirst().type(), names, classes.getFirst().parameters(), findsLeaks);
+    }
+
+    /** Returns the runs in which tests of a subject have failed, each only once, whether or not the search could explain them. */
+    List<FailingRun> takeFailingRuns(SuiteClass suite) {
+        Predicate<Failed> isOwn = run -> index.ids(own(suite, List.of(run.name()))).stream().anyMatch(suite::includes);
+        var taken = failingRuns.values().stream().filter(isOwn).map(run -> new FailingRun(
+                suite.ordered(new SuiteClass.Order(run.before(), Optional.empty()))
+                        .selecting(index.ids(List.of(run.name()))),
+                run.probe())).toList();
+        failingRuns.values().removeIf(isOwn);
+        return taken;
     }
 
     /** Returns the IDs of the tests of a class that were busy until the time limit. */

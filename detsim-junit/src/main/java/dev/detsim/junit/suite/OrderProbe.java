@@ -27,6 +27,11 @@ record OrderProbe(Class<?> type, List<String> names, Map<String, String> paramet
     }
 
     @Override
+    public String spoken() {
+        return "the search for order-dependent tests";
+    }
+
+    @Override
     public SimBody body() {
         return this;
     }

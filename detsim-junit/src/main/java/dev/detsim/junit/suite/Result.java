@@ -1,25 +1,43 @@
 package dev.detsim.junit.suite;
 
 import dev.detsim.runner.verdict.TestOutcome;
-import dev.detsim.runner.verdict.Verdicts;
+import dev.detsim.runner.verdict.TestResult;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.junit.platform.engine.TestExecutionResult;
 import org.opentest4j.TestAbortedException;
 
-/** How a test or container ended, in a simulation or on the plain JVM. */
-record Result(TestOutcome outcome, About about) {
-    static Result of(Verdicts.Verdict verdict) {
-        return new Result(verdict.outcome(), (About) verdict.about());
+/** How a test or container ended, in JUnit's terms: the verdict of the simulation, or the result of a plain run. */
+record Result(TestExecutionResult result, About about) {
+    static Result of(TestResult.Verdict verdict) {
+        return new Result(switch (verdict.outcome()) {
+            case TestOutcome.Passed _, TestOutcome.Deferred _ -> TestExecutionResult.successful();
+            case TestOutcome.Aborted(Throwable reason) -> TestExecutionResult.aborted(reason);
+            case TestOutcome.Failed(Throwable error) -> TestExecutionResult.failed(error);
+        }, (About) verdict.about().orElseThrow());
     }
 
-    static Result of(@Nullable Throwable thrown, About about) {
-        return new Result(thrown == null ? new TestOutcome.Passed()
-                : thrown instanceof TestAbortedException ? new TestOutcome.Aborted(thrown)
-                        : new TestOutcome.Failed(thrown),
+    static Result ofPlainRun(@Nullable Throwable thrown, About about) {
+        return new Result(thrown == null ? TestExecutionResult.successful()
+                : thrown instanceof TestAbortedException ? TestExecutionResult.aborted(thrown)
+                        : TestExecutionResult.failed(thrown),
                 about);
     }
 
-    /** Returns the result of a container whose tests ran in two parts. A failure wins. */
-    Result and(Result other) {
-        return other.outcome.isFailed() && !outcome.isFailed() ? other : this;
+    boolean isFailed() {
+        return result.getStatus() == TestExecutionResult.Status.FAILED;
+    }
+
+    boolean isAborted() {
+        return result.getStatus() == TestExecutionResult.Status.ABORTED;
+    }
+
+    Optional<Throwable> thrown() {
+        return result.getThrowable();
+    }
+
+    /** Returns the result of something that also ran plainly. A failure wins. */
+    Result and(Result plain) {
+        return plain.isFailed() && !isFailed() ? plain : this;
     }
 }

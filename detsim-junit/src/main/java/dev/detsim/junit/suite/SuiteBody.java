@@ -57,12 +57,15 @@ record SuiteBody(SuiteClass suite) implements HostedBody {
         run(Worlds.settings().get(PlanSettings.Option.AFTER).map(names -> List.of(names.split(",")))
                 .orElse(suite.before()),
                 recorder, suite.framework().worldly(suite.parameters(), sim.seed()));
-        recorder.throwFirst();
+        if (!isStrict) {
+            recorder.throwFirst();
+        }
         var left = threadsLeft();
         left.forEach(name -> sim.count(CounterNames.LEAKED_THREAD + name, 1));
         if (isStrict && !left.isEmpty()) {
-            throw new LeakedThreadsError(suite.spoken(), left);
+            recorder.failOutsideTests(new LeakedThreadsError(suite.spoken(), left));
         }
+        recorder.throwFirst();
     }
 
     /** Prepares the calling world for plain tests. */
@@ -77,7 +80,8 @@ record SuiteBody(SuiteClass suite) implements HostedBody {
     Map<String, Result> runPlainly() {
         var results = new LinkedHashMap<String, Result>();
         run(suite.before(),
-                new TestRecorder((id, failure, about) -> results.put(id, Result.of(failure, about)), Optional.empty()),
+                new TestRecorder((id, failure, about) -> results.put(id, Result.ofPlainRun(failure, about)),
+                        Optional.empty()),
                 suite.framework() == Framework.TESTNG ? Map.of("testng.parallel", "none") : Map.of());
         return results;
     }

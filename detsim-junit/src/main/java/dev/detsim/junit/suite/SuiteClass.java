@@ -1,8 +1,10 @@
 package dev.detsim.junit.suite;
 
 import dev.detsim.SimBody;
-import dev.detsim.junit.engine.Simulations;
+import dev.detsim.core.plan.PlanText;
 import dev.detsim.junit.host.Lifecycle;
+import dev.detsim.runner.search.TestIndex;
+import dev.detsim.runner.sweep.FailureKey;
 import dev.detsim.runner.sweep.Subject;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -11,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A top-level class with ordinary tests, all of which run in the world of a seed, one after the other.
@@ -55,9 +58,31 @@ record SuiteClass(Framework framework, Class<?> type, List<String> tests, Map<St
     }
 
     @Override
-    public Set<String> runPlainly() {
-        return new SuiteBody(this).runPlainly().entrySet().stream().filter(test -> test.getValue().outcome().isFailed())
-                .map(Map.Entry::getKey).collect(Collectors.toSet());
+    public Map<String, Optional<FailureKey>> runPlainly() {
+        return new SuiteBody(this).runPlainly().entrySet().stream().filter(test -> !test.getValue().isAborted())
+                .collect(Collectors.toMap(Map.Entry::getKey, test -> test.getValue().thrown().map(FailureKey::of)));
+    }
+
+    @Override
+    public boolean includes(String test) {
+        return tests.isEmpty() || tests.stream().anyMatch(own -> TestIndex.areRelated(own, test));
+    }
+
+    @Override
+    public Optional<Subject> overlapping(String name) {
+        var whole = selecting(List.of());
+        if (Subject.super.overlapping(name).isPresent() || name.equals(type.getName())) {
+            return Subject.super.overlapping(name).or(() -> Optional.of(whole));
+        } else if (!name.startsWith(type.getName() + ".")) {
+            return Optional.empty();
+        }
+        var all = SuiteBody.tests(whole).stream().sorted().toList();
+        var named = selecting(Stream.of(name.substring(type.getName().length() + 1).split("\\+"))
+                .flatMap(method -> all.stream()
+                        .filter(id -> PlanText.test(TestMethod.of(type, id).name()).equals(PlanText.test(method))))
+                .toList());
+        boolean hasAll = PlanText.test(named.qualified()).equals(PlanText.test(name));
+        return hasAll && named.tests.stream().anyMatch(this::includes) ? Optional.of(named) : Optional.empty();
     }
 
     /** Returns empty if one of the IDs is that of a class, or if no method would be left. */
@@ -120,11 +145,6 @@ record SuiteClass(Framework framework, Class<?> type, List<String> tests, Map<St
     @Override
     public SuiteClass endingWith(String test) {
         return new SuiteClass(framework, type, tests, parameters, strict, Optional.of(test), order);
-    }
-
-    @Override
-    public List<String> simulationMethods() {
-        return Simulations.names(type);
     }
 
     @Override

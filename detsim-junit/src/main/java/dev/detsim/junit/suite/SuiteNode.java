@@ -3,6 +3,7 @@ package dev.detsim.junit.suite;
 import dev.detsim.junit.extension.WorldExtension;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Disabled;
@@ -27,6 +28,8 @@ import org.junit.platform.engine.support.hierarchical.Node;
  */
 final class SuiteNode extends ReplacingDescriptor implements Node<JupiterEngineExecutionContext> {
     private final ClassRun run;
+    /** The context that was prepared after the simulation. JUnit does not learn of it if {@link #before} throws. */
+    private Optional<JupiterEngineExecutionContext> prepared = Optional.empty();
 
     SuiteNode(TestDescriptor found, ClassRun run) {
         super(found);
@@ -124,7 +127,10 @@ final class SuiteNode extends ReplacingDescriptor implements Node<JupiterEngineE
             return node().before(context);
         }
         run.run(this);
-        return node().before(node().prepare(context));
+        prepared = Optional.of(node().prepare(context));
+        var started = node().before(prepared.get());
+        prepared = Optional.empty();
+        return started;
     }
 
     @Override
@@ -135,12 +141,12 @@ final class SuiteNode extends ReplacingDescriptor implements Node<JupiterEngineE
 
     @Override
     public void after(JupiterEngineExecutionContext context) throws Exception {
-        node().after(context);
+        node().after(prepared.orElse(context));
     }
 
     @Override
     public void cleanUp(JupiterEngineExecutionContext context) throws Exception {
-        node().cleanUp(context);
+        node().cleanUp(prepared.orElse(context));
     }
 
     @Override

@@ -8,14 +8,19 @@ import dev.detsim.junit.host.ReplayMain;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.session.SubjectRunner;
+import dev.detsim.runner.session.TestSession;
 import dev.detsim.runner.trial.Defaults;
-import dev.detsim.runner.verdict.Verdicts;
+import dev.detsim.runner.trial.Planner;
+import dev.detsim.runner.verdict.TestResult;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -52,12 +57,6 @@ public final class Suites implements SuiteEntry.Found {
     private @Nullable Means means;
 
     private record Means(SubjectRunner runner, Optional<Hunt> hunt) {
-    }
-
-    /** Runs a class under its seeds. */
-    @FunctionalInterface
-    private interface Sweep {
-        Verdicts by(SubjectRunner runner) throws ReflectiveOperationException;
     }
 
     /** For what the platform was asked for: runs the classes that {@code detsim.all} names; in a hunt, all if it names none. */
@@ -125,33 +124,40 @@ public final class Suites implements SuiteEntry.Found {
         return node;
     }
 
-    /**
-     * Runs a class, or some of its tests: one of so many subjects that are left. It is seeds that run in parallel: classes that are to do so
-     * wait for each other.
-     */
-    Verdicts run(SuiteClass suite, long subjects) {
-        return run(suite, subjects, runner -> runner.run(suite, DEFAULTS, subjects, _ -> false));
+    /** Runs the subjects of a class, and returns its result. Only seeds run in parallel, so classes wait for each other. */
+    synchronized TestResult judge(Predicate<String> isSelected, Consumer<TestSession> subjects) {
+        var session = means().runner.open(isSelected, () -> false);
+        subjects.accept(session);
+        var result = session.finish();
+        means().hunt.ifPresent(hunt -> hunt.add(result));
+        return result;
+    }
+
+    /** Runs a class, or some of its tests: one of so many subjects that are left. */
+    void run(TestSession session, SuiteClass suite, long subjects) {
+        means().hunt.ifPresentOrElse(hunt -> hunt.run(session, suite, subjects),
+                () -> session.run(suite, DEFAULTS, subjects, _ -> false));
     }
 
     /** The same for those tests of a class that no world has come to. */
-    Verdicts runRest(SuiteClass suite, long subjects) {
-        return run(suite, subjects, runner -> runner.runRest(suite, DEFAULTS, subjects));
+    void runRest(TestSession session, SuiteClass suite, long subjects) {
+        means().hunt.ifPresentOrElse(hunt -> hunt.run(session, suite, subjects),
+                () -> session.runRest(suite, DEFAULTS, subjects));
     }
 
-    private synchronized Verdicts run(SuiteClass suite, long subjects, Sweep sweep) {
-        try {
-            var hunt = means().hunt;
-            return hunt.isPresent() ? hunt.get().run(suite, subjects) : sweep.by(means().runner);
-        } catch (ReflectiveOperationException impossible) {
-            throw new IllegalStateException("cannot run " + suite.spoken(), impossible);
-        }
+    /** Returns the name of the test in {@code detsim.plan}. */
+    Optional<String> plannedTest() {
+        return Planner.plannedTest(settings);
     }
 
     private Means means() {
         if (means == null) {
             var runner = new SubjectRunner(ReplayMain.surroundings(settings()), settings, !hasSimulations);
             means = new Means(runner, settings.mode() instanceof Mode.FlakySearch(Duration budget)
-                    ? Optional.of(new Hunt(budget, runner, this::selections)) : Optional.empty());
+                    ? Optional
+                            .of(new Hunt(Collections.min(List.of(budget, settings.execution().budget().orElse(budget))),
+                                    runner, this::selections))
+                    : Optional.empty());
         }
         return means;
     }

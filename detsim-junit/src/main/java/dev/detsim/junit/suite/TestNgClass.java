@@ -1,7 +1,6 @@
 package dev.detsim.junit.suite;
 
 import dev.detsim.junit.engine.Adopted;
-import dev.detsim.runner.verdict.TestOutcome;
 import java.util.List;
 import java.util.Optional;
 import org.junit.platform.engine.EngineExecutionListener;
@@ -36,7 +35,7 @@ final class TestNgClass extends ReplacingDescriptor implements Adopted {
         }
         reportChildren(this, listener);
         listener.executionFinished(this, run.failure().map(TestExecutionResult::failed)
-                .or(() -> run.verdict(getUniqueId()).map(TestNgClass::resultOf))
+                .or(() -> run.verdict(getUniqueId()).map(Result::result))
                 .orElseGet(TestExecutionResult::successful));
     }
 
@@ -52,22 +51,15 @@ final class TestNgClass extends ReplacingDescriptor implements Adopted {
 
     private void report(TestDescriptor test, EngineExecutionListener listener) {
         var result = run.verdict(test.getUniqueId());
-        var skipped = result.isEmpty() ? Optional.of("not run: its class ended before this test started")
-                : result.get().about().skipped();
+        var skipped = run.hasFailureIn(test.getUniqueId()) ? Optional.<String>empty()
+                : result.isEmpty() ? Optional.of("not run: its class ended before this test started")
+                        : result.get().about().skipped();
         if (skipped.isPresent()) {
             listener.executionSkipped(test, skipped.get());
             return;
         }
         listener.executionStarted(test);
         reportChildren(test, listener);
-        listener.executionFinished(test, resultOf(result.orElseThrow()));
-    }
-
-    private static TestExecutionResult resultOf(Result result) {
-        return switch (result.outcome()) {
-            case TestOutcome.Passed() -> TestExecutionResult.successful();
-            case TestOutcome.Aborted(Throwable reason) -> TestExecutionResult.aborted(reason);
-            case TestOutcome.Failed(Throwable error) -> TestExecutionResult.failed(error);
-        };
+        listener.executionFinished(test, result.map(Result::result).orElseGet(TestExecutionResult::successful));
     }
 }

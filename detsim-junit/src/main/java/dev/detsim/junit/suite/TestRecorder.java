@@ -60,7 +60,9 @@ final class TestRecorder implements TestExecutionListener {
             log.leaveMethod();
         }
         // The engine fails, for example, if a resource in its root store cannot be closed.
-        if (result.getStatus() == Status.FAILED && first == null) {
+        if (result.getStatus() == Status.FAILED && isEngine(test)) {
+            result.getThrowable().ifPresent(this::failOutsideTests);
+        } else if (result.getStatus() == Status.FAILED && first == null) {
             first = result.getThrowable().orElse(null);
         }
         if (isEngine(test)) {
@@ -115,6 +117,15 @@ final class TestRecorder implements TestExecutionListener {
         if (!running.isEmpty()) {
             running.element().childrenEnded++;
             begin(running.element());
+        }
+    }
+
+    /** Adds a failure that no test has. An earlier failure suppresses it, so that a baseline has to excuse both. */
+    void failOutsideTests(Throwable failure) {
+        if (first == null) {
+            first = failure;
+        } else if (first != failure) {
+            first.addSuppressed(failure);
         }
     }
 

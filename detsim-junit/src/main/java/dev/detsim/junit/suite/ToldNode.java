@@ -17,6 +17,9 @@ record ToldNode(SuiteNode node, ClassRun run) implements Node<JupiterEngineExecu
 
     @Override
     public SkipResult shouldBeSkipped(JupiterEngineExecutionContext context) {
+        if (run.hasFailureIn(node.getUniqueId()) || (node.isTop() && run.failure().isPresent())) {
+            return SkipResult.doNotSkip();
+        }
         return verdict().isEmpty() && !node.isContainer() ? SkipResult.skip(NOT_RUN)
                 : about().flatMap(About::skipped).map(SkipResult::skip).orElseGet(SkipResult::doNotSkip);
     }
@@ -64,8 +67,7 @@ record ToldNode(SuiteNode node, ClassRun run) implements Node<JupiterEngineExecu
     }
 
     private void end() throws Exception {
-        var failure = verdict().flatMap(verdict -> verdict.outcome().thrown())
-                .or(() -> node.isTop() ? run.failure() : Optional.empty());
+        var failure = run.failure().filter(_ -> node.isTop()).or(() -> verdict().flatMap(Result::thrown));
         if (failure.isPresent()) {
             throw ToldNode.<RuntimeException>unchecked(failure.get());
         }

@@ -1,6 +1,5 @@
 package dev.detsim.junit.suite;
 
-import dev.detsim.runner.verdict.TestOutcome;
 import java.util.List;
 import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.support.descriptor.ClassSource;
@@ -72,7 +71,7 @@ final class VintageClass extends RunnerTestDescriptor {
     private void tell(VintageTestDescriptor test, RunNotifier notifier) {
         var verdict = run.verdict(test.getUniqueId());
         var description = test.getDescription();
-        if (verdict.flatMap(one -> one.about().skipped()).isPresent()) {
+        if (verdict.flatMap(one -> one.about().skipped()).isPresent() && !run.hasFailureIn(test.getUniqueId())) {
             notifier.fireTestIgnored(description);
         } else if (run.hasAnyIn(test.getUniqueId())) {
             notifier.fireTestSuiteStarted(description);
@@ -86,8 +85,8 @@ final class VintageClass extends RunnerTestDescriptor {
     }
 
     private static void fail(Description test, Result verdict, RunNotifier notifier) {
-        verdict.outcome().thrown().map(thrown -> new Failure(test, thrown)).ifPresent(failure -> {
-            if (verdict.outcome() instanceof TestOutcome.Aborted) {
+        verdict.thrown().map(thrown -> new Failure(test, thrown)).ifPresent(failure -> {
+            if (verdict.isAborted()) {
                 notifier.fireTestAssumptionFailed(failure);
             } else {
                 notifier.fireTestFailure(failure);

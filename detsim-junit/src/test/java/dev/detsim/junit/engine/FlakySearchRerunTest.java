@@ -8,6 +8,7 @@ import dev.detsim.runner.option.KnobSource;
 import dev.detsim.runner.option.Knobs;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.session.SubjectRunner;
+import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.trial.Defaults;
 import dev.detsim.tests.junit.SeveralTests;
 import java.util.List;
@@ -31,10 +32,10 @@ class FlakySearchRerunTest {
     private static List<String> failedIfTimeIsUpAfter(int seeds) throws Exception {
         var options = Knobs.read(new KnobSource(name -> Optional.ofNullable(OPTIONS.get(name)), Set.of(), Map.of()));
         try (var runner = new SubjectRunner(ReplayMain.surroundings(), Settings.of(options))) {
-            return runner
-                    .run(new SeveralTests(), Defaults.ofPlainTest(100, 100, RaceRules.OFF),
-                            seen -> seen.seeds() >= seeds)
-                    .tests().entrySet().stream().filter(test -> test.getValue().outcome().isFailed())
+            var session = runner.open(_ -> true, () -> false);
+            session.search(new SeveralTests(), Defaults.ofPlainTest(100, 100, RaceRules.OFF), Deadline.NONE,
+                    seen -> seen.seeds() >= seeds);
+            return session.finish().tests().entrySet().stream().filter(test -> test.getValue().outcome().isFailed())
                     .map(Map.Entry::getKey).sorted().toList();
         }
     }

@@ -13,9 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.platform.testkit.engine.Events;
 import org.opentest4j.TestAbortedException;
 
-/** After a data race is found, seeds with stale reads show whether it can fail the test. The test itself still passes. */
+/** After a data race is found, seeds with stale reads show whether it can fail the test. Only a seed that fails without them does. */
 class StaleReadSearchTest {
     private static final Race.Access WRITE = new Race.Access("test/a", "com.example.Hits.hit(Hits.java:7)", true);
 
@@ -40,16 +41,17 @@ class StaleReadSearchTest {
     }
 
     @Test
-    void aSeedThatAlwaysFailsIsNotBlamedOnTheRace() {
-        assertThat(output((seed, _) -> seed == 30)).doesNotContain("can fail this test")
-                .contains("Stale reads caused no failure in 50 seeds", "seed 30 fails even without stale reads");
+    void aSeedThatFailsWithoutStaleReadsFailsTheTest() {
+        run((seed, _) -> seed == 30).assertStatistics(events -> events.failed(1));
+        assertThat(bench.err()).doesNotContain("can fail this test").contains("1 data race", "seed 30 failed: ",
+                "lost hit");
     }
 
     @Test
     void aFailedAssumptionIsNoFailure() {
         thrown = new TestAbortedException("no hits");
         assertThat(output((seed, isStale) -> seed == 30 || (isStale && seed == 31)))
-                .contains("Stale reads caused no failure in 50 seeds").doesNotContain("fails even without");
+                .contains("Stale reads caused no failure in 50 seeds").doesNotContain("seed 30");
     }
 
     @Test
@@ -76,6 +78,11 @@ class StaleReadSearchTest {
     }
 
     private String output(Outcome outcome) {
+        run(outcome).assertStatistics(events -> events.succeeded(1));
+        return bench.err();
+    }
+
+    private Events run(Outcome outcome) {
         bench.jvms = new FakeProcesses(bench) {
             @Override
             List<Race> races(long seed) {
@@ -92,8 +99,6 @@ class StaleReadSearchTest {
                 return outcome.fails(options.seed(), isStale) ? Optional.of(thrown) : Optional.empty();
             }
         };
-        bench.run(selectMethod(Samples.Outcomes.class, "passes", "dev.detsim.Sim")).testEvents()
-                .assertStatistics(events -> events.succeeded(1));
-        return bench.err();
+        return bench.run(selectMethod(Samples.Outcomes.class, "passes", "dev.detsim.Sim")).testEvents();
     }
 }

@@ -2,51 +2,35 @@ package dev.detsim.runner.check;
 
 import dev.detsim.RunResult;
 import dev.detsim.runner.compare.Outlines;
-import dev.detsim.runner.sweep.Listener;
 import dev.detsim.runner.sweep.Seeds;
-import dev.detsim.runner.sweep.Tally;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Records the runs of an evenly spread share of the seeds, and passes everything on to another listener. */
-public final class Ledger implements Listener {
+/** Records the runs of an evenly spread share of the seeds. */
+public final class Ledger {
     /** Number of events, of eight bytes each, that are kept in full. The first seeds get them: they run while the JVM is cold. */
     private static final long FULL_EVENTS = Math.min(1 << 24, Runtime.getRuntime().maxMemory() / 128);
     /** Number of events that are kept of each later seed. */
     private static final int THINNED_EVENTS = 128;
 
     private final double share;
-    private final Listener next;
     private final Map<Long, RunResult> noted = new LinkedHashMap<>();
     private long seen;
     private long events;
 
     /** Notes the first seed and as many more as make up {@code share} of all. */
-    public Ledger(double share, Listener next) {
+    public Ledger(double share) {
         this.share = share;
-        this.next = next;
     }
 
-    @Override
-    public void ran(RunResult result) {
+    /** Offers the next run of the sweep. */
+    public void add(RunResult result) {
         if (Math.ceil((seen + 1) * share) > Math.ceil(seen * share)) {
             events += Outlines.of(result).size();
             noted.put(result.seed(), events <= FULL_EVENTS ? result : Outlines.thinned(result, THINNED_EVENTS));
         }
         seen++;
-        next.ran(result);
-    }
-
-    @Override
-    public void went(Tally tally) {
-        next.went(tally);
-    }
-
-    @Override
-    public Duration patience() {
-        return next.patience();
     }
 
     /** The seeds that were noted, the last one first. */

@@ -12,17 +12,19 @@ import dev.detsim.core.trace.Durations;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.RecordingPlan;
 import dev.detsim.runner.jvm.PlainJvm;
-import dev.detsim.runner.report.Failure;
 import dev.detsim.runner.report.Failure.Again;
 import dev.detsim.runner.shrink.Reduction;
 import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.summary.Diagnosis.Category;
+import dev.detsim.runner.sweep.Deadline;
+import dev.detsim.runner.sweep.FailureKey;
 import dev.detsim.runner.trial.Trial;
 import dev.detsim.runner.trial.UndisturbedRun;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -48,13 +50,19 @@ final class Classifier {
     private final Map<Experiment, RunResult> runs = new HashMap<>();
     private final Map<String, Optional<Diagnosis>> undisturbed = new HashMap<>();
     private long spentNanos;
+    private final Deadline deadline = Deadline.after(MOST_TIME, () -> spentNanos);
 
     /** A variant of the seed that is {@code distance} after the failing one. */
-    private record Experiment(Variant variant, int distance) {
+    private record Experiment(Variant variant, long distance) {
     }
 
     private enum Variant {
-        UNDISTURBED, UNDELAYED
+        /** No fault, delay or preemption. */
+        UNDISTURBED,
+        /** No fault or delay. */
+        UNDELAYED,
+        /** No fault. */
+        FAULTLESS
     }
 
     Classifier(Trial trial, Reductions.Runner runner, FoundFailure found) {
@@ -100,28 +108,57 @@ final class Classifier {
                         .map(this::withoutTrigger)));
     }
 
+    /** The runs without delays have no faults either, so a failure in one of them needs neither. */
     private Optional<Diagnosis> disturbed(String test, Optional<Diagnosis> ofTrigger) {
         boolean needsNoDelay = ofTrigger.filter(needed -> needed.category() == Category.THREAD_SWITCH).isPresent()
                 || runs(Variant.UNDELAYED, UNDELAYED_SEEDS).anyMatch(run -> failsAlike(test, run));
-        return needsNoDelay ? Optional.of(Category.THREAD_SWITCH.alone()) : ofTrigger.or(() -> ofAllDelays(test));
+        return needsNoDelay ? Optional.of(Category.THREAD_SWITCH.alone())
+                : ofTrigger.or(() -> ofAllFaults(test)).or(() -> ofAllDelays(test));
     }
 
-    /** A test that passes only when it is delayed counts as one that always fails: it relies on its operations being slow. */
+    private Optional<Diagnosis> ofAllFaults(String test) {
+        boolean hasFaults =
+                found.run().counters().keySet().stream().anyMatch(name -> name.startsWith(CounterNames.INJECTED));
+        return Optional.of(Category.FAULT.alone())
+                .filter(_ -> hasFaults && !failsAlike(test, run(Variant.FAULTLESS, 0)));
+    }
+
+    /** Only a test that passes in no run of the simulation can be one of its limits. */
     private Diagnosis withoutTrigger(String test) {
         if (runs(Variant.UNDISTURBED, 1 + FEW_SEEDS).anyMatch(run -> passes(test, run))) {
             return Category.INPUTS.alone();
         }
-        return runs(Variant.UNDELAYED, UNDELAYED_SEEDS).anyMatch(run -> passes(test, run))
-                ? Category.THREAD_SWITCH.alone()
-                : comparedWithPlainJvm(test);
+        if (runs(Variant.UNDELAYED, UNDELAYED_SEEDS).anyMatch(run -> passes(test, run))) {
+            return Category.THREAD_SWITCH.alone();
+        }
+        return found.passingSeed(test).stream().boxed().findFirst()
+                .or(() -> runs(Variant.FAULTLESS, UNDELAYED_SEEDS).filter(run -> passes(test, run)).map(RunResult::seed)
+                        .findFirst())
+                .map(seed -> ofPassingSeed(test, seed - found.run().seed()))
+                .orElseGet(() -> comparedWithPlainJvm(test));
+    }
+
+    private Diagnosis ofPassingSeed(String test, long distance) {
+        if (passes(test, run(Variant.UNDISTURBED, distance))) {
+            return Category.INPUTS.alone();
+        }
+        return passes(test, run(Variant.UNDELAYED, distance)) ? Category.THREAD_SWITCH.alone()
+                : Category.TIMING.with("it passes only if a thread is delayed");
     }
 
     private Diagnosis comparedWithPlainJvm(String test) {
-        return PlainJvm.failures(trial.subject(), trial.around().system())
-                .map(failed -> !failed.contains(test) ? Category.SIMULATION_LIMIT.with(likelyLimit(found.run()))
-                        : trial.subject().orderDependence().or(() -> dependenceInClass(test))
-                                .map(Category.TEST_ORDER::with).orElseGet(Category.PLAIN_JVM::alone))
-                .orElseGet(() -> Category.UNKNOWN.with("it needs no trigger, and a run on a plain JVM did not finish"));
+        var dependence = trial.subject().orderDependence().or(() -> dependenceInClass(test));
+        var plain = PlainJvm.results(trial.subject(), trial.around().system());
+        if (plain.filter(results -> results.passed(test)).isPresent()) {
+            return dependence.map(text -> Category.TEST_ORDER.with(text + ". On a plain JVM, it passes in that order"))
+                    .orElseGet(() -> Category.SIMULATION_LIMIT.with(likelyLimit(found.run())));
+        }
+        return dependence.map(Category.TEST_ORDER::with).orElseGet(() -> plain.flatMap(results -> results.failure(test))
+                .map(key -> key.withoutMessages().equals(keyOf(test).withoutMessages()) ? Category.PLAIN_JVM.alone()
+                        : Category.UNKNOWN
+                                .with("it needs no trigger, and a plain JVM has another failure: " + key.type()))
+                .orElse(Category.UNKNOWN.with("it needs no trigger, and a run on a plain JVM did not "
+                        + (plain.isEmpty() ? "finish" : "reach the test"))));
     }
 
     private Optional<String> dependenceInClass(String test) {
@@ -168,29 +205,36 @@ final class Classifier {
 
     private Stream<RunResult> runs(Variant variant, int seeds) {
         return IntStream.range(0, seeds)
-                .takeWhile(seed -> runs.containsKey(new Experiment(variant, seed)) || spentNanos < MOST_TIME.toNanos())
+                .takeWhile(seed -> runs.containsKey(new Experiment(variant, seed)) || !deadline.isOver())
                 .mapToObj(seed -> run(variant, seed));
     }
 
-    private RunResult run(Variant variant, int distance) {
+    private RunResult run(Variant variant, long distance) {
         var subject = found.tests().size() > 1 ? trial.subject()
                 : trial.subject().endingWith(found.tests().iterator().next());
+        var faultless = options(distance).planned(options(distance).plan().struck(List.of()));
         long start = trial.around().clocks().nanos();
         var result = runs.computeIfAbsent(new Experiment(variant, distance),
-                _ -> runner.run(subject, variant == Variant.UNDISTURBED ? UndisturbedRun.of(options(distance))
-                        : options(distance).heldUp(Delays.NONE)));
+                _ -> runner.run(subject, switch (variant) {
+                    case UNDISTURBED -> UndisturbedRun.of(faultless);
+                    case UNDELAYED -> faultless.heldUp(Delays.NONE);
+                    case FAULTLESS -> faultless;
+                }));
         spentNanos += trial.around().clocks().nanos() - start;
         return result;
     }
 
-    private RunOptions options(int distance) {
+    private RunOptions options(long distance) {
         return trial.plan().options(found.run().seed() + distance).shown(Printing.NOTHING);
     }
 
     private boolean failsAlike(String test, RunResult run) {
-        String symptom = Failure.symptom(requireNonNull(found.failed().get(test)).failure().orElseThrow());
         return run.tests().containsKey(test)
-                && run.of(test).failure().map(Failure::symptom).equals(Optional.of(symptom));
+                && FailureKey.of(run.of(test)).withoutMessages().equals(keyOf(test).withoutMessages());
+    }
+
+    private FailureKey keyOf(String test) {
+        return FailureKey.of(requireNonNull(found.failed().get(test)));
     }
 
     private static boolean passes(String test, RunResult run) {

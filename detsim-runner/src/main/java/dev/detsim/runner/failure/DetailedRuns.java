@@ -15,6 +15,7 @@ import dev.detsim.runner.report.FailureFiles;
 import dev.detsim.runner.report.NamedValue;
 import dev.detsim.runner.shrink.RacingPair;
 import dev.detsim.runner.shrink.Reduction;
+import dev.detsim.runner.sweep.FailureKey;
 import dev.detsim.runner.trial.Trial;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -69,7 +70,7 @@ final class DetailedRuns {
         var plan = pair.map(RacingPair::failing).orElseGet(() -> PlanText.parse(minimal.plan()));
         var page = page(test, minimal.run());
         return run(test, options.planned(plan).recorded(recording(minimal.run(), pair, page)))
-                .filter(run -> symptom(run.of(test)).equals(symptom(minimal.run())))
+                .filter(run -> FailureKey.of(run.of(test)).equals(FailureKey.of(minimal.run())))
                 .map(run -> new DetailedRun(run, page, minimal.cause().passing().flatMap(
                         twin -> run(test,
                                 options.planned(twin).recorded(recording(minimal.run(), pair, Optional.empty())))
@@ -112,9 +113,5 @@ final class DetailedRuns {
         var frames = Stream.concat(delayed, stacks.flatMap(stack -> stack.stream().limit(SUSPECT_FRAMES)));
         return Stream.concat(frames.map(StackTraceElement::getClassName),
                 pair.stream().flatMap(both -> both.classes().stream())).distinct().toList();
-    }
-
-    private static Optional<String> symptom(RunResult run) {
-        return run.failure().map(Failure::symptom);
     }
 }

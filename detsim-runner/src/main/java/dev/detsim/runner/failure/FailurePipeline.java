@@ -5,16 +5,16 @@ import dev.detsim.runner.report.Failure;
 import dev.detsim.runner.report.Failure.Again;
 import dev.detsim.runner.report.FailureFiles;
 import dev.detsim.runner.sweep.LostSeed;
-import dev.detsim.runner.sweep.SweepResult;
 import dev.detsim.runner.trial.Budget;
 import dev.detsim.runner.trial.RunFiles;
 import dev.detsim.runner.trial.Trial;
+import dev.detsim.runner.verdict.Evidence;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Takes the failures of a sweep through their stages: {@link FoundFailure}, {@link ReplayedFailure}, {@link ShrunkFailure} and {@link ReportedFailure}. */
+/** Takes a failing run through its stages: {@link FoundFailure}, {@link ReplayedFailure}, {@link ShrunkFailure} and {@link ReportedFailure}. */
 public final class FailurePipeline {
     private final Trial trial;
     private final Budget budget;
@@ -28,33 +28,29 @@ public final class FailurePipeline {
     }
 
     /**
-     * Returns the reports by test name. The report on the subject itself has the name {@link Again#WHOLE}. If the subject has failed in
-     * several ways, that report is on the first, and the others are printed and have the names {@link #otherName}.
+     * Returns a report on each of these tests of a run. The subject itself has the ID {@link Again#WHOLE}.
+     *
+     * @param others   further failing seeds, which the report on the subject mentions
+     * @param evidence what other runs have shown about each test
      */
-    public Map<String, ReportedFailure> process(SweepResult sweep) {
+    public Map<String, ReportedFailure> process(RunResult run, List<String> tests, List<RunResult> others,
+            Map<String, Evidence> evidence) {
+        var shrunk = shrunk(FoundFailure.of(run, tests, evidence)).evidence();
+        var writer = trial.reportWriter();
         var reports = new LinkedHashMap<String, ReportedFailure>();
-        for (var found : FoundFailure.in(sweep)) {
-            reports.putAll(report(shrunk(found, files), sweep));
-        }
-        for (var found : FoundFailure.others(sweep)) {
-            var failure = failure(trial, found.run(), shrunk(found, files.onlyOutput()).evidence(), List.of());
-            var report = new ReportedFailure(failure, trial.reportWriter().error(failure, Again.WHOLE));
-            trial.print("detsim: %s: another failure:%n%s".formatted(trial.subject().spoken(), report.error()));
-            reports.put(otherName(found.run()), report);
+        for (String test : tests) {
+            var failure = test.equals(Again.WHOLE) ? failure(trial, run, shrunk, others)
+                    : failure(trial, run.of(test), shrunk.of(test), List.of());
+            reports.put(test, new ReportedFailure(failure, writer.error(failure, test)));
         }
         return reports;
     }
 
-    /** Returns the name of the report on a seed that is the first to fail in another way. */
-    public static String otherName(RunResult run) {
-        return "seed " + run.seed();
-    }
-
-    private ShrunkFailure shrunk(FoundFailure found, RunFiles targets) {
+    private ShrunkFailure shrunk(FoundFailure found) {
         saveOutput(found.run());
         var own = InputShrinker.withInputOf(found.run(), trial);
-        try (var replayed = new Replayer(own.with(budget), budget, targets).replay(found)) {
-            return new Shrinker(own, budget, targets).shrink(replayed);
+        try (var replayed = new Replayer(own.with(budget), budget, files).replay(found)) {
+            return new Shrinker(own, budget, files).shrink(replayed);
         }
     }
 
@@ -71,26 +67,6 @@ public final class FailurePipeline {
                 .map(own -> own.saveOutput(printed)).orElse(false)) {
             printed.forEach(piece -> piece.to(console.out(), console.err()));
         }
-    }
-
-    private Map<String, ReportedFailure> report(ShrunkFailure shrunk, SweepResult sweep) {
-        var found = shrunk.found();
-        var failures = new LinkedHashMap<String, Failure>();
-        var failing = sweep.failures();
-        if (!failing.isEmpty() && failing.getFirst().seed() == found.run().seed()) {
-            failures.put(Again.WHOLE,
-                    failure(trial, found.run(), shrunk.evidence(), failing.subList(1, failing.size())));
-        }
-        sweep.tally().tests().forEach((test, run) -> {
-            if (found.tests().contains(test)) {
-                failures.put(test, failure(trial, run, shrunk.evidence().of(test), List.of()));
-            }
-        });
-        var writer = trial.reportWriter();
-        var reports = new LinkedHashMap<String, ReportedFailure>();
-        failures.forEach(
-                (test, failure) -> reports.put(test, new ReportedFailure(failure, writer.error(failure, test))));
-        return reports;
     }
 
     private static Failure failure(Trial trial, RunResult run, Again evidence, List<RunResult> others) {

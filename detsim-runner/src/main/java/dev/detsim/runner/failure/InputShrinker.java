@@ -4,23 +4,21 @@ import dev.detsim.RunResult;
 import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.plan.Printing;
 import dev.detsim.core.plan.Sample;
-import dev.detsim.runner.jvm.ForkedClocks;
-import dev.detsim.runner.jvm.Forks;
+import dev.detsim.core.trace.ProgramFrames;
+import dev.detsim.runner.executor.RunTarget;
 import dev.detsim.runner.jvm.SeedProcesses;
-import dev.detsim.runner.option.Mode;
-import dev.detsim.runner.report.FailureGroup;
-import dev.detsim.runner.sweep.RealClocks;
-import dev.detsim.runner.sweep.SeedRunner;
+import dev.detsim.runner.sweep.Deadline;
+import dev.detsim.runner.sweep.FailureKey;
 import dev.detsim.runner.sweep.SweepPlan;
-import dev.detsim.runner.sweep.SweepResult;
 import dev.detsim.runner.sweep.Tally;
 import dev.detsim.runner.trial.Trial;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /**
  * Shrinks the input of a failed property, before {@link FailurePipeline} shrinks its faults. The property's own framework proposes the
@@ -34,73 +32,56 @@ public final class InputShrinker {
     private static final int EXPECTED_FAILURES = 4;
 
     private final Trial trial;
-    private final SeedRunner runner;
-    private final RealClocks clocks;
-    /** The CPU time at which the search ends, in nanoseconds. */
-    private final long deadline;
-    private final String signature;
+    private final RunTarget target;
+    /** The end of the search, in CPU time. */
+    private final Deadline deadline;
+    private final RunResult original;
     /** The seeds that failed in another way. A report is named after its seed, so the shrunk failure must not take one of them. */
     private final Set<Long> reservedSeeds;
     private RunResult smallest;
     private Sample sample;
 
-    private InputShrinker(Trial trial, SeedRunner runner, RealClocks clocks, SweepResult sweep) {
+    private InputShrinker(Trial trial, RunTarget target, RunResult failed, List<RunResult> others) {
         this.trial = trial;
-        this.runner = runner;
-        this.clocks = clocks;
-        this.smallest = sweep.all().failed().getFirst();
-        this.sample = Sample.of(smallest.seed());
-        this.signature = FailureGroup.signature(smallest);
-        this.reservedSeeds = sweep.failures().stream().filter(run -> !FailureGroup.signature(run).equals(signature))
+        this.target = target;
+        this.original = failed;
+        this.smallest = failed;
+        this.sample = Sample.of(failed.seed());
+        this.reservedSeeds = others.stream().filter(run -> !FailureKey.of(run).equals(FailureKey.of(failed)))
                 .map(RunResult::seed).collect(Collectors.toSet());
-        this.deadline = clocks.cpuNanos()
-                + Math.min(LONGEST.toNanos(), trial.settings().execution().explain().toNanos());
+        this.deadline = Deadline.after(Collections.min(List.of(LONGEST, trial.settings().execution().explain())),
+                target.clocks()::cpuNanos);
     }
 
     /**
-     * Returns a sweep whose first failure has the smallest input that was found. Returns its argument, unless a property has failed in a
+     * Returns the run with the smallest input that fails in the same way. Returns {@code failed} itself, unless a property has failed in a
      * sweep that was free to choose its inputs.
+     *
+     * @param others the other failing seeds of the sweep
      */
-    public static SweepResult shrink(Trial trial, SweepResult sweep, SeedProcesses jvms) {
-        var failed = sweep.all().failed();
-        var mode = trial.settings().mode();
-        if (failed.isEmpty()
-                || failed.getFirst().recording().input()
-                        .filter(input -> input.sample().isEmpty() && !input.text().isEmpty()).isEmpty()
+    public static RunResult shrink(Trial trial, RunResult failed, List<RunResult> others, SeedProcesses jvms) {
+        if (failed.recording().input().filter(input -> input.sample().isEmpty() && !input.text().isEmpty()).isEmpty()
                 || trial.property().filter(rules -> !rules.isShrunk()).isPresent()
-                || trial.settings().execution().explain().isZero() || mode instanceof Mode.SingleSeed
-                || mode instanceof Mode.PlanReplay) {
-            return sweep;
+                || trial.settings().execution().explain().isZero() || trial.settings().mode().isReplay()) {
+            return failed;
         }
-        var forks = trial.forks(jvms);
-        try {
-            var runner = forks.map(SeedRunner.class::cast).orElse(trial.around().runner());
-            var own = trial.around().clocks();
-            var clocks = forks.<RealClocks>map(forked -> new ForkedClocks(own, forked)).orElse(own);
-            return new InputShrinker(trial, runner, clocks, sweep).shrink(sweep);
-        } finally {
-            forks.ifPresent(Forks::close);
+        try (var target = new RunTarget(trial, jvms, 1)) {
+            return new InputShrinker(trial, target, failed, others).shrink();
         }
     }
 
     /** Returns the trial in which the seed of a run gets that run's input, which may have been shrunk. */
-    static Trial withInputOf(RunResult run, Trial trial) {
+    public static Trial withInputOf(RunResult run, Trial trial) {
         return run.recording().input().flatMap(input -> Sample.parse(input.sample()))
                 .map(sample -> trial.with(plan(trial, sample))).orElse(trial);
     }
 
-    private SweepResult shrink(SweepResult sweep) {
+    private RunResult shrink() {
         trial.print("detsim: %s: shrinking the input of seed %d".formatted(trial.subject().spoken(), smallest.seed()));
         if (!search(seedsPerCandidate())) {
             trial.print("detsim: the CPU time for shrinking the input is used up, so a smaller input may fail too");
         }
-        if (sample.skips().isEmpty()) {
-            return sweep;
-        }
-        var others = sweep.all().failed().stream().skip(1).filter(run -> run.seed() != smallest.seed());
-        var failures =
-                new SweepResult.Failures(Stream.concat(Stream.of(smallest), others).toList(), sweep.all().lost());
-        return new SweepResult(sweep.tally(), failures, sweep.cancelled(), sweep.cost());
+        return smallest;
     }
 
     private int seedsPerCandidate() {
@@ -134,11 +115,21 @@ public final class InputShrinker {
     }
 
     private boolean hasTime() {
-        return clocks.cpuNanos() - deadline < 0;
+        return !deadline.isOver();
     }
 
+    /** A message can quote the input, so one with other words still counts if it comes from the same lines. */
     private boolean failsAlike(RunResult run) {
-        return Tally.hasFailed(run) && hasInput(run) && FailureGroup.signature(run).equals(signature);
+        var key = FailureKey.of(run);
+        return Tally.hasFailed(run) && hasInput(run) && (key.equals(FailureKey.of(original))
+                || (key.withoutMessages().equals(FailureKey.of(original).withoutMessages())
+                        && lines(run).equals(lines(original))));
+    }
+
+    private static Set<String> lines(RunResult run) {
+        return run.failure().stream().flatMap(ProgramFrames::withCauses)
+                .map(frame -> frame.getClassName() + ":" + frame.getLineNumber())
+                .collect(Collectors.toSet());
     }
 
     private static boolean hasInput(RunResult run) {
@@ -146,7 +137,7 @@ public final class InputShrinker {
     }
 
     private RunResult run(Sample input, long seed) {
-        return runner.run(plan(trial, input).options(seed).shown(Printing.OF_FAILURES), trial.body());
+        return target.run(plan(trial, input).options(seed).shown(Printing.OF_FAILURES));
     }
 
     private static SweepPlan plan(Trial trial, Sample input) {

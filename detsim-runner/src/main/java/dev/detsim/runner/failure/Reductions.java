@@ -2,9 +2,9 @@ package dev.detsim.runner.failure;
 
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.RunOptions;
-import dev.detsim.runner.report.Failure;
 import dev.detsim.runner.shrink.Reducer;
 import dev.detsim.runner.shrink.Reduction;
+import dev.detsim.runner.sweep.FailureKey;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.trial.PlanFile;
 import dev.detsim.runner.trial.Trial;
@@ -61,7 +61,7 @@ final class Reductions {
         }
         trial.around().console().err().println(REDUCES.formatted(subject.spoken(), failed.seed()));
         var reducer = new Reducer((less, recording) -> runner.run(subject,
-                recording.map(options::recorded).orElse(options).planned(less)), Failure::isSame, usedTime);
+                recording.map(options::recorded).orElse(options).planned(less)), FailureKey::areSame, usedTime);
         return new EpisodeSkipper(options, shorter -> runner.run(subject, shorter), () -> usedTime.getAsDouble() >= 1)
                 .skipEarlier(failed, plan)
                 .flatMap(shorter -> reducer.of(shorter.run(), shorter.plan())).map(found -> found.shrunkFrom(plan))

@@ -52,7 +52,7 @@ record Replayer(Trial trial, Budget budget, RunFiles files) {
 
     /** A JVM that was started for this seed is as good as a new one, and saves seconds. */
     private Optional<ReplayedFailure> inThisFreshJvm(FoundFailure found, RunOptions options) {
-        if (!trial.isSingleSeed() || trial.isFound() || !trial.around().isFresh() || !canRunHere(found.run())
+        if (trial.isShrunk() || !trial.around().isFresh() || !canRunHere(found.run())
                 || files.disks().isPresent()) {
             return Optional.empty();
         }

@@ -24,7 +24,7 @@ record Shrinker(Trial trial, Budget budget, RunFiles files) {
         if (LostSeed.is(run) || FailureKind.STUCK.ended(run)) {
             return Shrinking.UNSAFE;
         }
-        return trial.isSingleSeed() && !trial.isFound() ? Shrinking.SINGLE_SEED : Shrinking.ATTEMPTED;
+        return trial.isShrunk() ? Shrinking.ATTEMPTED : Shrinking.SINGLE_SEED;
     }
 
     /** Shrinks a failure that was reproduced, and replaces the plan that the options ask for by the minimal one. */

@@ -1,5 +1,6 @@
 package dev.detsim.runner.failure;
 
+import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.trial.Budget;
 import dev.detsim.runner.trial.Trial;
 import java.time.Duration;
@@ -14,39 +15,32 @@ final class ShrinkingTime {
 
     private final Trial trial;
     private final Budget budget;
-    private final LongSupplier cpuNanos;
-    private final long cpuAtStart;
-    private long printedAt;
+    private final Deadline earliest;
+    private final Deadline latest;
+    private Deadline nextLine;
     private int runs;
 
     ShrinkingTime(Trial trial, Budget budget, LongSupplier cpuNanos) {
         this.trial = trial;
         this.budget = budget;
-        this.cpuNanos = cpuNanos;
-        cpuAtStart = cpuNanos.getAsLong();
-        printedAt = trial.around().clocks().nanos();
+        earliest = Deadline.after(LEAST, cpuNanos);
+        latest = Deadline.after(MOST, cpuNanos);
+        nextLine = trial.nextProgressLine();
     }
 
     void countRun() {
         runs++;
-        long now = trial.around().clocks().nanos();
-        var period = trial.settings().output().progress();
-        if (period.isPositive() && now - printedAt >= period.toNanos()) {
-            printedAt = now;
+        if (nextLine.isOver()) {
+            nextLine = trial.nextProgressLine();
             trial.print("detsim: %s: still shrinking, after %d runs and %d s of CPU time".formatted(
                     trial.subject().spoken(),
-                    runs, spent().toSeconds()));
+                    runs, MOST.minus(latest.remaining()).toSeconds()));
         }
     }
 
     /** Returns the share of the time that is used, from 0 to 1. A user who sets {@code detsim.explain} gets all of that time. */
     double usedShare() {
-        double spent = spent().toNanos();
-        double own = Math.max(spent / MOST.toNanos(), Math.min(spent / LEAST.toNanos(), (double) runs / RUNS));
+        double own = Math.max(latest.usedShare(), Math.min(earliest.usedShare(), (double) runs / RUNS));
         return Math.max(budget.usedShare(), trial.settings().execution().isExplainSet() ? 0 : own);
-    }
-
-    private Duration spent() {
-        return Duration.ofNanos(cpuNanos.getAsLong() - cpuAtStart);
     }
 }

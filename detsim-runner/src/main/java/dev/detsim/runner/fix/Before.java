@@ -1,44 +1,98 @@
 package dev.detsim.runner.fix;
 
+import dev.detsim.runner.baseline.BaselineEntry;
+import dev.detsim.runner.option.Knob;
+import dev.detsim.runner.trial.PlanFile;
 import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the seeds of a subject ended before a change.
+ * How a subject failed before a change.
  *
- * @param ran     how many ended
- * @param planned how many there were to be
- * @param next    the first that was not planned
- * @param failures how many of them failed
- * @param failed  which ones, as far as they were listed, with the dates on which their worlds have begun, as far as these may matter
+ * @param subject  its qualified name
+ * @param seeds    how many seeds ran
+ * @param failed   the listed seeds that failed, with their start dates as far as these may matter
+ * @param plans    the plans of the failures that no seed repeats
+ * @param options  the options of that build, by name
+ * @param symptoms what the failures looked like
  */
-public record Before(long ran, long planned, long next, long failures, Map<Long, Optional<Instant>> failed) {
-    private static final Before NOTHING = new Before(0, 0, 0, 0, Map.of());
-
-    /** What the tests of one subject say together, which have run in the same worlds. */
-    static Before of(List<Map<String, Object>> tests) {
-        return tests.stream().map(Before::of).reduce(NOTHING, Before::and);
+public record Before(String subject, SeedCounts seeds, Map<Long, Optional<Instant>> failed, List<String> plans,
+        Map<String, String> options,
+        Set<Symptom> symptoms) {
+    /**
+     * The size of a sweep.
+     *
+     * @param planned the number of seeds that were asked for; 0 if that is unknown, or if time was the limit
+     * @param next    the first seed that was not planned
+     */
+    public record SeedCounts(long ran, long planned, long next, long failures) {
     }
 
-    private static Before of(Map<String, Object> test) {
-        if (!(test.get("seeds") instanceof Map<?, ?> seeds && test.get("failures") instanceof List<?> failures)) {
-            throw new IllegalArgumentException("a test has no [seeds] or [failures] member");
-        }
+    /** A failed test, the class of its exception, and the identifiers of its baseline entries. Older reports have no identifiers. */
+    public record Symptom(String test, String exception, List<?> ids) {
+    }
+
+    /** Reads the entries of one subject, of which there is at least one. */
+    static Before of(List<Map<String, Object>> tests) {
+        var options = new TreeMap<String, String>();
         var failed = new TreeMap<Long, Optional<Instant>>();
-        for (var failure : failures) {
-            if (failure instanceof Map<?, ?> one) {
-                failed.put(number(one.get("seed")),
-                        Optional.ofNullable(one.get("date")).map(date -> Instant.parse(date.toString())));
+        var plans = new LinkedHashSet<String>();
+        var symptoms = new HashSet<Symptom>();
+        for (var test : tests) {
+            if (!(test.get("seeds") instanceof Map<?, ?> && test.get("failures") instanceof List<?> failures)) {
+                throw new IllegalArgumentException("a test has no [seeds] or [failures] member");
             }
+            members(test.get("knobs")).forEach((name, value) -> options.put(name.toString(), String.valueOf(value)));
+            failures.stream().map(Before::members).forEach(failure -> {
+                plan(failure, options).ifPresentOrElse(plans::add, () -> failed.put(number(failure.get("seed")),
+                        Optional.ofNullable(failure.get("date")).map(date -> Instant.parse(date.toString()))));
+                symptoms.add(new Symptom(String.valueOf(test.get("test")),
+                        String.valueOf(members(failure.get("cause")).get("exception")),
+                        failure.get("ids") instanceof List<?> ids ? ids : List.of()));
+            });
         }
-        var ran = number(seeds.get("ran"));
-        return new Before(ran, seeds.containsKey("planned") ? number(seeds.get("planned")) : ran,
-                number(seeds.get("next")), number(seeds.get("failed")), failed);
+        var seeds =
+                new SeedCounts(most(tests, "ran"), isOfPlan(options) ? 0 : most(tests, "planned"), most(tests, "next"),
+                        Math.max(failed.size(), most(tests, "failed")));
+        return new Before(String.valueOf(tests.getFirst().get("subject")), seeds, failed, List.copyOf(plans), options,
+                symptoms);
+    }
+
+    /** Prefers the shrunk plan, whose variants come closer to the bug. An older report has only that plan, or the name of a file. */
+    private static Optional<String> plan(Map<?, ?> failure, Map<String, String> options) {
+        if (!failure.containsKey("plan") && !isOfPlan(options)) {
+            return Optional.empty();
+        }
+        return Stream.of(members(failure.get("takes")), failure).flatMap(owner -> Stream.ofNullable(owner.get("plan")))
+                .map(Object::toString)
+                .findFirst().or(() -> Optional.ofNullable(options.get(Knob.PLAN.key())).map(Path::of)
+                        .filter(Files::isRegularFile).map(PlanFile::given));
+    }
+
+    /** An older report lists the failure of a search as that of a replayed plan. */
+    private static boolean isOfPlan(Map<String, String> options) {
+        return options.containsKey(Knob.PLAN.key());
+    }
+
+    private static Map<?, ?> members(@Nullable Object value) {
+        return value instanceof Map<?, ?> map ? map : Map.of();
+    }
+
+    private static long most(List<Map<String, Object>> tests, String member) {
+        return tests.stream().map(test -> members(test.get("seeds")))
+                .filter(seeds -> seeds.containsKey(member) || !member.equals("planned"))
+                .mapToLong(seeds -> number(seeds.get(member))).max().orElse(0);
     }
 
     private static long number(@Nullable Object value) {
@@ -48,15 +102,23 @@ public record Before(long ran, long planned, long next, long failures, Map<Long,
         throw new IllegalArgumentException("it has [%s] where a number is required".formatted(value));
     }
 
-    private Before and(Before other) {
-        var all = new TreeMap<>(failed);
-        all.putAll(other.failed);
-        return new Before(Math.max(ran, other.ran), Math.max(planned, other.planned), Math.max(next, other.next),
-                Math.max(all.size(), Math.max(failures, other.failures)), all);
+    /** Returns whether it has a failing seed or plan. */
+    boolean hasRuns() {
+        return !failed.isEmpty() || !plans.isEmpty();
     }
 
-    /** How many new seeds to run: as many as then, and enough to tell a change from chance. */
-    public int seeds() {
-        return (int) Math.min(Integer.MAX_VALUE - 1, Math.max(planned, Chances.enough(failures, ran)));
+    /** Returns whether an entry of the baseline may excuse one of these failures, which would make any fix look right. */
+    public boolean isExcusedBy(BaselineEntry entry) {
+        return symptoms.stream().filter(symptom -> entry.isFor(symptom.test))
+                .anyMatch(symptom -> entry.id().isPresent() && !symptom.ids.isEmpty()
+                        ? symptom.ids.contains(entry.id().get())
+                        : entry.symptom().type().equals(symptom.exception));
+    }
+
+    /** Returns the number of new seeds: as many as were asked for or else the {@code usual} number, and enough to tell a fix from chance. */
+    public int newSeeds(int usual) {
+        long wanted = seeds.planned > 0 ? seeds.planned : Math.max(usual, seeds.ran);
+        return (int) Math.min(Integer.MAX_VALUE - 1,
+                Math.max(wanted, seeds.failures == 0 ? 0 : Chances.enough(seeds.failures, seeds.ran)));
     }
 }

@@ -8,9 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.DateTimeException;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The file of {@code detsim.prove}: a report that {@code detsim.report} has written before a change. */
@@ -72,12 +74,16 @@ public final class EarlierReport {
                 .formatted(file, cause.getMessage()), cause);
     }
 
-    /** What it says of a subject; empty if none of its seeds has failed. */
-    public Optional<Before> of(String subject) {
-        var before = withFailures(tests.stream()
-                .filter(test -> module.equals(test.get("module")) && subject.equals(test.get("subject"))).toList());
-        isUsed |= before.isPresent();
-        return before;
+    /** Returns how the subjects with matching names have failed. */
+    public List<Before> of(Predicate<String> subjects) {
+        var found =
+                tests.stream().filter(test -> module.equals(test.get("module")) && "failed".equals(test.get("verdict")))
+                        .collect(Collectors.groupingBy(test -> String.valueOf(test.get("subject")), LinkedHashMap::new,
+                                Collectors.toList()))
+                        .entrySet().stream().filter(entries -> subjects.test(entries.getKey()))
+                        .map(entries -> parse(entries.getValue())).toList();
+        isUsed |= !found.isEmpty();
+        return found;
     }
 
     /** Returns a warning if {@link #of} has not found a failing seed for any subject, for example because a test was renamed. */
@@ -91,12 +97,12 @@ public final class EarlierReport {
     }
 
     private List<Map<String, Object>> failing() {
-        return tests.stream().filter(test -> withFailures(List.of(test)).isPresent()).toList();
+        return tests.stream().filter(test -> parse(List.of(test)).hasRuns()).toList();
     }
 
-    private Optional<Before> withFailures(List<Map<String, Object>> entries) {
+    private Before parse(List<Map<String, Object>> entries) {
         try {
-            return Optional.of(Before.of(entries)).filter(before -> !before.failed().isEmpty());
+            return Before.of(entries);
         } catch (IllegalArgumentException | ArithmeticException | DateTimeException e) {
             throw mistake(e);
         }

@@ -27,13 +27,18 @@ public final class Proof {
         var ran = now.tally().seeds() + now.all().lost().size();
         var tested = ran - now.tally().aborted();
         var failed = now.failures().size();
-        var text = """
-                detsim: %s: %,d of %,d seeds failed before the fix. Those seeds now pass, %s of %,d new seeds \
-                failed%s""".formatted(test,
-                before.failures(), before.ran(), failed == 0 ? "and none" : "but %,d".formatted(failed), tested,
+        var text = "detsim: %s: %s, %s of %,d new seeds failed%s".formatted(test, earlier(before),
+                failed == 0 ? "and none" : "but %,d".formatted(failed), tested,
                 failed == 0 ? "" : " (%s)".formatted(seeds(now)));
         // A sweep that ends with its first failing seed says nothing about their share.
-        return ran == seeds && tested > 0 ? text + limit(failed, tested) + doubt(before, failed, tested) : text;
+        return ran == seeds && tested > 0 && !before.failed().isEmpty()
+                ? text + limit(failed, tested) + doubt(before, failed, tested) : text;
+    }
+
+    private static String earlier(Before before) {
+        return before.failed().isEmpty() ? "the checks that failed before the fix now pass"
+                : "%,d of %,d seeds failed before the fix. Those seeds now pass".formatted(before.seeds().failures(),
+                        before.seeds().ran());
     }
 
     private static String limit(long failed, long tested) {
@@ -42,12 +47,12 @@ public final class Proof {
     }
 
     private static String doubt(Before before, long failed, long tested) {
-        var chance = Chances.atMost(failed, tested, (double) before.failures() / before.ran());
+        var chance = Chances.atMost(failed, tested, (double) before.seeds().failures() / before.seeds().ran());
         return chance <= Chances.RISK ? "" : """
 
                   This may be luck: the unfixed code would do at least as well in %.0f%% of such sweeps. \
                 For a reliable result, use -Ddetsim.seeds=%d""".formatted(100 * chance,
-                Chances.enough(before.failures(), before.ran()));
+                Chances.enough(before.seeds().failures(), before.seeds().ran()));
     }
 
     private static String seeds(SweepResult result) {

@@ -2,9 +2,9 @@ package dev.detsim.runner.jvm;
 
 import dev.detsim.runner.launch.JvmArguments;
 import dev.detsim.runner.launch.NativeEncoding;
+import dev.detsim.runner.sweep.FailureKey;
 import dev.detsim.runner.sweep.Subject;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,23 +14,39 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Runs a plain test without simulation in a JVM of its own, because the test may hang, exit or change static state. */
 public final class PlainJvm {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
-    private static final Map<Subject, Optional<Set<String>>> RESULTS = new HashMap<>();
+    private static final Map<Subject, Optional<Results>> RESULTS = new HashMap<>();
 
     private PlainJvm() {
     }
 
-    /** Returns the IDs of the tests and containers that fail; empty if the run does not finish. Each subject runs only once. */
-    public static synchronized Optional<Set<String>> failures(Subject subject, Properties system) {
+    /**
+     * The results of a plain run.
+     *
+     * @param tests the tests and containers that passed or failed, by ID, each with its failure
+     */
+    public record Results(Map<String, Optional<FailureKey>> tests) {
+        /** Returns whether a test has run and passed. */
+        public boolean passed(String test) {
+            return tests.containsKey(test) && failure(test).isEmpty();
+        }
+
+        /** Returns the failure of a test. */
+        public Optional<FailureKey> failure(String test) {
+            return tests.getOrDefault(test, Optional.empty());
+        }
+    }
+
+    /** Returns the results of a plain run; empty if the run does not finish. Each subject runs only once. */
+    public static synchronized Optional<Results> results(Subject subject, Properties system) {
         return RESULTS.computeIfAbsent(subject, _ -> run(subject, system));
     }
 
-    private static Optional<Set<String>> run(Subject subject, Properties system) {
+    private static Optional<Results> run(Subject subject, Properties system) {
         try {
             Path directory = Files.createTempDirectory("detsim");
             try {
@@ -38,12 +54,13 @@ public final class PlainJvm {
             } finally {
                 Stream.of("args", "subject", "failures", "").forEach(name -> directory.resolve(name).toFile().delete());
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot run " + subject.spoken() + " in another JVM: " + e.getMessage(), e);
+        } catch (IOException | ClassNotFoundException e) {
+            throw new IllegalStateException("cannot run " + subject.spoken() + " in another JVM: " + e.getMessage(), e);
         }
     }
 
-    private static Optional<Set<String>> run(Subject subject, ThisJvm here, Path directory) throws IOException {
+    private static Optional<Results> run(Subject subject, ThisJvm here, Path directory)
+            throws IOException, ClassNotFoundException {
         var arguments = new ArrayList<>(JvmCommand.replay(here, List.of()));
         // Instrumented methods can keep an argument reachable for longer, even outside a simulation.
         arguments.removeIf(argument -> argument.matches("-javaagent:.*detsim-agent[^/\\\\]*\\.jar(=.*)?"));
@@ -59,7 +76,7 @@ public final class PlainJvm {
         try {
             Path failures = directory.resolve("failures");
             return jvm.waitFor(TIMEOUT) && Files.exists(failures)
-                    ? Optional.of(Set.copyOf(Files.readAllLines(failures)))
+                    ? Optional.of(Codec.stored(Files.readAllBytes(failures), Results.class))
                     : Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -77,7 +94,7 @@ public final class PlainJvm {
         });
         Path directory = Path.of(arguments[0]);
         var subject = (Subject) Codec.decoded(Files.readAllBytes(directory.resolve("subject")));
-        Files.write(directory.resolve("failures"), subject.runPlainly());
+        Files.write(directory.resolve("failures"), Codec.encoded(new Results(subject.runPlainly())));
         System.exit(0);
     }
 }

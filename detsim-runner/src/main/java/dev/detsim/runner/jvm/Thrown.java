@@ -1,5 +1,6 @@
 package dev.detsim.runner.jvm;
 
+import dev.detsim.core.plan.StatedFailure;
 import dev.detsim.runner.sweep.FailureKind;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,7 @@ record Thrown(String type, String text, @Nullable String message, @Nullable Comp
     }
 
     static Thrown of(Throwable thrown) {
-        return new Thrown(thrown.getClass().getName(), thrown.toString(), RemoteThrowable.messageOf(thrown),
+        return new Thrown(StatedFailure.typeOf(thrown), thrown.toString(), RemoteThrowable.messageOf(thrown),
                 compared(thrown), new Around(thrown.getStackTrace(), thrown.getCause(), thrown.getSuppressed()),
                 FailureKind.of(thrown));
     }

@@ -41,4 +41,9 @@ public sealed interface Mode {
     /** The number of shards of a sweep, and the directory for their results. */
     record Sharding(int count, Path directory) {
     }
+
+    /** Returns whether the user has named the one run to repeat. */
+    default boolean isReplay() {
+        return this instanceof SingleSeed || this instanceof PlanReplay;
+    }
 }

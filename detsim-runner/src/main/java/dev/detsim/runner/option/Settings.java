@@ -7,9 +7,11 @@ import dev.detsim.core.race.RaceRules;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * The options of a test run, parsed. Code outside this package decides by these values, never by an option's text.
@@ -99,5 +101,21 @@ public record Settings(Mode mode, Overrides overrides, Execution execution, Outp
     /** Returns a copy that runs a plan instead of seeds. */
     public Settings replaying(Path plan) {
         return of(given.with(Knob.PLAN, plan.toString()));
+    }
+
+    /** Returns a copy with those options of an earlier build that decide which failures a test can have, unless they are set here. */
+    public Settings inheriting(Map<String, String> earlier) {
+        var all = given;
+        for (var option : List.of(Knob.ENUMERATE, Knob.RACES, Knob.CHECK, Knob.STRICT, Knob.DELAYS, Knob.FAULT_RATE,
+                Knob.PROCESSORS,
+                Knob.TIME_LIMIT, Knob.WATCHDOG, Knob.DATE)) {
+            var text = option.keys().stream().flatMap(key -> Stream.ofNullable(earlier.get(key))).findFirst();
+            all = text.isPresent() && given.text(option).isEmpty() ? all.with(option, text.get()) : all;
+        }
+        if (!all.mistakes().isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the report of detsim.prove has an invalid option: " + all.mistakes().getFirst());
+        }
+        return of(all);
     }
 }

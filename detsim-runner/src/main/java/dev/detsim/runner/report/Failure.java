@@ -1,20 +1,20 @@
 package dev.detsim.runner.report;
 
 import dev.detsim.RunResult;
-import dev.detsim.core.plan.StatedFailure;
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.Recording;
 import dev.detsim.runner.compare.Divergence;
 import dev.detsim.runner.shrink.Reduction;
 import dev.detsim.runner.summary.Diagnosis;
+import dev.detsim.runner.sweep.FailureKind;
 import dev.detsim.runner.sweep.LostSeed;
 import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.verdict.TestRecord;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
+import org.opentest4j.AssertionFailedError;
 
 /**
  * A failing seed.
@@ -46,7 +46,7 @@ public record Failure(Subject test, RunResult first, Again again, List<RunResult
     public record Again(Optional<RunResult> run, Optional<String> remark, Optional<Divergence> divergence,
             Map<String, Reduction> reductions, Optional<RunResult> third, Analysis analysis) {
         /** What is no name of a test. */
-        public static final String WHOLE = "";
+        public static final String WHOLE = TestRecord.WHOLE;
 
         /** In a fresh JVM. */
         public static Again inFreshJvm(RunResult run, Optional<Divergence> divergence) {
@@ -104,7 +104,7 @@ public record Failure(Subject test, RunResult first, Again again, List<RunResult
     }
 
     /** Returns the class of the failure, if experiments have found it. */
-    Optional<Diagnosis> diagnosis() {
+    public Optional<Diagnosis> diagnosis() {
         return Optional.ofNullable(again.analysis().diagnoses().get(Again.WHOLE))
                 .or(() -> test.orderDependence().map(Diagnosis.Category.TEST_ORDER::with))
                 .filter(found -> isDeterministic() || found.category().needsNoTrigger())
@@ -153,24 +153,16 @@ public record Failure(Subject test, RunResult first, Again again, List<RunResult
                 .flatMap(left -> (Plain.name(left.thread()) + ": " + left.state()).lines()).toList();
     }
 
-    /** By what a failure is known again, whatever the values: its type, and where the user's code threw it or else its first line. */
-    public static String symptom(Throwable thrown) {
-        var first = lines(thrown.toString()).findFirst().orElse("");
-        return Frames.origin(thrown).map(frame -> first.replaceFirst(":.*", "") + " at " + frame)
-                .orElseGet(() -> first.replaceAll("\\d+", "#"));
-    }
-
-    /** Returns whether another exception is the same failure: it has the same symptom, and the same message apart from values. */
-    public static boolean isSame(Throwable original, Throwable other) {
-        return symptom(original).equals(symptom(other)) && StatedFailure.of(original).matches(other);
+    /** Returns the error for a run that has failed, and has passed when it was repeated. */
+    public static AssertionFailedError notReplayed(String run, String headline) {
+        return new AssertionFailedError(
+                ("%s failed, but not when it was replayed: %s. The failure is real. The difference is a bug in detsim,"
+                        + " unless your code leaves the simulation. Run with -Ddetsim.check=all to find the source of nondeterminism.")
+                        .formatted(run, headline));
     }
 
     /** Where the user's code failed, the innermost frame first. */
     public static List<StackTraceElement> places(Throwable thrown) {
-        return Frames.ofProgram(thrown).toList();
-    }
-
-    private static Stream<String> lines(String text) {
-        return text.lines().map(String::strip).filter(Predicate.not(String::isEmpty));
+        return FailureKind.of(thrown).isHang() ? List.of() : Frames.ofProgram(thrown).toList();
     }
 }

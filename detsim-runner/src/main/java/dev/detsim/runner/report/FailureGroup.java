@@ -1,12 +1,13 @@
 package dev.detsim.runner.report;
 
 import dev.detsim.RunResult;
+import dev.detsim.runner.sweep.FailureKey;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The seeds of a sweep that fail in the same way: with the same type of exception, thrown at the same line.
+ * The seeds of a sweep that fail with the same {@link FailureKey}.
  *
  * @param runs at least one run, in the order of the sweep
  */
@@ -14,13 +15,8 @@ public record FailureGroup(List<RunResult> runs) {
     /** Groups failing runs, in the order of each group's first seed. */
     public static List<FailureGroup> of(List<RunResult> failed) {
         return failed.stream()
-                .collect(Collectors.groupingBy(FailureGroup::signature, LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(FailureKey::of, LinkedHashMap::new, Collectors.toList()))
                 .values().stream().map(FailureGroup::new).toList();
-    }
-
-    /** Returns a text that is the same for all runs of a group. */
-    public static String signature(RunResult run) {
-        return run.failure().map(Failure::symptom).orElse("");
     }
 
     /** Returns the lines of a sweep's summary that count each failure; none if only one seed has failed. */

@@ -45,7 +45,6 @@ public final class FailureReport {
         var console = FailureFiles.of(replays, failure.test(), failure.first().seed(), test)
                 .flatMap(files -> save(failure, text, footer, files)).orElseGet(() -> text.full(footer));
         var error = ReportError.of(text.summary(), console, cause);
-        error.describe(FailureFacts.of(failure));
         if (cause != null) {
             Frames.prune(cause);
             error.setStackTrace(cause.getStackTrace());

@@ -47,6 +47,11 @@ public final class IneffectiveFaults {
                         kinds.stream().anyMatch(LINKS::contains) ? AMONG_TARGETS : ""));
     }
 
+    /** Returns whether a kind has had no effect so far, although there was something for it to affect. */
+    static boolean hasSuspect(Tally tally) {
+        return ineffective(tally).stream().anyMatch(kind -> hasWork(tally, kind));
+    }
+
     /** The kinds for which the sweep fails. */
     static List<String> kinds(Tally tally) {
         return ineffective(tally).stream().filter(fails(tally)).toList();

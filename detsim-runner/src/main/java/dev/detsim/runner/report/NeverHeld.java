@@ -34,6 +34,12 @@ public final class NeverHeld {
                                 .formatted(spoken(own), Figures.count(tally.seeds(), "seed"), LEAST));
     }
 
+    /** Returns whether a sweep would fail for a condition or for faults without effect, if only it had enough of its planned seeds. */
+    public static boolean needsMoreSeeds(Tally tally, Class<?> test, int planned) {
+        return tally.seeds() < LEAST && planned >= LEAST
+                && (asked(tally).stream().anyMatch(isIn(test)) || IneffectiveFaults.hasSuspect(tally));
+    }
+
     /** For what the sweep fails. */
     static List<String> own(Tally tally, Class<?> test) {
         return tally.seeds() < LEAST ? List.of() : asked(tally).stream().filter(isIn(test)).toList();
@@ -48,8 +54,7 @@ public final class NeverHeld {
 
     /** Notes what a sweep has shown. */
     public static void note(Tally tally) {
-        AssertionPlaces.show(tally.counters().entrySet().stream().filter(counter -> counter.getValue().total() > 0)
-                .map(counter -> counter.getKey()).filter(COUNTER.asMatchPredicate()).toList());
+        AssertionPlaces.show(tally.everCounted().stream().filter(COUNTER.asMatchPredicate()).toList());
     }
 
     /** The line for the end of a JVM that names what none of its sweeps has shown; empty if that is nothing. */
@@ -61,9 +66,9 @@ public final class NeverHeld {
     }
 
     private static List<String> asked(Tally tally) {
-        return tally.counters().entrySet().stream()
-                .filter(counter -> counter.getKey().startsWith(SOMETIMES) && counter.getValue().total() == 0)
-                .map(counter -> counter.getKey()).toList();
+        var counted = tally.everCounted();
+        return tally.counters().keySet().stream().filter(name -> name.startsWith(SOMETIMES) && !counted.contains(name))
+                .toList();
     }
 
     /** Classes around the test and in it are its own: others may be written for other tests as well. */

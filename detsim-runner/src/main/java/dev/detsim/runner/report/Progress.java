@@ -115,7 +115,8 @@ public final class Progress implements Listener {
                 left == Long.MAX_VALUE || last.seeds == planned ? "" : ", about " + roughly(left) + " left");
     }
 
-    private static String roughly(long nanos) {
+    /** Returns a time for a progress line, such as {@code 40 s} or {@code 12 min}. */
+    public static String roughly(long nanos) {
         long seconds = Math.max(1, Math.round(nanos / 1e9));
         return seconds < 120 ? seconds + " s" : Figures.count(Math.round(seconds / 60.0)) + " min";
     }

@@ -4,7 +4,6 @@ import dev.detsim.Race;
 import dev.detsim.RunResult;
 import dev.detsim.core.race.Races;
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
 
@@ -34,13 +33,10 @@ public final class RaceNotice {
                         .formatted(run.seed(), Failure.headline(run), command));
     }
 
-    /** Returns the lines about seeds of which stale reads failed none. The {@code unrelated} ones fail without stale reads too. */
-    public static String notShownHarmful(int tried, List<Long> unrelated) {
+    /** Returns the line about seeds of which stale reads failed none. */
+    public static String notShownHarmful(int tried) {
         return "  Stale reads caused no failure in %s. To try more, set detsim.races=stale and detsim.seeds"
-                .formatted(Figures.count(tried, "seed"))
-                + (unrelated.isEmpty() ? ""
-                        : "\n  warning: seed %1$d fails even without stale reads. To see why, set detsim.seed=%1$d"
-                                .formatted(unrelated.getFirst()));
+                .formatted(Figures.count(tried, "seed"));
     }
 
     /** Returns the line about a seed whose JVM ended during the search for a failure with stale reads. */

@@ -2,7 +2,6 @@ package dev.detsim.runner.report;
 
 import java.io.PrintStream;
 import java.io.PrintWriter;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.opentest4j.AssertionFailedError;
 
@@ -14,7 +13,6 @@ final class ReportError extends AssertionFailedError {
     private static final long serialVersionUID = 1L;
 
     private final String report;
-    private transient @Nullable FailureFacts facts;
 
     ReportError(String summary, String report, @Nullable Throwable cause) {
         super(Plain.text(summary), PlainThrowable.of(cause));
@@ -30,14 +28,6 @@ final class ReportError extends AssertionFailedError {
     static ReportError of(String summary, String report, @Nullable Throwable cause) {
         return cause instanceof AssertionFailedError error && error.isExpectedDefined() && error.isActualDefined()
                 ? new ReportError(summary, report, error) : new ReportError(summary, report, cause);
-    }
-
-    void describe(FailureFacts known) {
-        facts = known;
-    }
-
-    Optional<FailureFacts> facts() {
-        return Optional.ofNullable(facts);
     }
 
     /** The report has the frames that matter, and the full report has the stack trace. */

@@ -45,13 +45,18 @@ public final class ReportFile {
 
     /** Adds these, after those that are there. With none, it makes the file or takes out what is old. */
     public void add(List<TestReport> reports) {
+        add(reports, Set.of());
+    }
+
+    /** Adds entries, and also removes the unfinished ones of some subjects, each given by its module and its name. */
+    public void add(List<TestReport> reports, Set<List<String>> ended) {
         // A lock of a file is that of a JVM, not of a thread.
         synchronized (OWN) {
             try (var open = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ,
                     StandardOpenOption.WRITE); var _ = open.lock()) {
                 EditedText.checkSize(file, open.size());
                 var old = new String(Channels.newInputStream(open).readAllBytes(), StandardCharsets.UTF_8);
-                write(open, text(old, reports));
+                write(open, text(old, reports, ended));
             } catch (IOException e) {
                 throw new UncheckedIOException(
                         "detsim.report [%s]: expected a writable file. Check the path and its permissions."
@@ -98,8 +103,10 @@ public final class ReportFile {
         return Boolean.TRUE.equals(test.get(UNFINISHED));
     }
 
-    private String text(String old, List<TestReport> reports) {
-        var kept = kept(old, reports);
+    private String text(String old, List<TestReport> reports, Set<List<String>> ended) {
+        var kept = kept(old, reports).stream().filter(test -> !isUnfinished(test)
+                || !ended.contains(List.of(String.valueOf(test.get("module")), String.valueOf(test.get("subject")))))
+                .toList();
         reports.forEach(report -> OWN.add(key(report.module(), report.test())));
         var failed = Stream.concat(kept.stream().filter(test -> Verdict.FAILED.toString().equals(test.get("verdict")))
                 .map(test -> test.get("test")),

@@ -1,13 +1,14 @@
 package dev.detsim.runner.report;
 
 import dev.detsim.Race;
-import dev.detsim.core.plan.StatedFailure;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.TraceEvent;
 import dev.detsim.runner.json.NotWritten;
 import dev.detsim.runner.jvm.RemoteThrowable;
 import dev.detsim.runner.shrink.NeededFault;
 import dev.detsim.runner.shrink.Reduction;
+import dev.detsim.runner.summary.Diagnosis;
+import dev.detsim.runner.verdict.Check;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
@@ -32,13 +33,17 @@ import java.util.Optional;
  * @param events     what happened
  * @param steps      the same in plain words
  * @param report     the report for people
- * @param stated     the failure as a plan states it
+ * @param classification the class of the failure, if experiments have found it
+ * @param check      the check that found it
+ * @param ids        the identifiers of its baseline entries
+ * @param plan       the plan of the run, unless its seed and the options repeat it
  */
 public record SeedReport(long seed, String headline, String command, Optional<String> script,
         Optional<Boolean> reproduced, Optional<String> remark, Optional<Cause> cause, BigDecimal seconds, long step,
         String hash,
         Optional<String> date, Optional<Needs> takes, List<String> waiting, List<Race> races, List<Event> events,
-        List<String> steps, Optional<String> report, @NotWritten Optional<StatedFailure> stated) {
+        List<String> steps, Optional<String> report, Optional<String> classification, Check check, List<String> ids,
+        Optional<String> plan) {
     private static final int NANO_DIGITS = 9;
 
     /**
@@ -123,7 +128,7 @@ public record SeedReport(long seed, String headline, String command, Optional<St
                 seconds(shown.nanos()), shown.steps(), Figures.hash(shown.hash()), failure.date().map(Object::toString),
                 again.reduction().map(Needs::of), failure.told().waiting(), failure.first().races(),
                 Event.of(story.events()), Steps.of(failure, story), Optional.of(Plain.text(report)),
-                StatedFailure.of(shown));
+                failure.diagnosis().map(Diagnosis::text), Check.SEEDS, List.of(), Optional.empty());
     }
 
     /** One of which only the first run is known. */
@@ -132,6 +137,13 @@ public record SeedReport(long seed, String headline, String command, Optional<St
         return new SeedReport(run.seed(), Plain.text(Failure.headline(run)), command, Optional.empty(),
                 Optional.empty(), Optional.empty(), Cause.of(run.failure()), seconds(run.nanos()), run.steps(),
                 Figures.hash(run.hash()), failure.date().map(Object::toString), Optional.empty(), List.of(), List.of(),
-                List.of(), List.of(), Optional.empty(), StatedFailure.of(run));
+                List.of(), List.of(), Optional.empty(), Optional.empty(), Check.SEEDS, List.of(), Optional.empty());
+    }
+
+    /** Returns a copy with what {@code detsim.prove} needs to repeat the failure. */
+    public SeedReport foundBy(Check finder, List<String> identifiers, Optional<String> failingPlan) {
+        return new SeedReport(seed, headline, command, script, reproduced, remark, cause, seconds, step, hash, date,
+                takes, waiting, races,
+                events, steps, report, classification, finder, identifiers, failingPlan);
     }
 }

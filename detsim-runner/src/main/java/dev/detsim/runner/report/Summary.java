@@ -17,11 +17,12 @@ public final class Summary {
 
     /**
      * Returns the summary of a sweep of more than one seed, without a final line break: its outcome, its speed, and what it has explored or found, followed by the warnings. With
-     * {@code showsCounters}, it also has the heap use and the counter table.
+     * {@code showsCounters}, it also has the heap use and the counter table. Unless it {@code isLast} to run the test, a search may
+     * still make a condition true.
      */
-    public static String of(Subject test, Seeds seeds, SweepResult result, boolean showsCounters) {
+    public static String of(Subject test, Seeds seeds, SweepResult result, boolean showsCounters, boolean isLast) {
         var text = new StringJoiner("\n");
-        text.add("detsim: %s: %s".formatted(test.spoken(), outcome(test, seeds, result)));
+        text.add("detsim: %s: %s".formatted(test.spoken(), outcome(test, seeds, result, isLast)));
         text.add(pace(result));
         exploration(result).ifPresent(text::add);
         FailureGroup.table(result.all().failed()).forEach(text::add);
@@ -35,19 +36,20 @@ public final class Summary {
         return text.toString();
     }
 
-    private static String outcome(Subject test, Seeds seeds, SweepResult result) {
+    private static String outcome(Subject test, Seeds seeds, SweepResult result, boolean isLast) {
         var ran = Figures.count(result.tally().seeds());
         var wall = Figures.seconds(result.cost().wallNanos());
-        var end = result.cancelled() ? "canceled after" : "ran";
+        var end = result.cancelled() ? "canceled after" : result.earlyStop().isPresent() ? "stopped after" : "ran";
         return "%s %s of %s (%s) in %s, %s%s%s".formatted(end, ran, Figures.count(seeds.count(), "seed"), seeds,
-                wall, failed(test, result), aborted(result), lost(result));
+                wall, failed(test, result, isLast), aborted(result), lost(result));
     }
 
     /** A sweep whose seeds all pass may fail for what they have not shown, and does not say "0 failed" before that. */
-    private static String failed(Subject test, SweepResult result) {
+    private static String failed(Subject test, SweepResult result, boolean isLast) {
         var ineffective = IneffectiveFaults.kinds(result.tally());
         var neverHeld = NeverHeld.own(result.tally(), test.type());
-        if (result.passed() && !result.cancelled() && !(ineffective.isEmpty() && neverHeld.isEmpty())) {
+        if (isLast && result.passed() && !result.cancelled() && !result.testedNothing()
+                && !(ineffective.isEmpty() && neverHeld.isEmpty())) {
             return ineffective.isEmpty() ? "FAILED: never true: " + String.join(", ", neverHeld)
                     : "FAILED: injected faults had no effect: " + String.join(", ", ineffective);
         }

@@ -1,6 +1,7 @@
 package dev.detsim.runner.report;
 
 import dev.detsim.Race;
+import dev.detsim.runner.verdict.Coverage;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Collection;
@@ -24,18 +25,19 @@ import java.util.Optional;
  * @param fingerprint what its runs depend on besides
  * @param failures    the seeds that failed it, the first of them explained
  * @param races       data races that were looked for and found, whether it failed or not
+ * @param checks      how far each requested check has come
  * @param unfinished  true if its sweep has not come to its end; otherwise empty
  */
 public record TestReport(String test, String subject, String module, Verdict verdict, Optional<String> message,
         Instant began,
         BigDecimal seconds, Seeds seeds, Map<String, String> knobs, String fingerprint,
-        List<SeedReport> failures, Collection<Race> races, Optional<Boolean> unfinished) {
-    /** The report of a finished sweep. */
+        List<SeedReport> failures, Collection<Race> races, List<Coverage> checks, Optional<Boolean> unfinished) {
+    /** Creates a finished entry without checks. */
     public TestReport(String test, String subject, String module, Verdict verdict, Optional<String> message,
             Instant began, BigDecimal seconds, Seeds seeds, Map<String, String> knobs, String fingerprint,
             List<SeedReport> failures, Collection<Race> races) {
         this(test, subject, module, verdict, message, began, seconds, seeds, knobs, fingerprint, failures, races,
-                Optional.empty());
+                List.of(), Optional.empty());
     }
 
     /** How a test ended. */
@@ -61,28 +63,15 @@ public record TestReport(String test, String subject, String module, Verdict ver
         }
     }
 
-    /** The same with the seeds that failed it, of which there were so many. */
-    public TestReport failing(int count, List<SeedReport> explained) {
-        return new TestReport(test, subject, module, verdict, message, began, seconds,
-                new Seeds(seeds.first, seeds.planned, seeds.ran, count, seeds.next), knobs, fingerprint, explained,
-                races, unfinished);
-    }
-
     /** Returns a copy that is marked as unfinished. */
     public TestReport asUnfinished() {
         return new TestReport(test, subject, module, verdict, message, began, seconds, seeds, knobs, fingerprint,
-                failures, races, Optional.of(true));
+                failures, races, checks, Optional.of(true));
     }
 
     /** What failed it, in plain words that fit into an issue; empty if no seed has. */
     public Optional<String> issue() {
         return Steps.issue(this);
-    }
-
-    /** The same with data races. */
-    public TestReport having(Collection<Race> found) {
-        return new TestReport(test, subject, module, verdict, message, began, seconds, seeds, knobs, fingerprint,
-                failures, found, unfinished);
     }
 
     /**

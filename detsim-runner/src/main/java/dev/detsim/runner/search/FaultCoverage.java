@@ -14,23 +14,26 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** States what a fault search has covered, and what it has left out. */
-record FaultCoverage(Survey survey, FaultCases cases, Searches searches, FaultResults results) {
+record FaultCoverage(Survey survey, FaultCases cases, Searches searches, FaultResults results, boolean wasStopped) {
     /** The number of code locations that a list names. */
     private static final int MOST_NAMED = 5;
 
     /** Returns the result, followed by indented details. */
     List<String> lines() {
-        if (results.cases() == 0 && !results.findings().isEmpty() && results.runs() == 1) {
+        if (results.cases() == 0 && !results.findings().isEmpty() && results.runs().total() == 1) {
             return List.of("the test fails without an injected fault, so nothing was enumerated");
         }
-        long failed = results.findings().values().stream().mapToLong(Finding::cases).sum();
-        var verdict = failed == 0 ? "all pass" : Figures.count(failed) + " failed";
-        verdict += results.aborted() == 0 ? ""
-                : ", but %s ended in a failed assumption".formatted(Figures.count(results.aborted(), "run"));
+        var verdict = results.runs().text();
+        if (wasStopped) {
+            return List.of("the fault search was stopped after %s, in which it began %s of %s".formatted(
+                    Figures.count(results.runs().total(), "run"),
+                    Figures.count(results.cases()), Figures.count(cases.chosen().size(), "case")));
+        }
         var details = Stream.of(kinds(), pairs(), states(), untried(), leftOut("first", cases.leftOut()),
                 leftOut("second", results.leftOut()), skippedKinds());
         return Stream.concat(
-                Stream.of("%s, %s: %s, under one schedule".formatted(subject(), Figures.count(results.runs(), "run"),
+                Stream.of("%s, %s: %s, under one schedule".formatted(subject(),
+                        Figures.count(results.runs().total(), "run"),
                         verdict)),
                 details.flatMap(lines -> lines).map("  "::concat)).toList();
     }

@@ -13,26 +13,25 @@ import java.util.function.BinaryOperator;
  * @param pairs    the number of second faults that were tried
  * @param states   the number of disk states that were tried
  * @param sampled  the number of power failures of which only some states were tried
- * @param aborted  the number of runs that ended in a failed assumption
  * @param leftOut  the number of second faults that were not tried, by kind and code location
  * @param findings the failures, by code location and symptom
  */
-public record FaultResults(long runs, long cases, long pairs, long states, long sampled, long aborted,
+public record FaultResults(RunCounts runs, long cases, long pairs, long states, long sampled,
         Map<String, Long> leftOut,
-        Map<String, Finding> findings) {
+        Map<String, FailingCases> findings) {
     /** The results of no run. */
-    public static final FaultResults NONE = new FaultResults(0, 0, 0, 0, 0, 0, Map.of(), Map.of());
+    public static final FaultResults NONE = new FaultResults(RunCounts.NONE, 0, 0, 0, 0, Map.of(), Map.of());
 
     /** Returns the results of both. */
     public FaultResults plus(FaultResults other) {
-        return new FaultResults(runs + other.runs, cases + other.cases, pairs + other.pairs, states + other.states,
-                sampled + other.sampled, aborted + other.aborted,
-                merged(leftOut, other.leftOut, Long::sum), merged(findings, other.findings, Finding::plus));
+        return new FaultResults(runs.plus(other.runs), cases + other.cases, pairs + other.pairs, states + other.states,
+                sampled + other.sampled,
+                merged(leftOut, other.leftOut, Long::sum), merged(findings, other.findings, FailingCases::plus));
     }
 
     /** Returns the findings in the order of their first cases. */
-    public List<Finding> inOrder() {
-        return findings.values().stream().sorted(Comparator.comparingInt(Finding::order)).toList();
+    public List<FailingCases> inOrder() {
+        return findings.values().stream().sorted(Comparator.comparingInt(FailingCases::order)).toList();
     }
 
     private static <V> Map<String, V> merged(Map<String, V> one, Map<String, V> other, BinaryOperator<V> sum) {

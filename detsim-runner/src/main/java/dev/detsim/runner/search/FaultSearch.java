@@ -4,11 +4,18 @@ import static java.util.Objects.requireNonNull;
 
 import dev.detsim.core.plan.DiskStates;
 import dev.detsim.core.plan.PlanSettings;
+import dev.detsim.core.plan.PlanText;
+import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.plan.SwitchRates;
 import dev.detsim.core.trace.Survey;
+import dev.detsim.runner.executor.Runs;
 import dev.detsim.runner.option.Searches;
+import dev.detsim.runner.report.Failure;
 import dev.detsim.runner.report.Figures;
+import dev.detsim.runner.report.Progress;
+import dev.detsim.runner.trial.UndisturbedRun;
+import dev.detsim.runner.verdict.Finding;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -21,7 +28,8 @@ public final class FaultSearch {
     /** The index of the run without faults, which comes before all cases. */
     private static final int BASE = -1;
 
-    private final Workers workers;
+    private final Runs runs;
+    private final RunOptions options;
     private final Searches searches;
     private final RunPlan base;
     private final Survey survey;
@@ -30,11 +38,12 @@ public final class FaultSearch {
     private final List<RunPlan> ownStates;
 
     /** Runs the test to list its operations and the states of its own power failures. If it names no targets, its containers are the targets. */
-    public FaultSearch(Workers workers, Searches searches) {
-        this.workers = workers;
-        this.searches = searches;
-        var plan = workers.basePlan(FEW_POINTS);
-        var tree = new FaultTree(workers, searches, BASE, 0);
+    public FaultSearch(Runs runs) {
+        this.runs = runs;
+        searches = runs.trial().searches();
+        options = UndisturbedRun.baseOf(runs.trial(), FEW_POINTS);
+        var plan = options.plan();
+        var tree = new FaultTree(runs, options, BASE, 0);
         var found = tree.run(plan, List.of(), searches.faults() > 0);
         if (searches.faults() > 0 && found.targets().isEmpty() && tree.hasContainers()
                 && tree.results().findings().isEmpty()) {
@@ -75,27 +84,28 @@ public final class FaultSearch {
 
     /**
      * Runs every {@code step}-th part from {@code first} on.
-     *
-     * @param mostFailures the number of failing cases after which no further one begins
      */
-    public FaultResults run(int first, int step, int mostFailures) {
+    public FaultResults run(int first, int step) {
+        int mostFailures = runs.trial().settings().overrides().failures().orElse(Integer.MAX_VALUE);
         int count = Math.ceilDiv(Math.max(0, parts() - first), step);
         var all = new AtomicReference<>(FaultResults.NONE);
         var failed = new AtomicInteger();
-        long began = workers.nanos();
-        workers.forEach(count, index -> {
+        var clocks = runs.trial().around().clocks();
+        long began = clocks.nanos();
+        runs.forEach(count, index -> {
             var tree = runPart(first + index * step);
             all.accumulateAndGet(tree.results(), FaultResults::plus);
             return !tree.isFatal() && failed.addAndGet(tree.results().findings().size()) < mostFailures;
         }, done -> "%s of %s, %s, %s failed%s".formatted(Figures.count(done), Figures.count(count, "case"),
-                Figures.count(workers.runs(), "run"),
+                Figures.count(runs.count(), "run"),
                 Figures.count(failed.get()), done == 0 ? ""
-                        : ", about " + Workers.roughly((workers.nanos() - began) / done * (count - done)) + " left"));
+                        : ", about " + Progress.roughly(Math.min(runs.deadline().remaining().toNanos(),
+                                (clocks.nanos() - began) / done * (count - done))) + " left"));
         return requireNonNull(all.get());
     }
 
     private FaultTree runPart(int part) {
-        var tree = new FaultTree(workers, searches, part, searches.limit() / Math.max(1, cases.chosen().size()));
+        var tree = new FaultTree(runs, options, part, searches.limit() / Math.max(1, cases.chosen().size()));
         if (part < ownStates.size()) {
             tree.visit(ownStates.get(part), List.of());
         } else {
@@ -106,6 +116,19 @@ public final class FaultSearch {
 
     /** Returns the lines that state what these results cover. */
     public List<String> summary(FaultResults results) {
-        return new FaultCoverage(survey, cases, searches, results).lines();
+        return new FaultCoverage(survey, cases, searches, results, runs.wasStopped()).lines();
+    }
+
+    /** Returns a text that is equal for all shards that run the same search. */
+    public String name() {
+        return "%d cases, %s".formatted(parts(), searches);
+    }
+
+    /** Repeats a case that has failed in a shard, which adds it to the record. The test fails even if the case passes now. */
+    public void repeat(FailingCases failed) {
+        if (!runs.run(options.planned(PlanText.parse(failed.plan())), failed.order(),
+                _ -> new Finding.Case(failed.plan())).hasFailed()) {
+            runs.record().fail(Failure.notReplayed("a shard's case with " + failed.location(), failed.headline()));
+        }
     }
 }

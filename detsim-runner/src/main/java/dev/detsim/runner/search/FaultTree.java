@@ -3,12 +3,16 @@ package dev.detsim.runner.search;
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.DiskStates;
 import dev.detsim.core.plan.Exploration;
+import dev.detsim.core.plan.PlanText;
+import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.Survey;
+import dev.detsim.runner.executor.Runs;
 import dev.detsim.runner.option.Searches;
-import dev.detsim.runner.report.FailureGroup;
+import dev.detsim.runner.sweep.FailureKey;
 import dev.detsim.runner.sweep.Sweep;
+import dev.detsim.runner.verdict.Finding;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +24,8 @@ final class FaultTree {
     /** The number of disk states of a power failure that are tried unless all are asked for. */
     static final int SAMPLED_STATES = 4;
 
-    private final Workers workers;
+    private final Runs runs;
+    private final RunOptions base;
     private final Searches searches;
     private final int order;
     private final int pairLimit;
@@ -29,9 +34,10 @@ final class FaultTree {
     private boolean hasContainers;
 
     /** Creates the tree of the case with this index. After each state of its first fault, it tries about {@code pairLimit} second ones. */
-    FaultTree(Workers workers, Searches searches, int order, int pairLimit) {
-        this.workers = workers;
-        this.searches = searches;
+    FaultTree(Runs runs, RunOptions base, int order, int pairLimit) {
+        this.runs = runs;
+        this.base = base;
+        this.searches = runs.trial().searches();
         this.order = order;
         this.pairLimit = pairLimit;
     }
@@ -53,7 +59,7 @@ final class FaultTree {
     /** Runs a plan with one more fault, and everything below it. */
     void inject(RunPlan plan, List<FaultCases.Case> before, FaultCases.Case next) {
         var faults = Stream.concat(before.stream(), Stream.of(next)).toList();
-        count(new FaultResults(0, before.isEmpty() ? 1 : 0, before.size(), 0, 0, 0, Map.of(), Map.of()));
+        count(new FaultResults(RunCounts.NONE, before.isEmpty() ? 1 : 0, before.size(), 0, 0, Map.of(), Map.of()));
         visit(plan.struck(faults.stream().map(FaultCases.Case::fault).toList()), faults);
     }
 
@@ -63,7 +69,7 @@ final class FaultTree {
         var survey = run(plan, faults, hasSecond);
         if (hasSecond && isOpen()) {
             var seconds = new FaultCases(survey.targets(), pairLimit, true);
-            count(new FaultResults(0, 0, 0, 0, 0, 0, seconds.leftOut(), Map.of()));
+            count(new FaultResults(RunCounts.NONE, 0, 0, 0, 0, seconds.leftOut(), Map.of()));
             seconds.chosen().stream().takeWhile(_ -> isOpen()).forEach(second -> inject(plan, faults, second));
         }
         DiskStates.alternatives(plan, survey.powerFailures()).takeWhile(_ -> isOpen())
@@ -72,32 +78,32 @@ final class FaultTree {
 
     /** Runs a plan, and returns its survey. */
     Survey run(RunPlan plan, List<FaultCases.Case> faults, boolean listsOperations) {
-        var run = workers.run(workers.options(plan).exploring(new Exploration(listsOperations,
+        var outcome = runs.run(base.planned(plan).exploring(new Exploration(listsOperations,
                 searches.diskStates() ? Exploration.ALL_DISK_STATES : SAMPLED_STATES, searches.diskStates(),
-                Optional.empty())));
+                Optional.empty())), order, failed -> new Finding.Case(planText(plan, failed)));
+        var run = outcome.run();
         var survey = run.recording().evidence().survey();
         long sampled = survey.powerFailures().stream().filter(failure -> !failure.isComplete()).count();
-        count(new FaultResults(1, 0, 0, survey.powerFailures().isEmpty() ? 0 : 1, sampled,
-                run.passed() || Workers.hasFailed(run) ? 0 : 1, Map.of(),
-                finding(plan, faults, run)));
+        count(new FaultResults(RunCounts.of(outcome), 0, 0, survey.powerFailures().isEmpty() ? 0 : 1, sampled,
+                Map.of(), outcome.hasFailed() ? finding(plan, faults, run) : Map.of()));
         hasContainers |= run.counters().containsKey(CounterNames.CONTAINERS);
         isFatal |= run.tainted() || Sweep.isStuck(run);
         return survey;
     }
 
-    private Map<String, Finding> finding(RunPlan plan, List<FaultCases.Case> faults, RunResult run) {
-        if (!Workers.hasFailed(run)) {
-            return Map.of();
-        }
+    private Map<String, FailingCases> finding(RunPlan plan, List<FaultCases.Case> faults, RunResult run) {
         var location = faults.isEmpty() ? "no injected fault"
                 : faults.stream().map(FaultCases.Case::location).collect(Collectors.joining(", then "));
-        var key = (faults.isEmpty() ? "" : faults.getLast().location()) + "\n" + FailureGroup.signature(run);
-        return Map.of(key, Finding.of(order, location,
-                DiskStates.named(plan, run.recording().evidence().survey().powerFailures()), run));
+        var key = (faults.isEmpty() ? "" : faults.getLast().location()) + "\n" + FailureKey.of(run);
+        return Map.of(key, FailingCases.of(order, location, run, planText(plan, run)));
+    }
+
+    private static String planText(RunPlan plan, RunResult run) {
+        return PlanText.of(DiskStates.named(plan, run.recording().evidence().survey().powerFailures()), run);
     }
 
     private boolean isOpen() {
-        return results.findings().isEmpty() && !workers.isCanceled();
+        return results.findings().isEmpty() && !runs.isOver();
     }
 
     private void count(FaultResults more) {

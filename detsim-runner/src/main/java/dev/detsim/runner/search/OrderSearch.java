@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.detsim.runner.report.Figures;
 import dev.detsim.runner.shrink.DeltaDebugger;
+import dev.detsim.runner.sweep.Deadline;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,7 +21,6 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -47,6 +47,7 @@ public final class OrderSearch {
     /** The results of delta debugging. One polluter often has many victims. */
     private final Set<List<String>> causes = new LinkedHashSet<>();
     private final Map<Dependence, List<String>> findings = new LinkedHashMap<>();
+    private boolean isComplete = true;
 
     /** Creates a search in the named tests. Those of a class must be adjacent. */
     public OrderSearch(List<String> names, TestRuns runs, Consumer<String> progress) {
@@ -62,8 +63,7 @@ public final class OrderSearch {
      * @param time the real time for trying orders. Examining the failed tests may take half as long, or {@link #LEAST_EXAMINATION}
      */
     public Map<Dependence, List<String>> search(Duration time, LongSupplier clock) {
-        long start = clock.getAsLong();
-        DoubleSupplier usedTime = () -> (clock.getAsLong() - start) / Math.max(1.0, (double) time.toNanos());
+        var deadline = Deadline.after(time, clock);
         progress.accept("running " + Figures.count(names.size(), "test") + " in different orders");
         observe(names);
         observe(names.reversed());
@@ -74,20 +74,29 @@ public final class OrderSearch {
                     + " did not run in these orders, such as " + unseen.getFirst()
                     + ". To see why, run that test with -Ddetsim.after=" + names.getFirst());
         }
-        var leaking = usedTime.getAsDouble() < 1 ? runs.leavingBusyThreads(alwaysPassed()) : List.<String>of();
+        var leaking = !deadline.isOver() ? runs.leavingBusyThreads(alwaysPassed()) : List.<String>of();
         double share = leaking.isEmpty() ? 1 : 0.5;
-        furtherOrders().takeWhile(_ -> usedTime.getAsDouble() < share).forEach(this::observe);
+        furtherOrders().takeWhile(_ -> hasTime(deadline.usedShare() < share)).forEach(this::observe);
         progress.accept("tried " + Figures.count(tried.size(), "order") + "; examining the tests that failed");
-        long deadline = clock.getAsLong() + Math.max(time.toNanos() / 2, LEAST_EXAMINATION.toNanos());
-        examineAll(() -> clock.getAsLong() >= deadline);
-        if (!leaking.isEmpty() && usedTime.getAsDouble() < 1) {
+        examineAll(Deadline.after(Collections.max(List.of(time.dividedBy(2), LEAST_EXAMINATION)), clock)::isOver);
+        if (!leaking.isEmpty() && !deadline.isOver()) {
             progress.accept(
                     "running tests after the " + Figures.count(leaking.size(), "test") + " whose threads stay at work");
-            new LeakSearch(runs, leaking).search(alwaysPassed(), () -> usedTime.getAsDouble() >= 1, this::add);
+            new LeakSearch(runs, leaking).search(alwaysPassed(), deadline::isOver, this::add);
         }
         progress.accept("found "
                 + Figures.count(findings.values().stream().mapToInt(List::size).sum(), "order-dependent test"));
         return findings;
+    }
+
+    /** Returns whether the search had the time for all of its orders. */
+    public boolean isComplete() {
+        return isComplete;
+    }
+
+    private boolean hasTime(boolean isLeft) {
+        isComplete &= isLeft;
+        return isLeft;
     }
 
     /** Tests that have also passed come first, because the others are probably just broken. */

@@ -1,22 +1,30 @@
 package dev.detsim.runner.search;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.Delay;
 import dev.detsim.core.plan.Exploration;
 import dev.detsim.core.plan.Exploration.Choice;
+import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.RunOptions;
-import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.plan.SwitchRates;
 import dev.detsim.core.trace.RecordingPlan;
 import dev.detsim.core.trace.Survey;
-import dev.detsim.runner.report.Failure;
-import dev.detsim.runner.report.FailureGroup;
+import dev.detsim.runner.executor.RunOutcome;
+import dev.detsim.runner.executor.Runs;
 import dev.detsim.runner.report.Figures;
+import dev.detsim.runner.report.Progress;
+import dev.detsim.runner.sweep.Deadline;
+import dev.detsim.runner.sweep.FailureKey;
+import dev.detsim.runner.sweep.StopReason;
 import dev.detsim.runner.trial.PlanFile;
+import dev.detsim.runner.trial.UndisturbedRun;
+import dev.detsim.runner.verdict.Coverage;
+import dev.detsim.runner.verdict.Finding;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,22 +45,26 @@ public final class ScheduleSearch {
                         faults, and the order of packets\
                     """;
 
-    private final Workers workers;
-    private final RunPlan base;
-    private final long deadline;
+    private static final String NO_BOUND = "no bound on preemptions was completed";
 
-    /** The lines that state the result, and the failure if there is one. */
-    public record Result(List<String> lines, Optional<Finding> finding) {
+    private final Runs runs;
+    private final RunOptions base;
+    private final Deadline deadline;
+    /** Whether any schedule has come past its assumptions. */
+    private volatile boolean hasTested;
+
+    /** The lines that state the result, the failure if there is one, and how far the search has come. */
+    public record Result(List<String> lines, Optional<FailingCases> failure, Coverage coverage) {
     }
 
-    private record Failed(int part, List<Choice> choices, int preemptions, RunResult run) {
+    private record Failed(int part, int preemptions, RunResult run, String plan) {
     }
 
-    /** Creates a search that begins now, and starts no run after this much real time. */
-    public ScheduleSearch(Workers workers, Duration time) {
-        this.workers = workers;
-        base = workers.basePlan(ALL_POINTS);
-        deadline = workers.nanos() + Math.min(time.toNanos(), Long.MAX_VALUE / 2);
+    /** Creates a search that begins now, and starts no run after this much real time or after the deadline of {@code runs}. */
+    public ScheduleSearch(Runs runs, Duration time) {
+        this.runs = runs;
+        base = UndisturbedRun.baseOf(runs.trial(), ALL_POINTS);
+        deadline = Deadline.after(time, runs.trial().around().clocks()::nanos);
     }
 
     /** Raises the bound until a schedule fails, none is left, or the time is over. */
@@ -63,21 +75,20 @@ public final class ScheduleSearch {
             round.run();
             var failed = round.failed.get();
             if (failed != null) {
-                return new Result(List
-                        .of("a schedule with %s fails%s".formatted(Figures.count(failed.preemptions(), "preemption"),
-                                proved.map("; "::concat).orElse(""))),
-                        Optional.of(finding(failed)));
+                var location = Figures.count(failed.preemptions(), "preemption");
+                return new Result(
+                        List.of("a schedule with %s fails%s".formatted(location, proved.map("; "::concat).orElse(""))),
+                        Optional.of(FailingCases.of(0, location, failed.run(), failed.plan())), runs.coverage());
             }
-            var count = Figures.count(round.schedules.get(), "schedule");
             if (round.isIncomplete) {
-                return passed(proved.orElse("no bound on preemptions was completed")
-                        + "; %s with %s passed before %s".formatted(count, within(bound),
-                                isOver() ? "the time was used up" : "a run was too long to vary"));
+                var why =
+                        deadline.isOver() || runs.wasStopped() ? "the time was used up" : "a run was too long to vary";
+                return withoutFailure("%s; %s before %s".formatted(proved.orElse(NO_BOUND), round.text(), why),
+                        proved.isPresent());
             }
-            proved = Optional.of((round.schedules.get() == 1 ? "the %s with %s passes" : "all %s with %s pass")
-                    .formatted(count, within(bound)));
+            proved = Optional.of(round.text());
             if (!round.isBounded) {
-                return passed(proved.get() + "; no schedule has more");
+                return withoutFailure(proved.get() + "; no schedule has more", true);
             }
         }
     }
@@ -86,19 +97,25 @@ public final class ScheduleSearch {
         return bound == 0 ? "no preemption" : "at most " + Figures.count(bound, "preemption");
     }
 
-    private static Result passed(String line) {
+    /** Its own time limit is the normal end of a search that has completed a bound. */
+    private Result withoutFailure(String line, boolean hasBound) {
+        if (!hasTested) {
+            return new Result(List.of(), Optional.empty(), runs.wasStopped() ? runs.coverage()
+                    : runs.coverage(StopReason.NOT_RUN, "an assumption fails in each schedule of the first seed"));
+        }
         return new Result(Stream.concat(Stream.of(line + " (within the limits below)"), NOT_VARIED.lines()).toList(),
-                Optional.empty());
+                Optional.empty(),
+                hasBound || runs.wasStopped() ? runs.coverage() : runs.coverage(StopReason.OUT_OF_TIME, NO_BOUND));
     }
 
     private boolean isOver() {
-        return workers.nanos() - deadline >= 0 || workers.isCanceled();
+        return deadline.isOver() || runs.isOver();
     }
 
     /** The search for one bound. */
     private final class Round {
         private final int bound;
-        private final AtomicLong schedules = new AtomicLong();
+        private final AtomicReference<RunCounts> schedules = new AtomicReference<>(RunCounts.NONE);
         private final AtomicReference<@Nullable Failed> failed = new AtomicReference<>();
         /** Whether the bound has excluded a schedule. */
         private volatile boolean isBounded;
@@ -111,10 +128,25 @@ public final class ScheduleSearch {
         /** Each choice of the run without preemptions is one part for the workers. */
         void run() {
             var branches = visit(-1, List.of(), 0);
-            workers.forEach(branches.size(), part -> vary(part, List.of(), 0, branches.get(part)),
-                    _ -> "%s with %s so far, %s left".formatted(Figures.count(schedules.get(), "schedule"),
-                            within(bound), Workers.roughly(deadline - workers.nanos())));
-            isIncomplete |= workers.isCanceled();
+            runs.forEach(branches.size(), part -> vary(part, List.of(), 0, branches.get(part)),
+                    _ -> "%s with %s so far, %s left".formatted(Figures.count(counts().total(), "schedule"),
+                            within(bound), Progress.roughly(
+                                    Math.min(deadline.remaining().toNanos(), runs.deadline().remaining().toNanos()))));
+            isIncomplete |= runs.wasStopped();
+        }
+
+        private RunCounts counts() {
+            return requireNonNull(schedules.get());
+        }
+
+        /** Returns what the round has shown. */
+        String text() {
+            var tried = Figures.count(counts().total(), "schedule") + " with " + within(bound);
+            if (counts().count(RunOutcome.Kind.PASSED) < counts().total()) {
+                return "of %s, %s".formatted(tried, counts().text());
+            }
+            return isIncomplete ? tried + " passed"
+                    : counts().total() == 1 ? "the " + tried + " passes" : "all " + tried + " pass";
         }
 
         /** Runs all schedules that take another option at a branch, and returns whether the search continues. */
@@ -150,14 +182,19 @@ public final class ScheduleSearch {
 
         /** Runs one schedule, and returns its later choices unless it fails. */
         private List<Survey.Branch> visit(int part, List<Choice> choices, int preemptions) {
-            var run = workers.run(options(choices));
-            schedules.incrementAndGet();
-            if (Workers.hasFailed(run)) {
-                failed.updateAndGet(first -> first != null && first.part() <= part ? first
-                        : new Failed(part, choices, preemptions, run));
+            var outcome = runs.run(options(choices), part, run -> {
+                var own = new Failed(part, preemptions, run, planOf(choices, run));
+                failed.updateAndGet(first -> first != null && first.part() <= part ? first : own);
+                return new Finding.Case(own.plan());
+            });
+            schedules.accumulateAndGet(RunCounts.of(outcome), RunCounts::plus);
+            if (outcome.kind() != RunOutcome.Kind.ABORTED) {
+                hasTested = true;
+            }
+            if (outcome.hasFailed()) {
                 return List.of();
             }
-            var survey = run.recording().evidence().survey();
+            var survey = outcome.run().recording().evidence().survey();
             if (survey.isTruncated()) {
                 isIncomplete = true;
             }
@@ -166,26 +203,27 @@ public final class ScheduleSearch {
     }
 
     private RunOptions options(List<Choice> choices) {
-        return workers.options(base).exploring(Exploration.ofSchedule(choices));
+        return base.exploring(Exploration.ofSchedule(choices));
     }
 
     /** Turns the choices into an ordinary plan. Shrinking needs a list of preemptions, and a list of all turns is the exact fallback. */
-    private Finding finding(Failed failed) {
-        var location = Figures.count(failed.preemptions(), "preemption");
-        if (failed.choices().isEmpty()) {
-            return Finding.of(0, location, base, failed.run());
+    private String planOf(List<Choice> choices, RunResult failed) {
+        var plan = base.plan();
+        if (choices.isEmpty()) {
+            return PlanText.of(plan, failed);
         }
         try (var file = new PlanFile()) {
-            var recorded = workers.run(options(failed.choices())
-                    .recorded(new RecordingPlan(Long.MAX_VALUE, Optional.empty()).withSwitches())
-                    .planWrittenTo(file.name()));
-            var listed = base.scheduled(base.threads()
+            var recorded = runs.tryOut(
+                    options(choices).recorded(new RecordingPlan(Long.MAX_VALUE, Optional.empty()).withSwitches())
+                            .planWrittenTo(file.name()))
+                    .run();
+            var listed = plan.scheduled(plan.threads()
                     .delayed(Optional.of(recorded.recording().switches().stream().map(Delay.class::cast).toList())));
-            var run = workers.run(workers.options(listed));
-            return Workers.hasFailed(run) && FailureGroup.signature(run).equals(FailureGroup.signature(failed.run()))
-                    ? Finding.of(0, location, listed, run)
-                    : new Finding(0, 1, location, FailureGroup.signature(failed.run()), Failure.headline(failed.run()),
-                            PlanFile.read(file.name()));
+            var again = runs.tryOut(base.planned(listed));
+            return again.hasFailed() && FailureKey.of(again.run()).equals(FailureKey.of(failed))
+                    ? PlanText.of(listed, again.run())
+                    : Optional.of(PlanFile.read(file.name())).filter(turns -> !turns.isBlank())
+                            .orElseGet(() -> PlanText.of(plan, failed));
         }
     }
 }

@@ -9,8 +9,8 @@ import dev.detsim.runner.trial.Budget;
  * @param jvms    the forked JVMs that run seeds
  * @param budget  the CPU time for replaying and shrinking
  * @param results the JSON report and the other result files
- * @param summary the rows of the closing table, and the baseline
- * @param time    the real time for sweeps
+ * @param summary the rows of the closing table
+ * @param time    the real time for the checks
  */
 record Resources(SeedProcesses jvms, Budget budget, ResultFiles results, RunSummary summary, TimeBudget time) {
 }

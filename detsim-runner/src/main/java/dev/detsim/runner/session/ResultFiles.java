@@ -1,29 +1,31 @@
 package dev.detsim.runner.session;
 
-import dev.detsim.RunResult;
+import dev.detsim.runner.corpus.Corpus;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.report.ReportFile;
+import dev.detsim.runner.report.SeedReport;
 import dev.detsim.runner.report.TestReport;
-import dev.detsim.runner.sweep.FailureLog;
-import dev.detsim.runner.sweep.Listener;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.trial.Build;
 import dev.detsim.runner.trial.RunFiles;
-import dev.detsim.runner.trial.Trial;
+import dev.detsim.runner.verdict.Check;
+import dev.detsim.runner.verdict.Judge;
+import dev.detsim.runner.verdict.TestResult;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Keeps the JSON report, the corpus and the file of steps up to date, for one subject at a time. The report has an unfinished entry from
- * the start of a subject until its verdict, so that a JVM that is killed never leaves a report that looks like success.
+ * Keeps the JSON report, the corpus and the file of steps up to date. The report has an unfinished entry from the start of a subject until
+ * its verdict, so that a JVM that is killed never leaves a report that looks like success.
  */
 final class ResultFiles {
     private static final String UNFINISHED =
@@ -35,82 +37,75 @@ final class ResultFiles {
     private final Optional<ReportFile> report;
     private final Optional<Corpus> corpus;
     private final Consumer<String> console;
-    /** The unshrunk plans that the running sweep has added to the corpus, by test; empty if there was nothing to add. */
+    /** The unshrunk plans that have been added to the corpus before a verdict, by test; empty if there was nothing to add. */
     private final Map<String, Optional<Path>> interimPlans = new HashMap<>();
-    private Optional<Subject> unfinished = Optional.empty();
-    /** The entries of the latest sweep. */
-    private List<TestReport> latest = List.of();
 
+    /** A replayed plan already has a file, and a shard leaves its failures to the merge step. */
     ResultFiles(Settings settings, Optional<Corpus> corpus, Consumer<String> console) {
         this.settings = settings;
         this.report = settings.files().report().map(file -> new ReportFile(file.toString(), Build.around().start()));
-        this.corpus = corpus;
+        this.corpus = corpus
+                .filter(_ -> !(settings.mode() instanceof Mode.PlanReplay || settings.mode() instanceof Mode.Shard));
         this.console = console;
     }
 
     /** Marks a subject as unfinished. Throws if the report cannot be written. */
     void started(Subject subject) {
-        interimPlans.clear();
-        if (!unfinished.equals(Optional.of(subject))) {
-            report.ifPresent(file -> file.add(List.of(
-                    TestReports.withoutSeeds(subject, settings, TestReport.Verdict.ABORTED, UNFINISHED)
-                            .asUnfinished())));
-            unfinished = Optional.of(subject);
-        }
+        report.ifPresent(file -> file.add(List.of(new TestReports(settings, List.of())
+                .withoutSeeds(subject.qualified(), subject, TestReport.Verdict.ABORTED, UNFINISHED).asUnfinished())));
     }
 
-    /** Returns a listener in front of {@code next} that saves each failing seed as it occurs, and then announces it. */
-    FailureLog log(Trial trial, Listener next, Consumer<RunResult> announce) {
-        var reports = new TestReports(trial, Instant.now(), Map.of());
-        var plans = corpusFor(trial);
-        return new FailureLog(next, run -> Refusals.of(trial.subject(), run).isEmpty(), announce, soFar -> {
-            if (report.isPresent() || plans.isPresent()) {
-                attempt(() -> saveInterim(trial, reports.interim(soFar)));
-            }
+    /** Saves the failures of a subject that is still running. */
+    void saveInterim(SubjectRun run) {
+        if (report.isEmpty() && corpus.isEmpty()) {
+            return;
+        }
+        attempt(() -> {
+            var reports = new TestReports(settings, List.of(run));
+            var failed = Judge.judge(List.of(run.record()), _ -> true).listed().stream()
+                    .filter(test -> !test.findings().isEmpty()).toList();
+            var entries = failed.stream().map(reports::of).map(TestReport::asUnfinished).toList();
+            report.ifPresent(file -> file.add(entries));
+            IntStream.range(0, failed.size()).forEach(index -> interimPlans.computeIfAbsent(entries.get(index).test(),
+                    _ -> addPlan(failed.get(index), entries.get(index))));
         });
     }
 
-    private void saveInterim(Trial trial, List<TestReport> tests) {
-        report.ifPresent(file -> file.add(tests));
-        corpusFor(trial).ifPresent(
-                plans -> tests.forEach(test -> interimPlans.computeIfAbsent(test.test(), _ -> plans.add(test, trial))));
-    }
-
-    /** Replaces what was saved during a sweep by its final results. */
-    void finished(Trial trial, Supplier<List<TestReport>> reports) {
-        unfinished = Optional.empty();
+    /** Replaces what was saved so far by the result. The entries of a shard stay unfinished, unless it has an error. */
+    void finished(TestResult result, List<SubjectRun> runs) {
         var steps = settings.files().steps();
-        if (report.isPresent() || steps.isPresent() || corpusFor(trial).isPresent()) {
-            var tests = reports.get();
-            latest = tests;
-            attempt(() -> steps.ifPresent(file -> RunFiles.addSteps(file, trial.subject(), tests)));
-            attempt(() -> report.ifPresent(file -> file.add(tests)));
-            attempt(() -> corpusFor(trial).ifPresent(plans -> {
-                interimPlans.values().forEach(plan -> plan.ifPresent(plans::remove));
-                tests.forEach(test -> plans.add(test, trial).map(SAVED::formatted).ifPresent(console));
-            }));
+        if ((report.isEmpty() && steps.isEmpty() && corpus.isEmpty())
+                || (result.whole().source().isShard() && !result.hasFailed())) {
+            return;
         }
+        var reports = new TestReports(settings, runs);
+        var verdicts = result.listed();
+        var entries = verdicts.stream().map(reports::of).toList();
+        var ended = result.records().stream().map(record -> List.of(TestReports.module(), record.subject().qualified()))
+                .collect(Collectors.toSet());
+        attempt(() -> steps.ifPresent(file -> RunFiles.addSteps(file, result.whole().source().subject(), entries)));
+        attempt(() -> report.ifPresent(
+                file -> file.add(Stream.concat(entries.stream(), reports.unlisted(result)).toList(), ended)));
+        attempt(() -> corpus.ifPresent(plans -> {
+            interimPlans.values().forEach(plan -> plan.ifPresent(plans::remove));
+            IntStream.range(0, verdicts.size())
+                    .forEach(index -> addPlan(verdicts.get(index), entries.get(index)).map(SAVED::formatted)
+                            .ifPresent(console));
+        }));
+        interimPlans.clear();
     }
 
-    /** Restores the results of the seeds after a search that was {@link #started} after them, and has found nothing. */
-    void searched() {
-        unfinished = Optional.empty();
-        attempt(() -> report.ifPresent(file -> file.add(latest)));
-    }
-
-    /** Records that a subject has failed without a verdict of its seeds, for example because of a bad annotation or plan. */
-    void failed(Subject subject, Throwable error) {
-        unfinished = Optional.empty();
-        attempt(() -> report.ifPresent(file -> file
-                .add(List.of(
-                        TestReports.withoutSeeds(subject, settings, TestReport.Verdict.FAILED, error.toString())))));
-    }
-
-    /** A replayed plan already has a file, and a shard leaves its failures to the merge step. */
-    private Optional<Corpus> corpusFor(Trial trial) {
-        var mode = trial.settings().mode();
-        return (mode instanceof Mode.PlanReplay && !trial.isFound()) || mode instanceof Mode.Shard ? Optional.empty()
-                : corpus;
+    /** Adds the plan of a test's first failure, shrunk if that has been done, unless the corpus has found that failure. */
+    private Optional<Path> addPlan(TestResult.Verdict verdict, TestReport entry) {
+        if (corpus.isEmpty() || entry.failures().isEmpty() || verdict.check() == Check.CORPUS
+                || entry.failures().getFirst().step() == 0) {
+            return Optional.empty();
+        }
+        var finding = verdict.findings().getFirst();
+        var failure = entry.failures().getFirst();
+        return corpus.get().add(finding.subject(), entry.test(), failure,
+                failure.takes().map(SeedReport.Needs::plan).or(failure::plan)
+                        .orElseGet(() -> finding.planFor(verdict.id())));
     }
 
     /** A file that cannot be written must not cost the verdict. */

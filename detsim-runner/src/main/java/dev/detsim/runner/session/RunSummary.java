@@ -1,40 +1,44 @@
 package dev.detsim.runner.session;
 
-import dev.detsim.core.trace.CounterNames;
-import dev.detsim.runner.report.FailureFacts;
+import dev.detsim.core.plan.EditedText;
+import dev.detsim.runner.baseline.Baseline;
+import dev.detsim.runner.baseline.BaselineEntry;
+import dev.detsim.runner.corpus.TestNames;
+import dev.detsim.runner.executor.Triage;
+import dev.detsim.runner.report.Figures;
 import dev.detsim.runner.summary.ClosingTable;
-import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.summary.SummaryRow;
 import dev.detsim.runner.summary.SummaryRow.Section;
-import dev.detsim.runner.sweep.Subject;
-import dev.detsim.runner.sweep.Tally;
+import dev.detsim.runner.verdict.Check;
 import dev.detsim.runner.verdict.TestOutcome;
-import dev.detsim.runner.verdict.Verdicts;
+import dev.detsim.runner.verdict.TestRecord;
+import dev.detsim.runner.verdict.TestResult;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Collects the rows of the closing table during one test run. A test that has several sweeps gets one row. */
+/** Collects the rows of the closing table during one test run. */
 public final class RunSummary {
-    private final boolean hasBaseline;
+    /** Maximum number of failures of one test for which baseline entries are computed. */
+    private static final int MOST_FINDINGS = 1000;
+
+    private final Optional<Path> baselineFile;
+    private final Consumer<String> console;
     private final Set<String> simulated = new HashSet<>();
     private final Map<String, SummaryRow> rows = new LinkedHashMap<>();
-    private Baseline baseline = Baseline.EMPTY;
+    /** The failures that each entry of the baseline has excused. */
+    private final Map<String, Set<String>> excused = new HashMap<>();
 
-    RunSummary(boolean hasBaseline) {
-        this.hasBaseline = hasBaseline;
-    }
-
-    Baseline baseline() {
-        return baseline;
-    }
-
-    void use(Baseline known) {
-        baseline = known;
+    RunSummary(Optional<Path> baselineFile, Consumer<String> console) {
+        this.baselineFile = baselineFile;
+        this.console = console;
     }
 
     /** Adds tests that run without simulation. */
@@ -42,56 +46,100 @@ public final class RunSummary {
         put(new SummaryRow(Section.UNSIMULATED, name, tests, reason));
     }
 
-    /** Adds the results of a subject. Tests that were skipped in every seed do not count as simulated. */
-    void add(Subject subject, Verdicts verdicts) {
-        if (verdicts.refusal().isPresent()) {
-            return;
+    /** Notes which tests of the baseline exist in this module. */
+    void checkNames(Baseline baseline, ClassLoader loader) {
+        var names = new TestNames(loader);
+        baseline.entries().stream().map(BaselineEntry::method).distinct().forEach(test -> put(names.missing(test)
+                .map(why -> new SummaryRow(Section.MISSING, EditedText.excerpt(test), 0,
+                        "warning: it is in %s, but %s".formatted(baselineFile.orElseThrow(), EditedText.excerpt(why))))
+                .orElseGet(() -> new SummaryRow(Section.PRESENT, test, 0, ""))));
+    }
+
+    /** Adds a result. Tests that were skipped in every seed do not count as simulated. */
+    void add(TestResult result, List<SubjectRun> runs) {
+        for (var verdict : result.listed()) {
+            if (verdict.isTest() && !(verdict.outcome() instanceof TestOutcome.Aborted)) {
+                simulated.add(idOf(verdict.source(), verdict.id()));
+            }
+            if (verdict.outcome().isFailed()) {
+                var row = SummaryRow.failed(verdict.name(),
+                        share(verdict.failingRuns(verdict.check()), verdict.source(), verdict.check()),
+                        verdict.diagnosis());
+                rows.putIfAbsent(row.section() + idOf(verdict.source(), verdict.id()), row);
+            } else if (verdict.outcome() instanceof TestOutcome.Passed) {
+                addIncomplete(verdict.source());
+            }
         }
-        verdicts.tests().forEach((id, test) -> {
-            var name = subject.qualified(id, test.about());
-            name.filter(_ -> !(test.outcome() instanceof TestOutcome.Aborted)).ifPresent(_ -> simulated.add(id));
-            if (test.outcome() instanceof TestOutcome.Failed(Throwable error)) {
-                addFailure(name.orElse(subject.type().getName()), test.failed(), verdicts.seeds(),
-                        FailureFacts.in(error));
+        for (var run : runs) {
+            run.record().races().forEach(race -> put(new SummaryRow(Section.RACE, race.memory(), 0,
+                    "%s and %s, in %s".formatted(race.first().place(), race.second().place(),
+                            run.record().subject().qualified()))));
+            if (baselineFile.isPresent() && !run.record().isShard()) {
+                addKnown(run.record());
+                addEntries(run.record(), run.setup().triage());
+            }
+        }
+    }
+
+    /** A class that has failed needs another build anyway. */
+    private void addIncomplete(TestRecord record) {
+        record.checks().stream().filter(check -> check.isIncomplete() && record.failures() == 0)
+                .forEach(check -> {
+                    // One order search serves all classes.
+                    var name = check.check() == Check.TEST_ORDER ? "all plain tests" : record.subject().qualified();
+                    rows.putIfAbsent(Section.INCOMPLETE + name + check.check(),
+                            new SummaryRow(Section.INCOMPLETE, name, 0, check.text()));
+                });
+    }
+
+    private void addKnown(TestRecord record) {
+        for (var check : Check.values()) {
+            var runs = new LinkedHashMap<String, Long>();
+            record.known(check).forEach((known, count) -> {
+                runs.merge(known.entry(), count, Long::sum);
+                if (!known.test().equals(TestRecord.WHOLE) || !record.subject().isOrdinary()) {
+                    simulated.add(idOf(record, known.test()));
+                }
+                var failures = excused.computeIfAbsent(known.entry(), _ -> new HashSet<>());
+                if (failures.add(idOf(record, known.test()) + known.failure()) && failures.size() == 2
+                        && known.isBroad()) {
+                    console.accept(
+                            ("detsim: warning: the entry [%s] of %s covers several failures, so it can hide a new bug. Remove it, and add"
+                                    + " the entries that detsim then prints")
+                                    .formatted(known.entry(), baselineFile.orElseThrow()));
+                }
+            });
+            runs.forEach((entry, count) -> put(new SummaryRow(Section.KNOWN, entry, 0,
+                    share(Math.min(count, record.runs(check)), record, check))));
+        }
+    }
+
+    /** Lists the entries that the baseline lacks, and those that a sweep could have matched. */
+    private void addEntries(TestRecord record, Triage triage) {
+        var counts = new HashMap<String, Integer>();
+        record.findings().forEach(finding -> finding.failures().forEach((test, thrown) -> {
+            if (counts.merge(test, 1, Integer::sum) <= MOST_FINDINGS) {
+                triage.missingEntries(finding.nameOf(test), thrown, finding.run()).forEach(entry -> rows
+                        .putIfAbsent(Section.NEW_ENTRY + entry.test() + entry.id(),
+                                new SummaryRow(Section.NEW_ENTRY, entry.toString(), 0, "")));
+            }
+        }));
+        record.evidence().forEach((test, evidence) -> {
+            if (evidence.isSwept() && record.runs(Check.SEEDS) > 1) {
+                triage.baseline().entriesFor(record.subject().nameOf(test, evidence.about()))
+                        .forEach(entry -> put(
+                                new SummaryRow(Section.STALE, entry.toString(), 0, share(0, record, Check.SEEDS))));
             }
         });
-        if (verdicts.tests().isEmpty() && !(verdicts.whole() instanceof TestOutcome.Aborted)) {
-            simulated.add(subject.id());
-        }
-        if (!verdicts.hasFailedTest() && verdicts.whole() instanceof TestOutcome.Failed(Throwable error)) {
-            var facts = FailureFacts.in(error);
-            addFailure(subject.isOrdinary() ? subject.type().getName() : subject.qualified(), facts.failingSeeds(),
-                    verdicts.seeds(), facts);
-        }
     }
 
-    private void addFailure(String test, long failingSeeds, long seeds, FailureFacts facts) {
-        if (facts.diagnosis().category() == Diagnosis.Category.TEST_ORDER) {
-            rows.remove(Section.FAILED + test); // this explains a failure that the test may also have had in its usual order
-        }
-        put(SummaryRow.failed(test, failingSeeds, seeds, facts.diagnosis()));
-        facts.symptom().filter(_ -> hasBaseline).map(symptom -> new Baseline.Entry(Baseline.method(test), symptom))
-                .ifPresent(entry -> put(new SummaryRow(Section.NEW_ENTRY, entry.toString(), 0, "")));
+    private static String share(long some, TestRecord record, Check check) {
+        return check == Check.SEEDS || check == Check.TEST_ORDER ? SummaryRow.share(some, record.runs(check))
+                : "%s of %s (%s)".formatted(Figures.count(some), Figures.count(record.runs(check), "run"), check);
     }
 
-    /** Notes which entries of the baseline a sweep has matched, and which it could have matched but did not. */
-    void addKnownFailures(Subject subject, Tally tally) {
-        if (baseline.entries().isEmpty()) {
-            return;
-        }
-        var ran = new HashMap<String, String>(Map.of(Baseline.method(subject.qualified()), subject.id()));
-        tally.tests().forEach((id, run) -> Optional.ofNullable(run.tests().get(id))
-                .ifPresent(test -> ran.put(Baseline.nameOf(subject, id, test.about()), id)));
-        for (var entry : baseline.entries()) {
-            var matches = tally.counters().get(CounterNames.KNOWN_FAILURE + entry);
-            if (matches != null) {
-                put(new SummaryRow(Section.KNOWN, entry.toString(), 0,
-                        SummaryRow.share(matches.total(), tally.seeds())));
-                simulated.add(ran.getOrDefault(entry.test(), entry.test()));
-            } else if (ran.containsKey(entry.test()) && tally.seeds() > 1) {
-                put(new SummaryRow(Section.STALE, entry.toString(), 0, SummaryRow.share(0, tally.seeds())));
-            }
-        }
+    private static String idOf(TestRecord record, String test) {
+        return test.equals(TestRecord.WHOLE) ? record.subject().id() : test;
     }
 
     private void put(SummaryRow row) {

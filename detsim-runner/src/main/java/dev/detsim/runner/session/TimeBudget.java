@@ -1,17 +1,16 @@
 package dev.detsim.runner.session;
 
+import dev.detsim.runner.sweep.Deadline;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Properties;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 
 /** Divides real time among sweeps. Time that a sweep leaves over goes to the later ones, but time beyond its share is not taken from them. */
 public final class TimeBudget {
     private final LongSupplier clock;
     private long unspent;
-    private OptionalLong deadline = OptionalLong.empty();
 
     TimeBudget(Duration whole, LongSupplier clock) {
         this.clock = clock;
@@ -35,20 +34,13 @@ public final class TimeBudget {
         return Duration.ofNanos(unspent / Math.max(1, sweeps));
     }
 
-    /** Runs a sweep with a deadline. */
-    <T> T within(Duration share, Supplier<T> sweep) {
-        long start = clock.getAsLong();
-        deadline = OptionalLong.of(start + share.toNanos());
+    /** Runs the checks of a subject with a deadline. */
+    void within(Duration share, Consumer<Deadline> checks) {
+        var deadline = Deadline.after(share, clock);
         try {
-            return sweep.get();
+            checks.accept(deadline);
         } finally {
-            deadline = OptionalLong.empty();
-            unspent -= Math.min(clock.getAsLong() - start, share.toNanos());
+            unspent -= share.toNanos() - Math.max(0, deadline.remaining().toNanos());
         }
-    }
-
-    /** Returns the nanoseconds until the deadline of the running sweep; {@link Long#MAX_VALUE} if it has none. */
-    long remaining() {
-        return deadline.isEmpty() ? Long.MAX_VALUE : deadline.getAsLong() - clock.getAsLong();
     }
 }

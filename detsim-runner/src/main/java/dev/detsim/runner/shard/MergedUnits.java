@@ -6,12 +6,15 @@ import dev.detsim.RunResult;
 import dev.detsim.SimBody;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.run.AssertionPlaces;
+import dev.detsim.runner.executor.Runs;
 import dev.detsim.runner.sweep.RealClocks;
 import dev.detsim.runner.sweep.SeedRunner;
 import dev.detsim.runner.sweep.Seeds;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -29,6 +32,7 @@ public final class MergedUnits implements SeedRunner, RealClocks, AutoCloseable 
     private static final int MOST_NAMED = 20;
 
     private final Map<Integer, UnitFile> files = new TreeMap<>();
+    private final Map<Integer, List<StoredSearch>> searches = new TreeMap<>();
     private final Seeds seeds;
     private final int count;
     private UnitFile.@Nullable Runs runs;
@@ -48,6 +52,7 @@ public final class MergedUnits implements SeedRunner, RealClocks, AutoCloseable 
 
     private void add(int unit, UnitFile file, SweepName name) {
         file.name().checkAgainst(files.values().stream().map(UnitFile::name).findFirst().orElse(name), file.path());
+        file.search().ifPresent(search -> searches.computeIfAbsent(unit, _ -> new ArrayList<>()).add(search));
         var before = files.put(unit, file);
         if (before != null) {
             before.difference(file).ifPresent(difference -> {
@@ -58,6 +63,22 @@ public final class MergedUnits implements SeedRunner, RealClocks, AutoCloseable 
                                 .formatted(unit, difference, before.path(), file.path()));
             });
         }
+    }
+
+    /** Returns each attempt of a shard at its part of the fault search with this name. Throws if there is none. */
+    public List<StoredSearch> searches(int shard, String name) {
+        var attempts = searches.getOrDefault(shard, List.of());
+        if (attempts.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "detsim.results has no result of the fault search from shard [%1$d]: expected one from each of %2$d shards. Run shard %1$d again"
+                            .formatted(shard, count));
+        }
+        attempts.stream().filter(stored -> !stored.name().equals(name)).findFirst().ifPresent(other -> {
+            throw new IllegalArgumentException(
+                    ("shard %d has run the fault search [%s]: expected [%s]. Run all shards and the merge step with"
+                            + " the same code and options").formatted(shard, other.name(), name));
+        });
+        return attempts;
     }
 
     /** When the worlds of seeds began, where that is not what this JVM would assume. */

@@ -27,7 +27,7 @@ public record SweepName(String sweep, String fingerprint, Instant date) {
         if (!sweep.equals(other.sweep)) {
             throw new IllegalArgumentException(
                     """
-                            detsim.results: [%s] has results of a different sweep: [%s], expected [%s]; use a separate directory for each sweep\
+                            detsim.results: [%s] has results of a different sweep: [%s], expected [%s]; give all shards and the merge step the same options, and use a separate directory for each sweep\
                             """
                             .formatted(file, sweep, other.sweep));
         }

@@ -19,13 +19,15 @@ import java.util.stream.Stream;
  * @param name   what it must have in common with others
  * @param dates  when the worlds of seeds began, where that is not what the merging JVM would assume
  * @param ending what it says at its end
+ * @param search its part of the fault search
  */
-record UnitFile(Path path, SweepName name, Map<Long, Instant> dates, Ending ending) {
+record UnitFile(Path path, SweepName name, Map<Long, Instant> dates, Ending ending, Optional<StoredSearch> search) {
     /** Reads a file. It keeps only the dates that differ from those which {@code usualDates} gives for the seeds. */
     static UnitFile read(Path path, LongFunction<Instant> usualDates) {
         var dates = new HashMap<Long, Instant>();
         var ending = new Ending.Reader();
         var head = new ArrayList<String>();
+        var searches = new ArrayList<StoredSearch>();
         try (var lines = new ResultLines(path)) {
             for (String line = lines.next(); line != null; line = lines.next()) {
                 if (head.size() < SweepName.LINES) {
@@ -35,8 +37,9 @@ record UnitFile(Path path, SweepName name, Map<Long, Instant> dates, Ending endi
                         .filter(date -> !date.getValue().equals(usualDates.apply(date.getKey())))
                         .forEach(date -> dates.put(date.getKey(), date.getValue()));
                 ending.read(line);
+                StoredSearch.read(line).ifPresent(searches::add);
             }
-            return new UnitFile(path, SweepName.parse(head), dates, ending.ending());
+            return new UnitFile(path, SweepName.parse(head), dates, ending.ending(), searches.stream().findFirst());
         } catch (IllegalArgumentException | IndexOutOfBoundsException | DateTimeException broken) {
             throw damaged(path, broken);
         }

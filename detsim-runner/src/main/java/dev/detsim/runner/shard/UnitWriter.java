@@ -3,7 +3,6 @@ package dev.detsim.runner.shard;
 import dev.detsim.RunResult;
 import dev.detsim.core.run.AssertionPlaces;
 import dev.detsim.runner.sweep.SweepResult;
-import dev.detsim.runner.sweep.Tally;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,7 +25,6 @@ public final class UnitWriter implements AutoCloseable {
     private final RunLine.Writer lines = new RunLine.Writer();
     private final Path part;
     private final BufferedWriter out;
-    private int failed;
     private long digest;
 
     /** For the results of this unit; {@code dates} tells when the world of a seed begins. */
@@ -50,9 +48,18 @@ public final class UnitWriter implements AutoCloseable {
                 e);
     }
 
+    /** Adds the shard's part of the fault search. An attempt that {@code hasFailed} never replaces the file of one that has not, or the reverse. */
+    public void write(StoredSearch search, boolean hasFailed) {
+        digest += hasFailed ? 1 : 0;
+        try {
+            out.write(search.line());
+        } catch (IOException e) {
+            throw cannotWrite(e);
+        }
+    }
+
     /** Adds the result of the next seed. */
     public void write(RunResult result) {
-        failed += result.tainted() || Tally.hasFailed(result) ? 1 : 0;
         digest = Objects.hash(digest, result.seed(), result.steps(), result.passed()) + 31 * digest + result.hash();
         write(lines.of(result, dates.apply(result.seed())));
     }
@@ -69,7 +76,8 @@ public final class UnitWriter implements AutoCloseable {
     public Path done(SweepResult result, Instant began, Instant ended) {
         result.all().lost().forEach(this::write);
         write(new Ending(AssertionPlaces.all(), began, ended, result.cost().cpuNanos()).text());
-        var whole = results.folder().resolve(Results.name(unit.index(), failed, HexFormat.of().toHexDigits(digest)));
+        var whole = results.folder()
+                .resolve(Results.name(unit.index(), result.failures().size(), HexFormat.of().toHexDigits(digest)));
         try {
             out.close();
             return Files.move(part, whole, StandardCopyOption.ATOMIC_MOVE);

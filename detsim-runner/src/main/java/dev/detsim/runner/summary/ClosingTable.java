@@ -3,8 +3,10 @@ package dev.detsim.runner.summary;
 import dev.detsim.runner.summary.SummaryRow.Section;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /** The result of a whole build: what was simulated, what was not, and the failures in the order in which to look at them. */
 public record ClosingTable(List<SummaryRow> rows) {
@@ -25,9 +27,12 @@ public record ClosingTable(List<SummaryRow> rows) {
                 "detsim: %,d %s simulated, %,d not simulated, %,d failed",
                 simulated, simulated == 1 ? "test" : "tests", count(Section.UNSIMULATED), count(Section.FAILED))));
         add(lines, "Failures, the likeliest bugs first:", Section.FAILED);
+        add(lines, "Data races:", Section.RACE);
+        add(lines, "Incomplete checks:", Section.INCOMPLETE);
         add(lines, "Not simulated:", Section.UNSIMULATED);
         add(lines, "Known failures from the baseline:", Section.KNOWN);
         add(lines, "Baseline entries that no longer fail; remove them if their bugs are fixed:", Section.STALE);
+        add(lines, "Baseline entries that name no test; correct or remove them:", Section.MISSING);
         add(lines, "To accept the new failures, add these lines to the baseline:", Section.NEW_ENTRY);
         return lines;
     }
@@ -47,7 +52,11 @@ public record ClosingTable(List<SummaryRow> rows) {
     }
 
     private List<SummaryRow> in(Section section) {
-        return rows.stream().filter(row -> row.section() == section)
+        var settled = rows.stream().filter(row -> row.section() == Section.PRESENT).map(SummaryRow::subject)
+                .collect(Collectors.toCollection(HashSet::new));
+        // All modules of a build can share a baseline. A test is listed once, and only if none of them has it.
+        return rows.stream()
+                .filter(row -> row.section() == section && (section != Section.MISSING || settled.add(row.subject())))
                 .sorted(Comparator.comparing(SummaryRow::rank).thenComparing(SummaryRow::subject)).toList();
     }
 }

@@ -21,6 +21,8 @@ public record Diagnosis(Category category, long delayNanos, String text) {
         THREAD_SWITCH("needs only a thread switch"),
         /** A thread has to be slow. */
         DELAY("needs a delay"),
+        /** The test relies on a thread being slow, as it usually is on a plain JVM. */
+        TIMING("races with another thread or the clock"),
         /** A node, link or disk has to fail. */
         FAULT("needs an injected fault"),
         /** Other tests decide, through the state that they leave. */

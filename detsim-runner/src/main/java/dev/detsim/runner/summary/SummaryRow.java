@@ -26,7 +26,11 @@ public record SummaryRow(Section section, String rank, String subject, long test
 
     /** The parts of the table, in their order. */
     public enum Section {
-        SIMULATED, FAILED, UNSIMULATED, KNOWN, STALE, NEW_ENTRY
+        SIMULATED, FAILED, RACE, INCOMPLETE, UNSIMULATED, KNOWN, STALE,
+        /** A test that the baseline names, and that one module does not have. */
+        MISSING,
+        /** A test that the baseline names, and that one module has. It is not printed. */
+        PRESENT, NEW_ENTRY
     }
 
     /** Creates a row without a rank. */
@@ -36,10 +40,15 @@ public record SummaryRow(Section section, String rank, String subject, long test
 
     /** Returns the row of a failed test. */
     public static SummaryRow failed(String test, long failingSeeds, long seeds, Diagnosis diagnosis) {
+        return failed(test, share(failingSeeds, seeds), diagnosis);
+    }
+
+    /** Returns the row of a failed test, with a text that says how often it failed. */
+    public static SummaryRow failed(String test, String share, Diagnosis diagnosis) {
         String rank = String.format(Locale.ROOT, "%s%019d",
                 rankOf(diagnosis.category()),
                 diagnosis.delayNanos());
-        return new SummaryRow(Section.FAILED, rank, test, 1, share(failingSeeds, seeds) + "  " + diagnosis.text());
+        return new SummaryRow(Section.FAILED, rank, test, 1, share + "  " + diagnosis.text());
     }
 
     static char rankOf(Diagnosis.Category category) {

@@ -74,4 +74,9 @@ public enum FailureKind {
     public boolean ended(RunResult run) {
         return run.failure().filter(failure -> of(failure) == this).isPresent();
     }
+
+    /** Returns whether the stack trace of such a failure shows where threads wait, and not where something was thrown. */
+    public boolean isHang() {
+        return this == DEADLOCK || this == TIME_LIMIT;
+    }
 }

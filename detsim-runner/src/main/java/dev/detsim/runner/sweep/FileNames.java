@@ -74,7 +74,8 @@ public final class FileNames {
         return method.getName() + List.of(method.getParameterTypes());
     }
 
-    private static Stream<Class<?>> lineage(Class<?> type) {
+    /** Returns a class, followed by all of its supertypes. */
+    public static Stream<Class<?>> lineage(Class<?> type) {
         var parents = Stream.<Class<?>>concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()));
         return Stream.concat(Stream.of(type), parents.flatMap(FileNames::lineage));
     }

@@ -9,10 +9,6 @@ public interface Listener {
     default void ran(RunResult result) {
     }
 
-    /** Called with each seed whose JVM ended before it; {@link #ran} is not called for such a seed. */
-    default void lost(RunResult result) {
-    }
-
     /** Called after each seed that counts, and at least once in {@link #patience}. */
     void went(Tally tally);
 

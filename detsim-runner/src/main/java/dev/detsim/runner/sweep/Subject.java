@@ -1,6 +1,7 @@
 package dev.detsim.runner.sweep;
 
 import dev.detsim.SimBody;
+import dev.detsim.core.plan.PlanText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,9 +28,24 @@ public interface Subject {
         return false;
     }
 
-    /** Runs an ordinary subject without simulation, and returns the IDs of the tests and containers that fail. */
-    default Set<String> runPlainly() {
+    /** Runs an ordinary subject without simulation. Returns the IDs of the tests and containers that passed or failed, each with its failure. */
+    default Map<String, Optional<FailureKey>> runPlainly() {
         throw new UnsupportedOperationException(spoken() + " runs only in a simulation");
+    }
+
+    /** Returns the subject with this {@link #qualified} name, if it is this one or has a test in common with it. */
+    default Optional<Subject> overlapping(String name) {
+        return PlanText.test(name).equals(PlanText.test(qualified())) ? Optional.of(this) : Optional.empty();
+    }
+
+    /** Returns whether an ID belongs to one of its selected tests, or to a container of one. */
+    default boolean includes(String test) {
+        return true;
+    }
+
+    /** Returns the name under which all outputs list a test. A container or the subject itself has no name of its own in a plain class. */
+    default String nameOf(String test, Optional<Record> about) {
+        return about.flatMap(known -> qualified(test, known)).orElse(isOrdinary() ? type().getName() : qualified());
     }
 
     /** Returns the part of an ordinary subject that has these tests, if that part and the rest can run separately. */
@@ -83,11 +99,6 @@ public interface Subject {
     /** Returns whether another subject has the same {@link #qualified} name, but other parameters. */
     default boolean isOverloaded() {
         return false;
-    }
-
-    /** Returns the methods of its class that are subjects of their own, if this subject is a plain test class. */
-    default List<String> simulationMethods() {
-        return List.of();
     }
 
     /** Returns the methods that a generated JUnit test must call before the test; empty if no such test can be generated. */

@@ -7,8 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 
 /**
  * Runs the seeds of a plan, several at once, and counts their results in the order of the plan, whichever ends first.
@@ -22,7 +20,7 @@ public final class Sweep {
     /** A seed that ends its JVM does not end the sweep; so many show that something is wrong with all. */
     private static final int MOST_LOST = 10;
     /** Further failures do not keep their events and output, which would fill the heap of a sweep that goes on. */
-    private static final int MOST_RECORDED = 100;
+    public static final int MOST_RECORDED = 100;
 
     private final SweepPlan plan;
     private final RealClocks clocks;
@@ -39,25 +37,42 @@ public final class Sweep {
         this.listener = listener;
     }
 
-    /** Runs it. Whatever {@code runner} throws ends the sweep and is thrown. */
-    public SweepResult run(SeedRunner runner, SimBody body, BooleanSupplier cancelled) {
-        return run(runner, body, _ -> cancelled.getAsBoolean());
+    /** Decides what the runs of a sweep mean, and when it ends early. Only the thread that runs the sweep calls it. */
+    @FunctionalInterface
+    public interface Control {
+        /** Returns the reason to end the sweep after these seeds; empty to continue. */
+        Optional<StopReason> stop(Tally soFar);
+
+        /** Gets each run in order, and returns it as the sweep is to count it. */
+        default RunResult admit(RunResult run) {
+            return run;
+        }
     }
 
-    /** The same, until it is {@code enough}, by what has been seen so far. */
-    public SweepResult run(SeedRunner runner, SimBody body, Predicate<Tally> enough) {
+    /**
+     * Runs the sweep. Whatever {@code runner} throws ends it and is thrown. When the time is used up, the seeds that have started still count,
+     * because they may fail.
+     */
+    public SweepResult run(SeedRunner runner, SimBody body, Control control) {
         var wall = clocks.nanos();
         var cpu = clocks.cpuNanos();
-        try (var window = new Window(plan, options -> runner.run(options, body))) {
-            while (!isOver() && window.advance(() -> enough.test(tally))) {
-                window.next(listener.patience()).ifPresent(this::count);
+        var stop = control.stop(tally);
+        try (var pool = new OrderedPool<>(plan.seeds().count(), plan.parallel(),
+                index -> runner.run(plan.options(index), body))) {
+            while (!isOver() && stop.stream().allMatch(StopReason.OUT_OF_TIME::equals) && pool.advance()) {
+                pool.next(listener.patience()).map(control::admit).ifPresent(this::count);
                 listener.went(tally);
+                var now = control.stop(tally);
+                if (now.isPresent()) {
+                    stop = now;
+                    pool.stop();
+                }
             }
         }
         var cost = new SweepResult.Cost(clocks.nanos() - wall, clocks.cpuNanos() - cpu, heap());
         var complete = isOver() || tally.seeds() + lost.size() == plan.seeds().count();
         return new SweepResult(tally, new SweepResult.Failures(List.copyOf(failures), List.copyOf(lost)),
-                !complete, cost);
+                complete ? Optional.empty() : Optional.of(stop.orElse(StopReason.CANCELED)), cost);
     }
 
     /** Where a subject has several tests, each is given the chance to fail, unless one hangs: each seed would take as long. */
@@ -71,10 +86,14 @@ public final class Sweep {
         return FailureKind.STUCK.ended(result);
     }
 
+    /** Returns whether a run has ended its JVM, was stopped by the watchdog, or has left a thread behind. */
+    public static boolean isHarmful(RunResult run) {
+        return LostSeed.is(run) || isStuck(run) || run.tainted();
+    }
+
     private void count(RunResult result) {
         if (LostSeed.is(result)) {
             lost.add(result);
-            listener.lost(result);
         } else {
             ended(result);
         }
@@ -92,7 +111,7 @@ public final class Sweep {
     }
 
     /** A report gets the events from the replay of its seed. */
-    private static RunResult withoutEvents(RunResult run) {
+    public static RunResult withoutEvents(RunResult run) {
         var kept = Recording.NONE.dated(run.recording().dated()).withInput(run.recording().input());
         return new RunResult(run.seed(), run.failure(), run.steps(), run.nanos(), run.hash(), kept, run.counters(),
                 run.leftovers(), run.races(), run.tests(), run.missingServers());

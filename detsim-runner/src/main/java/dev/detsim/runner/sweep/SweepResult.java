@@ -10,10 +10,10 @@ import java.util.stream.Stream;
  *
  * @param tally     sums over the seeds that ended, in order, up to the last failing one
  * @param all       the seeds that did not pass
- * @param cancelled whether it was asked to stop before its end
+ * @param earlyStop why it stopped before its last seed, unless failures were the reason
  * @param cost      what it took
  */
-public record SweepResult(Tally tally, Failures all, boolean cancelled, Cost cost) {
+public record SweepResult(Tally tally, Failures all, Optional<StopReason> earlyStop, Cost cost) {
     /**
      * What a sweep took.
      *
@@ -46,5 +46,10 @@ public record SweepResult(Tally tally, Failures all, boolean cancelled, Cost cos
     /** Whether every seed ended in a failed assumption: nothing was tested. */
     public boolean testedNothing() {
         return tally.aborted() > 0 && tally.aborted() == tally.seeds();
+    }
+
+    /** Returns whether the test run was canceled during the sweep. */
+    public boolean cancelled() {
+        return earlyStop.equals(Optional.of(StopReason.CANCELED));
     }
 }

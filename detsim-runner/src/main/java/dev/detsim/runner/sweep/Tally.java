@@ -2,11 +2,9 @@ package dev.detsim.runner.sweep;
 
 import dev.detsim.RunResult;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -16,13 +14,12 @@ import org.opentest4j.TestAbortedException;
 public final class Tally {
     private final SortedMap<String, Spread> counters = new TreeMap<>();
     private final Map<String, RunResult> tests = new LinkedHashMap<>();
-    private final Map<String, Integer> failures = new HashMap<>();
+    private final Set<String> countedElsewhere = new HashSet<>();
     private final Set<Integer> reachedSites = new HashSet<>();
     private final Set<Integer> delayedSites = new HashSet<>();
     private final SortedMap<String, Outcomes> strategies = new TreeMap<>();
     private long seeds;
     private long aborted;
-    private Optional<Throwable> assumption = Optional.empty();
     private long steps;
     private long nanos;
 
@@ -35,7 +32,7 @@ public final class Tally {
 
     void add(RunResult result) {
         result.counters().forEach(this::count);
-        result.tests().keySet().forEach(test -> add(test, result.of(test)));
+        result.tests().keySet().forEach(test -> tests.merge(test, result.of(test), Tally::moreTelling));
         reachedSites.addAll(result.recording().sites().reached());
         delayedSites.addAll(result.recording().sites().delayed());
         strategies.merge(result.recording().sites().strategy(), new Outcomes(1, hasFailed(result) ? 1 : 0),
@@ -43,18 +40,10 @@ public final class Tally {
         seeds++;
         if (isAborted(result)) {
             aborted++;
-            assumption = assumption.or(result::failure);
         }
         steps += result.steps();
         nanos += result.nanos();
         counters.values().forEach(spread -> spread.add(0, seeds - spread.size()));
-    }
-
-    private void add(String test, RunResult run) {
-        tests.merge(test, run, Tally::moreTelling);
-        if (hasFailed(run)) {
-            failures.merge(test, 1, Integer::sum);
-        }
     }
 
     /** A counter that appears late was 0 for the seeds before. */
@@ -70,7 +59,7 @@ public final class Tally {
     }
 
     /** Whether a run ended in a failed assumption. */
-    static boolean isAborted(RunResult result) {
+    public static boolean isAborted(RunResult result) {
         return result.failure().filter(TestAbortedException.class::isInstance).isPresent();
     }
 
@@ -92,11 +81,6 @@ public final class Tally {
     /** How many of them ended in a failed assumption. */
     public long aborted() {
         return aborted;
-    }
-
-    /** The failed assumption of the first of them. */
-    public Optional<Throwable> assumption() {
-        return assumption;
     }
 
     /** Steps of all seeds. */
@@ -134,8 +118,16 @@ public final class Tally {
         return Collections.unmodifiableMap(tests);
     }
 
-    /** How many seeds failed a test. */
-    public int failures(String test) {
-        return failures.getOrDefault(test, 0);
+    /** Notes the counters that were positive in other runs of the same test, such as those of a search. */
+    public void addCountedElsewhere(Set<String> names) {
+        countedElsewhere.addAll(names);
+    }
+
+    /** Returns the names of the counters that were positive in a seed, or in another run of the same test. */
+    public Set<String> everCounted() {
+        var names = new HashSet<>(countedElsewhere);
+        counters.entrySet().stream().filter(counter -> counter.getValue().total() > 0)
+                .forEach(counter -> names.add(counter.getKey()));
+        return names;
     }
 }

@@ -6,6 +6,7 @@ import dev.detsim.runner.jvm.Conditions;
 import dev.detsim.runner.jvm.ProcessDied;
 import dev.detsim.runner.jvm.SeedProcess;
 import dev.detsim.runner.jvm.SeedProcesses;
+import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.sweep.Subject;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
@@ -21,19 +22,21 @@ public final class Budget implements SeedProcesses {
     private final SeedProcesses jvms;
     private final long whole;
     private final AtomicLong spent = new AtomicLong();
+    private final Deadline deadline;
 
     public Budget(SeedProcesses jvms, Duration whole) {
         this.jvms = jvms;
         this.whole = whole.toNanos();
+        this.deadline = Deadline.after(whole, spent::get);
     }
 
     public boolean isSpent() {
-        return spent.get() >= whole;
+        return deadline.isOver();
     }
 
     /** Returns the share of the budget that is used; 1 or more if none is left. */
     public double usedShare() {
-        return whole == 0 ? 1 : (double) spent.get() / whole;
+        return deadline.usedShare();
     }
 
     @Override

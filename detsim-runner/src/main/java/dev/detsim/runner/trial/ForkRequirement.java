@@ -1,6 +1,5 @@
 package dev.detsim.runner.trial;
 
-import dev.detsim.core.race.RaceRules;
 import dev.detsim.runner.option.Knob;
 import java.util.Optional;
 
@@ -27,7 +26,7 @@ final class ForkRequirement {
             return Optional.of(Knob.CHECK.key());
         } else if (execution.stopAt().isPresent()) {
             return Optional.of(Knob.STOP_AT.key());
-        } else if (trial.races().mode() == RaceRules.Mode.FAIL || trial.races().mode() == RaceRules.Mode.STALE) {
+        } else if (trial.races().canFailARun()) {
             return Optional.of(Knob.RACES.key() + "=" + trial.races().text());
         }
         return trial.needsOtherJvm() ? Optional.of("a plan with other options than those of this JVM")

@@ -18,12 +18,14 @@ import dev.detsim.runner.sweep.Seeds;
 import dev.detsim.runner.sweep.StartDates;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.sweep.SweepPlan;
+import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -46,15 +48,38 @@ public record Planner(Subject subject, SimBody body, Defaults defaults, Instant 
         var plan = settings.mode() instanceof Mode.PlanReplay(Path file) ? replay(file, settings, races)
                 : sweep(settings, races);
         var trial = new Trial(subject, body, plan, races, settings, around, defaults.property(),
-                settings.overrides().searches().orElse(defaults.searches()), false);
+                settings.overrides().searches().orElse(defaults.searches()), plan.seeds().count() > 1);
         subject.whyNotForkable().ifPresent(reason -> ForkRequirement.reject(trial, reason));
         return trial;
     }
 
+    /** Returns the planner for another selection of the same class. */
+    public Planner of(Subject other) {
+        return other.equals(subject) ? this : of(other, defaults, now);
+    }
+
+    /** Returns the planner for a subject. */
+    public static Planner of(Subject subject, Defaults defaults, Instant now) {
+        try {
+            return new Planner(subject, subject.body(), defaults, now);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot run " + subject.spoken() + ": " + e, e);
+        }
+    }
+
     /** Returns whether the settings replay a plan that names this test. */
     public static boolean isPlanFor(Subject subject, Settings settings) {
-        return settings.mode() instanceof Mode.PlanReplay(Path file)
-                && PlanText.parse(PlanFile.given(file)).test().equals(PlanText.test(subject.qualified()));
+        return plannedTest(settings).filter(PlanText.test(subject.qualified())::equals).isPresent();
+    }
+
+    /** Returns the test that the replayed plan names. If the plan cannot be read, {@link #trial} reports that. */
+    public static Optional<String> plannedTest(Settings settings) {
+        try {
+            return settings.mode() instanceof Mode.PlanReplay(Path file)
+                    ? Optional.of(PlanText.parse(PlanFile.given(file)).test()) : Optional.empty();
+        } catch (IllegalArgumentException | UncheckedIOException unreadable) {
+            return Optional.empty();
+        }
     }
 
     private SweepPlan sweep(Settings settings, RaceRules races) {

@@ -4,6 +4,7 @@ import dev.detsim.RunResult;
 import dev.detsim.SimBody;
 import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.race.RaceRules;
 import dev.detsim.core.run.JvmOptions;
 import dev.detsim.runner.jvm.AssertionStatus;
@@ -16,6 +17,7 @@ import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.report.FailureReport;
 import dev.detsim.runner.report.Fingerprint;
 import dev.detsim.runner.report.Fingerprints;
+import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.sweep.SweepPlan;
 import java.util.Collections;
@@ -28,12 +30,12 @@ import java.util.TreeMap;
  * @param body  the body of the subject, shared by all seeds in this JVM
  * @param races the effect of a data race
  * @param property the requirements on all seeds together, if the test is a property
- * @param isFound  whether it replays a plan that an exhaustive search has just found, which is shrunk and saved like a new failing seed
+ * @param isShrunk whether its failures are shrunk; false if the user has asked for one seed or plan
  */
 public record Trial(Subject subject, SimBody body, SweepPlan plan, RaceRules races, Settings settings,
-        Surroundings around, Optional<PropertyRules> property, Searches searches, boolean isFound) {
-    /** Returns a copy whose plan an exhaustive search has just found. */
-    public Trial asFound() {
+        Surroundings around, Optional<PropertyRules> property, Searches searches, boolean isShrunk) {
+    /** Returns a copy whose failures are shrunk. */
+    public Trial withShrinking() {
         return new Trial(subject, body, plan, races, settings, around, property, searches, true);
     }
     /** Returns whether it runs one seed or plan. */
@@ -49,6 +51,16 @@ public record Trial(Subject subject, SimBody body, SweepPlan plan, RaceRules rac
     /** Prints a line where progress and summaries go. */
     public void print(String line) {
         around.console().err().println(line);
+    }
+
+    /** Prints a line about the subject. */
+    public void say(String text) {
+        print("detsim: %s: %s".formatted(subject.spoken(), text));
+    }
+
+    /** Prints a warning about the subject. */
+    public void warn(String text) {
+        print("detsim: warning: %s: %s".formatted(subject.spoken(), text));
     }
 
     /** Returns what its runs depend on apart from their seeds. */
@@ -81,30 +93,42 @@ public record Trial(Subject subject, SimBody body, SweepPlan plan, RaceRules rac
         var planned = plan.each().plan().settings();
         var assertions = AssertionStatus.of(subject.type().getClassLoader()).toString();
         var properties = new TreeMap<>(JvmOptions.missingProperties(planned, System.getProperties()));
-        if (plan.each().races().mode() == RaceRules.Mode.STALE) {
+        if (plan.each().races().canFailARun()) {
             properties.put(Conditions.SEES_RACES_PROPERTY, "true");
         }
         return conditions.with(new Conditions.Overrides(properties,
                 planned.get(PlanSettings.Option.ASSERTIONS).filter(status -> !status.equals(assertions))));
     }
 
-    /** Returns the JVMs that run its seeds; empty if this JVM does. */
-    public Optional<Forks> forks(SeedProcesses jvms) {
+    /** Returns at most so many JVMs for its runs; empty if this JVM does. */
+    public Optional<Forks> forks(SeedProcesses jvms, int most) {
         var wanted = settings.execution().forks();
         if (wanted.isEmpty() && !needsOtherJvm()) {
             return Optional.empty();
         }
-        var needed = Math.min(wanted.orElse(1), plan.seeds().count());
+        var needed = Math.min(wanted.orElse(1), most);
         return Optional.of(new Forks(jvms, subject, Collections.nCopies(needed, withPlanOptions(Conditions.FORK))));
     }
 
     /** Returns a copy that starts its JVMs through {@code jvms}. */
     public Trial with(SeedProcesses jvms) {
-        return new Trial(subject, body, plan, races, settings, around.with(jvms), property, searches, isFound);
+        return new Trial(subject, body, plan, races, settings, around.with(jvms), property, searches, isShrunk);
     }
 
     /** Returns a copy with other seeds. */
     public Trial with(SweepPlan others) {
-        return new Trial(subject, body, others, races, settings, around, property, searches, isFound);
+        return new Trial(subject, body, others, races, settings, around, property, searches, isShrunk);
+    }
+
+    /** Returns a copy of a plan's trial that runs a variant of that plan. */
+    public Trial with(RunPlan variant) {
+        return with(new SweepPlan(plan.seeds(), plan.each().planned(variant), plan.dates(), plan.parallel(),
+                plan.failures()));
+    }
+
+    /** Returns when the next progress line is due, if one was printed now. */
+    public Deadline nextProgressLine() {
+        var period = settings.output().progress();
+        return period.isPositive() ? Deadline.after(period, around.clocks()::nanos) : Deadline.NONE;
     }
 }

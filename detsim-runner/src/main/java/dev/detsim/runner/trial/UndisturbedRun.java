@@ -1,6 +1,7 @@
 package dev.detsim.runner.trial;
 
 import dev.detsim.Delays;
+import dev.detsim.core.plan.Printing;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.plan.SwitchRates;
@@ -22,5 +23,12 @@ public final class UndisturbedRun {
     public static RunPlan of(RunPlan plan, SwitchRates points) {
         return plan.struck(List.of()).scheduled(new ThreadPlan(Optional.of(points), List.of(), Delays.NONE,
                 Optional.of(List.of()), Optional.empty(), true));
+    }
+
+    /** Returns the run from which an exhaustive search starts: that of a trial's first seed, with these scheduling points and no output. */
+    public static RunOptions baseOf(Trial trial, SwitchRates points) {
+        var first = trial.plan().options(trial.plan().seeds().at(0));
+        var plan = first.plan().onProcessors(first.plan().processors().orElse(RunPlan.USUAL_PROCESSORS));
+        return first.planned(of(plan, points)).shown(Printing.NOTHING);
     }
 }

@@ -2,67 +2,128 @@ package dev.detsim.runner.verdict;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.detsim.RunResult;
-import dev.detsim.runner.report.Failure.Again;
-import dev.detsim.runner.report.IneffectiveFaults;
-import dev.detsim.runner.report.NeverHeld;
-import dev.detsim.runner.sweep.SweepResult;
-import dev.detsim.runner.sweep.Tally;
+import dev.detsim.runner.sweep.StopReason;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
-import java.util.function.Function;
-import org.opentest4j.AssertionFailedError;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.opentest4j.TestAbortedException;
 
 /**
- * Computes verdicts from a finished sweep. It has no side effects: the reports of the failures must already exist.
+ * Turns records into verdicts, by these rules in this order:
  *
- * @param errors returns the report for a failed test, or for {@link Again#WHOLE}
+ * <ol>
+ * <li>An error fails the test.
+ * <li>A shard leaves everything else to the merge step.
+ * <li>A finding fails the test, whatever else has happened.
+ * <li>A test whose checks were canceled is aborted.
+ * <li>A test passes if it has passed in a seed. A sweep that ended in a refusal is no evidence, because its other checks did not run.
+ * <li>Any other test is aborted.
+ * </ol>
  */
-public record Judge(SweepResult sweep, Function<String, Throwable> errors) {
-    /** Returns the verdicts on a test class's subject that was to run {@code planned} seeds. */
-    public Verdicts verdicts(Class<?> type, int planned) {
-        return verdicts(sweep.tally(), interrupted(planned).orElseGet(() -> completed(type)), this::outcome);
+public final class Judge {
+    private final List<TestRecord> records;
+    private final Map<TestRecord, List<Finding>> findings = new HashMap<>();
+    private final Map<TestRecord, Map<String, Evidence>> evidence = new HashMap<>();
+
+    private Judge(List<TestRecord> records) {
+        this.records = records;
+        records.forEach(record -> {
+            findings.put(record, record.findings());
+            evidence.put(record, record.evidence());
+        });
     }
 
-    /** Returns the verdicts of a shard, in which no test fails: the merge step judges the results of all shards. */
-    public static Verdicts deferred(Tally tally) {
-        return verdicts(tally, new TestOutcome.Passed(), (_, _) -> new TestOutcome.Passed());
+    /**
+     * Judges the records of one simulation, or of the parts of one plain test class. There must be at least one.
+     *
+     * @param isSelected tells whether the test framework expects a result for a test ID. A failure of any other test fails the class
+     */
+    public static TestResult judge(List<TestRecord> records, Predicate<String> isSelected) {
+        return new Judge(List.copyOf(records)).result(isSelected);
     }
 
-    /** Returns the outcome of a sweep that failed or was canceled; empty if all of its {@code planned} seeds ran without a failure. */
-    public Optional<TestOutcome> interrupted(int planned) {
-        if (!sweep.passed()) {
-            return Optional.of(new TestOutcome.Failed(errors.apply(Again.WHOLE)));
+    private TestResult result(Predicate<String> isSelected) {
+        var refusals = records.stream().filter(record -> !record.isShard()).flatMap(record -> record.refusal().stream())
+                .toList();
+        var all = ids().map(this::verdict).toList();
+        var tests = new LinkedHashMap<String, TestResult.Verdict>();
+        all.stream().filter(verdict -> isSelected.test(verdict.id()))
+                .filter(verdict -> verdict.outcome().isFailed() || !verdict.isTest()
+                        || refusals.stream().noneMatch(refusal -> refusal.appliesTo(verdict.id())))
+                .forEach(verdict -> tests.put(verdict.id(), verdict));
+        var result = new TestResult(verdict(TestRecord.WHOLE), Collections.unmodifiableMap(tests), refusals, records);
+        return result.hasFailed() ? result
+                : all.stream().filter(unselected -> unselected.outcome().isFailed()).findFirst()
+                        .map(failed -> new TestResult(failed, result.tests(), refusals, records)).orElse(result);
+    }
+
+    private Stream<String> ids() {
+        return records.stream().flatMap(record -> Stream.concat(evidenceIn(record).keySet().stream(),
+                findingsIn(record).flatMap(finding -> finding.failures().keySet().stream())))
+                .distinct().filter(id -> !id.equals(TestRecord.WHOLE));
+    }
+
+    private TestResult.Verdict verdict(String id) {
+        var seen = records.stream().map(record -> evidence(record, id)).reduce(Evidence.NONE, Evidence::and);
+        // A dependence on the order of tests explains a failure that the test may also have in its usual order.
+        var failing = records.stream().filter(record -> failure(record, id).isPresent())
+                .sorted(Comparator.comparing(record -> record.subject().orderDependence().isEmpty())).toList();
+        if (!failing.isEmpty()) {
+            var source = failing.getFirst();
+            var outcome = source.isShard() && error(source, id).isEmpty() ? new TestOutcome.Deferred()
+                    : new TestOutcome.Failed(failure(source, id).orElseThrow());
+            return new TestResult.Verdict(id, outcome, seen, source,
+                    failing.stream().flatMap(record -> findingsOf(record, id)).toList());
         }
-        return sweep.cancelled() ? Optional.of(new TestOutcome.Aborted(
-                new TestAbortedException("canceled after %d of %d seeds, none of which failed"
-                        .formatted(sweep.tally().seeds(), planned))))
-                : Optional.empty();
+        var source =
+                records.stream().filter(record -> evidence(record, id).isSwept()).findFirst().orElse(records.getLast());
+        var deferred = new TestResult.Verdict(id, new TestOutcome.Deferred(), seen, source, List.of());
+        return source.isShard() || (!deferred.isTest() && !seen.isSwept()) ? deferred
+                : new TestResult.Verdict(id, withoutFailure(source, seen), seen, source, List.of());
     }
 
-    /** A sweep without a failing seed still fails if its faults had no effect, or if it never reached a state that it should. */
-    private TestOutcome completed(Class<?> type) {
-        var tally = sweep.tally();
-        if (sweep.testedNothing()) {
-            return new TestOutcome.Aborted(tally.assumption().orElseThrow());
+    private static TestOutcome withoutFailure(TestRecord source, Evidence seen) {
+        var canceled = source.checks().stream().filter(check -> check.status() == StopReason.CANCELED).findFirst();
+        if (canceled.isPresent()) {
+            return new TestOutcome.Aborted(
+                    new TestAbortedException(canceled.get().reason().orElseGet(canceled.get()::text)));
         }
-        return IneffectiveFaults.message(tally).or(() -> NeverHeld.message(tally, type))
-                .<TestOutcome>map(text -> new TestOutcome.Failed(new AssertionFailedError(text)))
-                .orElse(new TestOutcome.Passed());
+        return seen.passingSeed().isPresent() ? new TestOutcome.Passed(seen.passingSeed().getAsLong())
+                : new TestOutcome.Aborted(seen.abort()
+                        .orElseGet(() -> new TestAbortedException("not run: no seed has completed this test")));
     }
 
-    private TestOutcome outcome(String test, RunResult run) {
-        return Tally.hasFailed(run) ? new TestOutcome.Failed(errors.apply(test))
-                : run.failure().<TestOutcome>map(TestOutcome.Aborted::new).orElse(new TestOutcome.Passed());
+    private Optional<Throwable> failure(TestRecord record, String id) {
+        return error(record, id).or(() -> findingsOf(record, id).findFirst()
+                .map(first -> record.explanation(id).map(TestRecord.Explanation::report).orElse(first.failureOf(id))));
     }
 
-    private static Verdicts verdicts(Tally tally, TestOutcome whole,
-            BiFunction<String, RunResult, TestOutcome> outcome) {
-        var tests = new LinkedHashMap<String, Verdicts.Verdict>();
-        tally.tests().forEach((test, run) -> tests.put(test, new Verdicts.Verdict(outcome.apply(test, run),
-                requireNonNull(run.tests().get(test)).about(), run, tally.failures(test))));
-        return new Verdicts(whole, tests, tally.seeds(), Optional.empty());
+    private static Optional<Throwable> error(TestRecord record, String id) {
+        return record.errors().stream().findFirst().filter(_ -> id.equals(TestRecord.WHOLE));
+    }
+
+    private Evidence evidence(TestRecord record, String id) {
+        var own = evidenceIn(record).getOrDefault(id, Evidence.NONE);
+        return record.refusal().isEmpty() ? own
+                : new Evidence(own.about(), false, OptionalLong.empty(), Optional.empty());
+    }
+
+    private Map<String, Evidence> evidenceIn(TestRecord record) {
+        return requireNonNull(evidence.get(record));
+    }
+
+    private Stream<Finding> findingsOf(TestRecord record, String id) {
+        return findingsIn(record).filter(finding -> finding.failures().containsKey(id));
+    }
+
+    private Stream<Finding> findingsIn(TestRecord record) {
+        return requireNonNull(findings.get(record)).stream();
     }
 }

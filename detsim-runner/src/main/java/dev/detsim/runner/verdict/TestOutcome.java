@@ -4,11 +4,15 @@ import java.util.Optional;
 
 /** How a test ended, independent of any test framework. */
 public sealed interface TestOutcome {
-    /** Nothing failed. */
-    record Passed() implements TestOutcome {
+    /** The test passed with this seed, every check has ended, and nothing failed. Only the {@link Judge} creates a pass. */
+    record Passed(long seed) implements TestOutcome {
     }
 
-    /** An assumption failed in every seed, or the run was canceled. */
+    /** There is nothing to judge here: the merge step judges a shard, and a container that no seed completed is judged by its tests. */
+    record Deferred() implements TestOutcome {
+    }
+
+    /** No seed passed or failed, or the test run was canceled. */
     record Aborted(Throwable reason) implements TestOutcome {
     }
 
@@ -24,7 +28,7 @@ public sealed interface TestOutcome {
     /** Returns the exception that a test framework should report; empty if the test passed. */
     default Optional<Throwable> thrown() {
         return switch (this) {
-            case Passed() -> Optional.empty();
+            case Passed _, Deferred _ -> Optional.empty();
             case Aborted(Throwable reason) -> Optional.of(reason);
             case Failed(Throwable error) -> Optional.of(error);
         };

@@ -1,4 +1,4 @@
-/** The verdict on a sweep. Nothing here runs a seed, prints or writes a file. */
+/** The record of a test, and the one function that judges it. Nothing here runs a test, prints or writes a file. */
 @NullMarked
 package dev.detsim.runner.verdict;
 

@@ -18,10 +18,12 @@ class EarlierReportTest {
     @Test
     void aReportThatSomebodyKeptSaysWhatHadFailed() {
         var report = new EarlierReport(KEPT.toString(), ".");
-        assertThat(report.of("com.example.bank.LostUpdate.bothDepositsCount")).contains(new Before(13, 100, 100, 3,
-                Map.of(2L, Optional.empty(), 11L, Optional.empty(), 12L, Optional.empty())));
-        assertThat(report.of("com.example.bank.Other.test")).isEmpty();
-        assertThat(new EarlierReport(KEPT.toString(), "shop").of("com.example.bank.LostUpdate.bothDepositsCount"))
+        assertThat(report.of("com.example.bank.LostUpdate.bothDepositsCount"::equals)).singleElement()
+                .extracting(Before::seeds, Before::failed).containsExactly(new Before.SeedCounts(13, 100, 100, 3),
+                        Map.of(2L, Optional.empty(), 11L, Optional.empty(), 12L, Optional.empty()));
+        assertThat(report.of("com.example.bank.Other.test"::equals)).isEmpty();
+        assertThat(
+                new EarlierReport(KEPT.toString(), "shop").of("com.example.bank.LostUpdate.bothDepositsCount"::equals))
                 .isEmpty();
     }
 
@@ -32,7 +34,7 @@ class EarlierReportTest {
                 .hasMessageContaining("detsim.prove [" + missing + "]: expected a report written by detsim.report");
         var broken = Files.writeString(directory.resolve("broken.json"),
                 "{\"detsim\": \"1\", \"tests\": [{\"module\": \".\", \"subject\": \"T\", \"seeds\": {}, \"failures\": []}]}");
-        assertThatThrownBy(() -> new EarlierReport(broken.toString(), ".").of("T"))
+        assertThatThrownBy(() -> new EarlierReport(broken.toString(), ".").of("T"::equals))
                 .hasMessageContaining("it has [null] where a number is required");
     }
 }

@@ -82,7 +82,7 @@ class IneffectiveFaultsTest {
         return new Sweep(new SweepPlan(Seeds.range(0, seeds), each, 1, 1), RealClocks.real(), patient())
                 .run((options, _) -> new RunResult(options.seed(), Optional.empty(), 1, 1, 1,
                         Recording.NONE, new TreeMap<>(counters.apply(options.seed())), List.of(), Map.of()), _ -> {},
-                        () -> false)
+                        _ -> Optional.empty())
                 .tally();
     }
 

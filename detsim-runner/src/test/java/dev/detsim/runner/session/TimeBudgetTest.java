@@ -12,17 +12,16 @@ class TimeBudgetTest {
 
     @Test
     void aSweepThatOverrunsTakesNothingFromTheOthers() {
-        budget.within(budget.share(3), () -> seconds.addAndGet(100));
+        budget.within(budget.share(3), _ -> seconds.addAndGet(100));
         assertThat(budget.share(2)).hasSeconds(10);
     }
 
     @Test
     void unusedTimeGoesToLaterSweeps() {
-        long remaining = budget.within(budget.share(3), () -> {
+        budget.within(budget.share(3), deadline -> {
             seconds.addAndGet(2);
-            return budget.remaining();
+            assertThat(deadline.remaining()).hasSeconds(8);
         });
-        assertThat(Duration.ofNanos(remaining)).hasSeconds(8);
         assertThat(budget.share(2)).hasSeconds(14);
     }
 }

@@ -90,7 +90,7 @@ class SweepTest {
     private static SweepResult sweep(int seeds, int parallel, SeedRunner runner) {
         var each = RunOptions.of(0);
         return new Sweep(new SweepPlan(Seeds.range(0, seeds), each, parallel, 1), new StillMachine(), new Patient())
-                .run(runner, _ -> {}, () -> false);
+                .run(runner, _ -> {}, _ -> Optional.empty());
     }
 
     private static final class Patient implements Listener {

@@ -1,5 +1,6 @@
 package dev.detsim.core.world.diagnostics;
 
+import dev.detsim.core.plan.StatedFailure;
 import dev.detsim.core.time.Clock;
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.Moment;
@@ -71,6 +72,12 @@ public final class Outcome {
     /** Returns the state that {@link #testFailing} saved for this exception of the current test. */
     public Optional<Moment> momentOf(@Nullable Throwable thrown) {
         return Optional.ofNullable(testFailure).filter(saved -> saved.thrown == thrown).map(TestFailure::moment);
+    }
+
+    /** Returns the exception with which the current test has failed before its teardown. */
+    Optional<Throwable> testFailure() {
+        return Optional.ofNullable(testFailure).map(TestFailure::thrown)
+                .filter(thrown -> !StatedFailure.isAssumption(thrown));
     }
 
     /** Forgets the state that {@link #testFailing} saved. */

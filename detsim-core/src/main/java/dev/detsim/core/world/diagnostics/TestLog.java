@@ -1,5 +1,6 @@
 package dev.detsim.core.world.diagnostics;
 
+import dev.detsim.EscapeError;
 import dev.detsim.RunResult.Verdict;
 import dev.detsim.core.trace.Moment;
 import dev.detsim.core.trace.Recording;
@@ -74,7 +75,9 @@ public final class TestLog {
     public Map<String, Verdict> verdicts(@Nullable Throwable failure) {
         Map<String, Verdict> all = new LinkedHashMap<>(verdicts);
         if (running != null) {
-            all.put(running.test, new Verdict(Optional.ofNullable(failure), running.about, outcome.momentOf(failure)));
+            // A call that is refused during the teardown must not replace the failure before it.
+            Throwable own = failure instanceof EscapeError ? outcome.testFailure().orElse(failure) : failure;
+            all.put(running.test, new Verdict(Optional.ofNullable(own), running.about, outcome.momentOf(own)));
         }
         return Collections.unmodifiableMap(all);
     }

@@ -79,9 +79,9 @@ public final class Processes {
 
     /** Fails the run if some threads are deadlocked, even while others still run. A kill would destroy the evidence. */
     void checkDeadlocks() {
-        String deadlocked = stepper.deadlocks.find();
-        if (deadlocked != null) {
-            outcome.fail(DeadlockError.among(deadlocked));
+        DeadlockError deadlock = stepper.deadlocks.find();
+        if (deadlock != null) {
+            outcome.fail(deadlock);
         }
     }
 
@@ -90,9 +90,8 @@ public final class Processes {
      * only timed out waiting for them, and one bug should look the same however it is noticed.
      */
     public void bodyFailed(Throwable thrown) {
-        String deadlocked = outcome.failure() == null ? stepper.deadlocks.find() : null;
-        if (deadlocked != null) {
-            DeadlockError deadlock = DeadlockError.among(deadlocked);
+        DeadlockError deadlock = outcome.failure() == null ? stepper.deadlocks.find() : null;
+        if (deadlock != null) {
             deadlock.addSuppressed(thrown);
             outcome.fail(deadlock);
         }

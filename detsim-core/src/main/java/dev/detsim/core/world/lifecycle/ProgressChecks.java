@@ -37,20 +37,21 @@ public final class ProgressChecks {
     }
 
     TimeLimitError timeLimitError() {
-        return new TimeLimitError(Duration.ofNanos(limitNanos), livelock.describe() + threadDump());
+        return ThreadReport.ofTimeLimit(threads.list(),
+                report -> new TimeLimitError(Duration.ofNanos(limitNanos), livelock.describe() + report + sockets()));
     }
 
     DeadlockError deadlockError() {
-        return new DeadlockError(threadDump());
+        return ThreadReport.ofDeadlock(threads.list(), report -> new DeadlockError(report + sockets()));
     }
 
     Optional<MissedPlace> missedPlace() {
         return missedPlace.get().map(MissedPlace::new);
     }
 
-    /** Describes all live threads and the sockets of their nodes. */
-    private String threadDump() {
+    /** Describes the sockets of all nodes. */
+    private String sockets() {
         NetworkDriver network = drivers.network();
-        return ThreadReport.of(threads) + (network == null ? "" : network.netstat());
+        return network == null ? "" : network.netstat();
     }
 }

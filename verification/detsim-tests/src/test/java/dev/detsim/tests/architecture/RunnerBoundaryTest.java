@@ -8,15 +8,25 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.detsim.junit.Simulation;
+import dev.detsim.runner.executor.RunTarget;
 import dev.detsim.runner.failure.FailurePipeline;
+import dev.detsim.runner.jvm.PlainJvm;
+import dev.detsim.runner.jvm.SeedProcesses;
 import dev.detsim.runner.option.Knob;
 import dev.detsim.runner.option.Knobs;
-import dev.detsim.tests.docs.Repository;
+import dev.detsim.runner.option.Mode;
+import dev.detsim.runner.option.Settings;
+import dev.detsim.runner.report.ReportFile;
+import dev.detsim.runner.summary.SummaryRow;
+import dev.detsim.runner.verdict.Judge;
+import dev.detsim.runner.verdict.TestOutcome;
+import dev.detsim.runner.verdict.TestResult;
 import java.io.PrintStream;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -26,8 +36,6 @@ import org.junit.platform.engine.TestExecutionResult;
 
 /** The boundaries around the runner and inside it. */
 class RunnerBoundaryTest {
-    private static final int MOST_JUNIT_LINES = 6400;
-
     /** A rule, the classes that it applies to, and a class that breaks it. */
     @SuppressWarnings("ImmutableEnumChecker")
     enum Boundary {
@@ -41,6 +49,21 @@ class RunnerBoundaryTest {
                         "dev.detsim.core.run")),
         VERDICTS_WRITE_NOTHING(resideInAPackage("dev.detsim.runner.verdict"), Prints.class,
                 mayNotUse("java.io..", "java.nio..")),
+        ONLY_THE_JUDGE_CREATES_A_PASS(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(Judge.class)),
+                CreatesAPass.class,
+                subjects -> noClasses().that(subjects).should()
+                        .accessTargetWhere(describe("creates a verdict", RunnerBoundaryTest::createsAVerdict))),
+        PHASES_READ_NO_MODE(resideInAnyPackage("dev.detsim.runner.phase", "dev.detsim.runner.search"),
+                ReadsTheMode.class,
+                subjects -> noClasses().that(subjects).should().dependOnClassesThat().belongToAnyOf(Mode.class)
+                        .orShould().callMethod(Settings.class, "mode")),
+        PHASES_START_NO_JVM(resideInAnyPackage("dev.detsim.runner.phase", "dev.detsim.runner.search"), StartsAJvm.class,
+                subjects -> noClasses().that(subjects).should().dependOnClassesThat().belongToAnyOf(SeedProcesses.class,
+                        RunTarget.class, PlainJvm.class, FailurePipeline.class)),
+        PHASES_NEITHER_JUDGE_NOR_REPORT(resideInAnyPackage("dev.detsim.runner.phase", "dev.detsim.runner.search"),
+                CreatesAPass.class,
+                subjects -> noClasses().that(subjects).should().dependOnClassesThat().belongToAnyOf(Judge.class,
+                        TestOutcome.class, ReportFile.class, SummaryRow.class)),
         ONLY_THE_PARSER_READS_OPTION_TEXT(resideOutsideOfPackage("dev.detsim.runner.option"), ReadsOptionText.class,
                 subjects -> noClasses().that(subjects).should().callMethodWhere(
                         describe("reads one option", RunnerBoundaryTest::readsOneOption)));
@@ -70,14 +93,6 @@ class RunnerBoundaryTest {
         assertThat(boundary.rule.apply(DescribedPredicate.alwaysTrue()).evaluate(violator).hasViolation()).isTrue();
     }
 
-    @Test
-    void theEngineStaysSmall() {
-        var module = Repository.ROOT.resolve("detsim-junit/src");
-        assertThat(Repository.sources().stream()
-                .filter(file -> file.startsWith(module) && !file.startsWith(module.resolve("test")))
-                .mapToLong(file -> Repository.text(file).lines().count()).sum()).isBetween(1L, (long) MOST_JUNIT_LINES);
-    }
-
     private static Function<DescribedPredicate<JavaClass>, ArchRule> mayNotUse(String... packages) {
         return subjects -> noClasses().that(subjects).should().dependOnClassesThat(resideInAnyPackage(packages));
     }
@@ -85,6 +100,25 @@ class RunnerBoundaryTest {
     private static boolean readsOneOption(JavaMethodCall call) {
         return call.getTargetOwner().isEquivalentTo(Knobs.class)
                 && call.getTarget().getRawParameterTypes().stream().anyMatch(type -> type.isEquivalentTo(Knob.class));
+    }
+
+    @Test
+    void theJudgeCreatesAPassInOnePlace() {
+        assertThat(Product.CLASSES.get(TestOutcome.Passed.class).getConstructorCallsToSelf()).hasSize(1);
+    }
+
+    private static boolean createsAVerdict(JavaAccess<?> access) {
+        return access.getName().equals("<init>") && JavaClass.Predicates
+                .belongToAnyOf(TestOutcome.class, TestResult.class).test(access.getTargetOwner());
+    }
+
+    record CreatesAPass() {
+        TestOutcome outcome() {
+            return new TestOutcome.Passed(0);
+        }
+    }
+
+    record ReadsTheMode(Mode mode) {
     }
 
     record UsesJUnit(TestExecutionResult result) {

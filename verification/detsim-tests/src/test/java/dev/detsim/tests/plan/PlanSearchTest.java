@@ -124,20 +124,17 @@ class PlanSearchTest {
     }
 
     @Test
-    void anotherBugIsMentionedButNotAccepted() {
+    void anotherBugInAVariantFailsThePlan() {
         PlanResult result = search(SeatDesks.OtherBug.class);
-
-        assertThat(result.kind()).isEqualTo(Kind.NO_LONGER_APPLIES);
-        assertThat(result.run().passed()).isTrue();
-        assertThat(result.detail()).contains("failed in another way", "a call was not counted");
+        assertThat(result.line("p")).containsSubsequence("fails in variant", "but not with its stated failure");
+        assertThat(result.run().failure()).get().asString().contains("a call was not counted");
     }
 
     @Test
-    void aRewordedFailureKeepsThePlanFromPassing() {
+    void aRewordedFailureFailsThePlan() {
         PlanResult result = search(SeatDesks.Reworded.class);
-
-        assertThat(result.kind()).isEqualTo(Kind.NO_LONGER_APPLIES);
-        assertThat(result.detail()).contains("correct its line [failure]", "a seat was sold twice");
+        assertThat(result.kind()).isEqualTo(Kind.FAILS);
+        assertThat(result.run().failure()).get().asString().contains("a seat was sold twice");
     }
 
     @Test
@@ -157,11 +154,14 @@ class PlanSearchTest {
     }
 
     @Test
-    void aVariantDoesNotFailAnEditedPlan() {
-        PlanResult result = search(SeatDesks.Original.class, plan -> plan.replace(DELAY, ""));
+    void aVariantFailsAnEditedPlan() {
+        assertThat(search(SeatDesks.Original.class, plan -> plan.replace(DELAY, "")).kind()).isEqualTo(Kind.FAILS);
+    }
 
-        assertThat(result.run().passed()).isTrue();
-        assertThat(result.line("p")).contains("it was edited and passes as written, but its failure is still possible");
+    @Test
+    void anEditedPlanThatTheUserNamesRunsOnlyAsWritten() throws IOException {
+        assertThat(simulator(saved(SeatDesks.Original.class).replace(DELAY, "")).result(body(SeatDesks.Original.class))
+                .passed()).isTrue();
     }
 
     @Test
@@ -192,7 +192,8 @@ class PlanSearchTest {
                             run.counters(), List.of(new Leftover("test/worker", "running")), run.tests());
         });
 
-        assertThat(result.line("p")).contains("no longer applies: the search ended at variant 2");
+        assertThat(result.line("p")).contains("fails in variant 2");
+        assertThat(runs).hasSize(4);
     }
 
     private Simulator simulator(String plan) throws IOException {

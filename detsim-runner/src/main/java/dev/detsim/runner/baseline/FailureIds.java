@@ -1,0 +1,76 @@
+package dev.detsim.runner.baseline;
+
+import dev.detsim.core.plan.StatedFailure;
+import dev.detsim.core.trace.ProgramFrames;
+import dev.detsim.runner.field.SourceLines;
+import dev.detsim.runner.sweep.DataRaceError;
+import dev.detsim.runner.sweep.FailureKey;
+import dev.detsim.runner.sweep.FailureKind;
+import dev.detsim.runner.sweep.FileNames;
+import dev.detsim.runner.sweep.LeakedThreadsError;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Computes the identifiers of baseline entries. An identifier is a hash of an exception and its causes: their classes, their messages
+ * without values, and the code of their lines. Users keep identifiers, so the hashed text must not change. This class is thread-safe.
+ */
+public final class FailureIds {
+    /** The innermost frame may be in a helper such as {@code checkState}, so its caller counts too. */
+    private static final int INNERMOST_FRAMES = 2;
+
+    private final SourceLines lines;
+    private final Set<String> testClasses;
+
+    /** Creates the identifiers for the failures of a test class. */
+    public FailureIds(Class<?> test) {
+        lines = new SourceLines(test.getClassLoader());
+        testClasses = FileNames.lineage(test).map(type -> topLevel(type.getName())).collect(Collectors.toSet());
+    }
+
+    /** Returns the entries that together excuse a failure: one for the exception, and one for each exception that it suppresses. */
+    public synchronized List<BaselineEntry> entries(String test, Throwable thrown) {
+        var parts = new ArrayList<>(List.of(thrown));
+        for (int index = 0; index < parts.size(); index++) {
+            FailureKey.chain(parts.get(index)).flatMap(each -> Stream.of(each.getSuppressed()))
+                    .filter(each -> !StatedFailure.isAssumption(each) && !parts.contains(each)).forEach(parts::add);
+        }
+        return parts.stream().map(part -> new BaselineEntry(BaselineEntry.printable(test), StatedFailure.of(part),
+                Optional.of(FileNames.hash(FailureKey.chain(part).map(this::describe).toList().toString())))).toList();
+    }
+
+    private String describe(Throwable thrown) {
+        return StatedFailure.typeOf(thrown) + message(thrown) + frames(thrown).map(lines::identify).distinct().toList();
+    }
+
+    /** Leaked threads and data races have no stack trace that tells them apart. */
+    private static String message(Throwable thrown) {
+        if (FailureKind.of(thrown) == FailureKind.LEAKED_THREADS) {
+            return LeakedThreadsError.threadsOf(thrown).map(name -> name.replaceAll("\\d+", "")).distinct().sorted()
+                    .toList().toString();
+        }
+        return StatedFailure.patternOf(thrown) + (thrown instanceof DataRaceError race ? race.identity() : "");
+    }
+
+    /** Leaves out the libraries between the test and the innermost frames, so that an upgrade rarely changes an identifier. */
+    private Stream<StackTraceElement> frames(Throwable thrown) {
+        var frames = ProgramFrames.of(thrown).toList();
+        if (FailureKind.of(thrown).isHang()) {
+            return frames.stream();
+        }
+        return Stream.concat(frames.stream().takeWhile(frame -> !isOfTest(frame)).limit(INNERMOST_FRAMES),
+                frames.stream().filter(this::isOfTest));
+    }
+
+    private boolean isOfTest(StackTraceElement frame) {
+        return testClasses.contains(topLevel(frame.getClassName()));
+    }
+
+    private static String topLevel(String className) {
+        return className.replaceFirst("\\$.*", "");
+    }
+}

@@ -1,0 +1,12 @@
+package dev.detsim.runner.executor;
+
+import dev.detsim.runner.verdict.Finding;
+
+/** Prints and saves findings while a check runs, so that an interrupted build loses none. */
+public interface FindingLog {
+    /** Queues a finding. Any thread may call this method. */
+    void add(Finding finding);
+
+    /** Prints the queued findings up to an {@linkplain Finding#order order}. Returns whether some are not saved yet, and need another call. */
+    boolean publish(int upTo);
+}

@@ -1,0 +1,37 @@
+package dev.detsim.runner.executor;
+
+import dev.detsim.RunResult;
+import dev.detsim.runner.verdict.KnownFailure;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What one run means for its test.
+ *
+ * @param run      the run, in which an abort stands for each failure that does not count
+ * @param failures the failures that count, by test ID
+ * @param known    the failures that the baseline excuses
+ * @param refused  the reasons why tests cannot be simulated, by test ID
+ * @param ignored  the IDs of the tests about which the run shows nothing
+ */
+public record RunOutcome(Kind kind, RunResult run, Map<String, Throwable> failures, Set<KnownFailure> known,
+        Map<String, String> refused, Set<String> ignored) {
+    /** The classes of runs. A run of several tests has the first one that applies. */
+    public enum Kind {
+        /** Something failed, a thread could not be stopped, or the JVM died. */
+        FAILED,
+        /** A plain test needed something that is not simulated. */
+        REFUSED,
+        /** The baseline excuses a failure. */
+        KNOWN,
+        /** A test passed. */
+        PASSED,
+        /** An assumption failed in each test. */
+        ABORTED
+    }
+
+    /** Returns whether the run fails its test. */
+    public boolean hasFailed() {
+        return kind == Kind.FAILED;
+    }
+}

@@ -1,0 +1,312 @@
+package dev.detsim.runner.executor;
+
+import dev.detsim.RunResult;
+import dev.detsim.core.plan.Printing;
+import dev.detsim.core.plan.RunOptions;
+import dev.detsim.runner.jvm.Conditions;
+import dev.detsim.runner.jvm.Forks;
+import dev.detsim.runner.jvm.SeedProcess;
+import dev.detsim.runner.report.Progress;
+import dev.detsim.runner.shard.MergedUnits;
+import dev.detsim.runner.sweep.Deadline;
+import dev.detsim.runner.sweep.OrderedPool;
+import dev.detsim.runner.sweep.StopReason;
+import dev.detsim.runner.sweep.Sweep;
+import dev.detsim.runner.sweep.SweepResult;
+import dev.detsim.runner.trial.Trial;
+import dev.detsim.runner.trial.UndisturbedRun;
+import dev.detsim.runner.verdict.Check;
+import dev.detsim.runner.verdict.Coverage;
+import dev.detsim.runner.verdict.Evidence;
+import dev.detsim.runner.verdict.Finding;
+import dev.detsim.runner.verdict.Refusal;
+import dev.detsim.runner.verdict.TestRecord;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.opentest4j.TestAbortedException;
+
+/**
+ * Executes the runs of one check. It owns their JVMs, the workers, the deadline and the progress lines. Each run is classified once by the
+ * {@link Triage}, and goes into the {@link TestRecord} before the check sees it, so a check cannot lose a failure.
+ */
+public final class Runs implements AutoCloseable {
+    /** The longest that a finding waits for earlier parts of a search before it is printed. */
+    private static final Duration POLL = Duration.ofSeconds(1);
+    /** Number of seeds that get the chance to show that a test can pass without a refused call. */
+    private static final int CONTROL_SEEDS = 20;
+
+    private final RunContext context;
+    private final Trial trial;
+    private final State state;
+    private final RunTarget target;
+    private final Map<String, Boolean> canPass = new ConcurrentHashMap<>();
+
+    /** The state of a check, which may run several trials. */
+    private static final class State {
+        private final Check check;
+        private final Deadline deadline;
+        private final int earlierFailures;
+        private volatile StopReason stop = StopReason.COMPLETE;
+        private volatile Optional<String> refusal = Optional.empty();
+        private @Nullable Deadline nextLine;
+
+        State(Check check, Deadline deadline, int earlierFailures) {
+            this.check = check;
+            this.deadline = deadline;
+            this.earlierFailures = earlierFailures;
+        }
+    }
+
+    /** Creates the executor of a check. */
+    public Runs(RunContext context, Trial trial, Check check, Deadline deadline) {
+        this(context, trial, new State(check, deadline, context.record().failures()), Integer.MAX_VALUE);
+    }
+
+    private Runs(RunContext context, Trial trial, State state, int mostJvms) {
+        this.context = context;
+        this.trial = trial;
+        this.state = state;
+        this.target = new RunTarget(trial, context.jvms(), mostJvms);
+    }
+
+    /** Returns an executor for other seeds or for a plan, as part of the same check. The caller closes it. */
+    public Runs of(Trial other) {
+        return new Runs(context, other, state, other.plan().seeds().count());
+    }
+
+    public Trial trial() {
+        return trial;
+    }
+
+    public RunContext context() {
+        return context;
+    }
+
+    public TestRecord record() {
+        return context.record();
+    }
+
+    public Deadline deadline() {
+        return state.deadline;
+    }
+
+    /** Returns the number of recorded runs. */
+    public long count() {
+        return record().runs(state.check);
+    }
+
+    /** Runs the seeds of the trial. */
+    public SweepResult sweep(SeedRules rules) {
+        return ended(new SweepDriver(this, rules).run(trial.plan(), target.visible(), target.clocks()));
+    }
+
+    /** Takes the runs of the trial's seeds from the files of shards. */
+    public SweepResult sweep(SeedRules rules, MergedUnits shards) {
+        return ended(new SweepDriver(this, rules).run(trial.plan().inOrder(), shards, shards));
+    }
+
+    private SweepResult ended(SweepResult sweep) {
+        sweep.earlyStop().filter(stop -> stop != StopReason.COMPLETE).ifPresent(stop -> state.stop = stop);
+        return sweep;
+    }
+
+    /**
+     * Makes one run and records it. Any thread may call this method.
+     *
+     * @param order  the position of the run in its search
+     * @param origin describes how to repeat the run, and is called only if it has failed
+     */
+    public RunOutcome run(RunOptions options, int order, Function<RunResult, Finding.Origin> origin) {
+        return add(classify(options, target.run(options)), order, origin);
+    }
+
+    /** Makes a run without recording it: one that repeats a recorded failure, or one that the caller will {@link #add}. */
+    public RunOutcome tryOut(RunOptions options) {
+        return classify(options, target.run(options));
+    }
+
+    /** Repeats the trial's only run with its output and its files, for a report. */
+    public RunOutcome show() {
+        var options = trial.plan().options(trial.plan().seeds().at(0));
+        return classify(options, target.visible().run(options, trial.body()));
+    }
+
+    /** Classifies a run that was made in a special JVM. */
+    public RunOutcome classify(RunOptions options, RunResult run) {
+        return context.triage().classify(trial.subject(), options, run,
+                test -> canPass.computeIfAbsent(test, this::passesInSomeRun));
+    }
+
+    private boolean passesInSomeRun(String test) {
+        var seeds =
+                LongStream.range(0, CONTROL_SEEDS).mapToObj(seed -> trial.plan().options(seed).shown(Printing.NOTHING));
+        return record().evidence().getOrDefault(test, Evidence.NONE).passingSeed().isPresent()
+                || seeds.flatMap(options -> Stream.of(UndisturbedRun.of(options), options)).map(target::run)
+                        .anyMatch(run -> run.tests().containsKey(test) && run.of(test).passed());
+    }
+
+    /** Records the run of a seed. */
+    public RunOutcome addSeed(RunOptions options, RunResult run) {
+        return add(classify(options, run), 0, _ -> new Finding.Seed(options.plan()));
+    }
+
+    /** Records a classified run, and returns it. The other parameters are those of {@link #run}. */
+    public RunOutcome add(RunOutcome outcome, int order, Function<RunResult, Finding.Origin> origin) {
+        var run = outcome.run();
+        record().countRun(state.check);
+        addEvidence(outcome);
+        outcome.known().forEach(known -> record().add(state.check, known, 1));
+        outcome.refused().values().stream().findFirst().ifPresent(reason -> refuse(outcome, reason));
+        if (state.check == Check.FAULTS || state.check == Check.SCHEDULES) {
+            run.counters().entrySet().stream().filter(counter -> counter.getValue() > 0).map(Map.Entry::getKey)
+                    .forEach(context.counted()::add);
+        }
+        if (outcome.hasFailed()) {
+            var finding = new Finding(state.check, trial.subject(), order, origin.apply(run),
+                    record().failures() < Sweep.MOST_RECORDED ? run : Sweep.withoutEvents(run), outcome.failures());
+            record().add(finding);
+            context.log().add(finding);
+        }
+        return outcome;
+    }
+
+    private void addEvidence(RunOutcome outcome) {
+        var run = outcome.run();
+        record().add(TestRecord.WHOLE, evidence(Optional.empty(), run.seed(), run.failure()));
+        run.tests().forEach((id, test) -> {
+            if (!outcome.ignored().contains(id)) {
+                record().add(id, evidence(Optional.of(test.about()), run.seed(), test.failure()));
+            }
+        });
+    }
+
+    private Evidence evidence(Optional<Record> about, long seed, Optional<Throwable> thrown) {
+        boolean isSweep = state.check == Check.SEEDS;
+        return new Evidence(about, isSweep, isSweep && thrown.isEmpty() ? OptionalLong.of(seed) : OptionalLong.empty(),
+                thrown.filter(TestAbortedException.class::isInstance));
+    }
+
+    /** Only the sweep decides that a test runs without simulation. In any other check, a refusal makes that check incomplete. */
+    private void refuse(RunOutcome outcome, String reason) {
+        state.refusal = Optional.of(reason);
+        if (state.check == Check.SEEDS) {
+            var tests = outcome.refused().keySet().stream().filter(test -> reason.equals(outcome.refused().get(test)))
+                    .collect(Collectors.toSet());
+            record().add(new Refusal(reason, Refusals.part(trial.subject(), tests)));
+            if (!outcome.hasFailed() && tests.stream().anyMatch(
+                    test -> record().evidence().getOrDefault(test, Evidence.NONE).passingSeed().isPresent())) {
+                trial.warn(
+                        "seed %d was refused, although an earlier seed passed: %s. If the test makes this call only when it fails, that seed has found a bug"
+                                .formatted(outcome.run().seed(), reason));
+            }
+        }
+    }
+
+    /**
+     * Calls {@code part} in parallel for the indexes below {@code count}, until one returns false or the check {@link #isOver}. A part before
+     * the one that returned false is never left out.
+     *
+     * @param progress gives the text of a progress line for the number of finished parts
+     */
+    public void forEach(int count, IntPredicate part, IntFunction<String> progress) {
+        var last = new AtomicInteger(count);
+        try (var pool = new OrderedPool<>(count, trial.plan().parallel(), index -> {
+            if (index <= last.get() && (isOver() || !part.test(index))) {
+                last.accumulateAndGet(index, Math::min);
+            }
+            return index;
+        })) {
+            for (int done = 0; done <= last.get() && pool.advance();) {
+                var finished = pool.next(Collections.min(List.of(POLL, nextLine().remaining())));
+                context.log().publish(finished.orElse(Integer.MAX_VALUE));
+                done += finished.isPresent() ? 1 : 0;
+                if (nextLine().isOver()) {
+                    state.nextLine = null;
+                    trial.say(progress.apply(done));
+                }
+            }
+            var _ = isCanceled(); // Only this thread sees an interrupt, and the workers have to stop too.
+        }
+        context.log().publish(Integer.MAX_VALUE);
+    }
+
+    private Deadline nextLine() {
+        if (state.nextLine == null) {
+            state.nextLine = trial.nextProgressLine();
+        }
+        return state.nextLine;
+    }
+
+    /** Returns a listener that prints progress lines for a number of seeds. */
+    public Progress progress(String label, int seeds) {
+        var progress = new Progress(label, seeds, trial.settings().output().progress(), trial.around().clocks()::nanos,
+                trial.around().console().err());
+        progress.endBy(() -> state.deadline.remaining().toNanos());
+        return progress;
+    }
+
+    /** Returns a JVM with special conditions, which the caller closes. */
+    public SeedProcess jvm(Conditions conditions) {
+        return context.jvms().start(trial.subject().type(), trial.withPlanOptions(conditions));
+    }
+
+    /** Returns a JVM for each of these conditions, which the caller closes. */
+    public Forks jvms(List<Conditions> conditions) {
+        return new Forks(context.jvms(), trial.subject(), conditions.stream().map(trial::withPlanOptions).toList());
+    }
+
+    boolean isCanceled() {
+        if (context.isCanceled().getAsBoolean() || Thread.currentThread().isInterrupted()) {
+            state.stop = StopReason.CANCELED;
+        }
+        return state.stop == StopReason.CANCELED;
+    }
+
+    /** Returns whether the check has to stop. Call it only if work remains, because the check counts as incomplete once it returns true. */
+    public boolean isOver() {
+        if (!isCanceled() && state.deadline.isOver()) {
+            state.stop = StopReason.OUT_OF_TIME;
+        }
+        return wasStopped();
+    }
+
+    /** Returns whether the check was stopped while work remained. */
+    public boolean wasStopped() {
+        return state.stop != StopReason.COMPLETE;
+    }
+
+    /** Returns whether the check has found a failure. */
+    public boolean hasFailed() {
+        return record().failures() > state.earlierFailures;
+    }
+
+    /** Returns the coverage of the check, from what has happened to its runs. */
+    public Coverage coverage() {
+        var status = hasFailed() && state.stop != StopReason.CANCELED ? StopReason.FAILED
+                : state.refusal.isPresent() && !wasStopped() ? StopReason.REFUSED : state.stop;
+        return new Coverage(state.check, status, count(), state.refusal.filter(_ -> status == StopReason.REFUSED));
+    }
+
+    /** Returns the coverage of a check that knows why it is incomplete. */
+    public Coverage coverage(StopReason status, String reason) {
+        return new Coverage(state.check, status, count(), Optional.of(reason));
+    }
+
+    @Override
+    public void close() {
+        target.close();
+    }
+}

@@ -1,0 +1,83 @@
+package dev.detsim.runner.executor;
+
+import dev.detsim.RunResult;
+import dev.detsim.runner.report.HashFile;
+import dev.detsim.runner.report.Progress;
+import dev.detsim.runner.sweep.Listener;
+import dev.detsim.runner.sweep.LostSeed;
+import dev.detsim.runner.sweep.RealClocks;
+import dev.detsim.runner.sweep.SeedRunner;
+import dev.detsim.runner.sweep.StopReason;
+import dev.detsim.runner.sweep.Sweep;
+import dev.detsim.runner.sweep.SweepPlan;
+import dev.detsim.runner.sweep.SweepResult;
+import dev.detsim.runner.sweep.Tally;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Connects a {@link Sweep} to {@link Runs}: it records each seed, publishes findings, prints progress, and decides when to stop. */
+final class SweepDriver implements Sweep.Control, Listener {
+    /** Real time between two attempts to save findings. */
+    private static final Duration POLL = Duration.ofMillis(100);
+
+    private final Runs runs;
+    private final SeedRules rules;
+    private final Progress progress;
+    private final Listener next;
+    private boolean hasUnsaved;
+
+    SweepDriver(Runs runs, SeedRules rules) {
+        this.runs = runs;
+        this.rules = rules;
+        var trial = runs.trial();
+        progress = runs.progress(trial.subject().spoken(), trial.plan().seeds().count());
+        next = trial.settings().files().hashes()
+                .<Listener>map(file -> new HashFile(file.toString(), trial.subject().qualified(), progress))
+                .orElse(progress);
+    }
+
+    SweepResult run(SweepPlan plan, SeedRunner runner, RealClocks clocks) {
+        try (var _ = LastWords.of(() -> runs.trial().print(progress.line() + "; the JVM was shut down"))) {
+            var result = new Sweep(plan, clocks, this).run(runner, runs.trial().body(), this);
+            result.tally().addCountedElsewhere(runs.context().counted());
+            return result;
+        }
+    }
+
+    @Override
+    public RunResult admit(RunResult run) {
+        if (!LostSeed.is(run)) {
+            rules.observer().accept(run);
+        }
+        return runs.addSeed(runs.trial().plan().options(run.seed()), run).run();
+    }
+
+    @Override
+    public Optional<StopReason> stop(Tally soFar) {
+        if (runs.record().refusal().isPresent()) {
+            return Optional.of(StopReason.REFUSED);
+        } else if (runs.isCanceled()) {
+            return Optional.of(StopReason.CANCELED);
+        }
+        var reason = rules.isEnough().test(soFar) ? Optional.of(StopReason.COMPLETE)
+                : Optional.of(StopReason.OUT_OF_TIME).filter(_ -> soFar.seeds() > 0 && runs.deadline().isOver());
+        return reason.filter(_ -> !rules.needsMore().test(soFar));
+    }
+
+    @Override
+    public void ran(RunResult result) {
+        next.ran(result);
+    }
+
+    @Override
+    public void went(Tally tally) {
+        hasUnsaved = runs.context().log().publish(Integer.MAX_VALUE);
+        next.went(tally);
+    }
+
+    @Override
+    public Duration patience() {
+        var wanted = next.patience();
+        return hasUnsaved && wanted.compareTo(POLL) > 0 ? POLL : wanted;
+    }
+}

@@ -1,0 +1,169 @@
+package dev.detsim.runner.executor;
+
+import dev.detsim.EscapeError;
+import dev.detsim.RunResult;
+import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.plan.StatedFailure;
+import dev.detsim.core.race.RaceRules;
+import dev.detsim.runner.baseline.Baseline;
+import dev.detsim.runner.baseline.BaselineEntry;
+import dev.detsim.runner.baseline.FailureIds;
+import dev.detsim.runner.field.FailurePaths;
+import dev.detsim.runner.sweep.DataRaceError;
+import dev.detsim.runner.sweep.FailureKey;
+import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.sweep.Sweep;
+import dev.detsim.runner.verdict.KnownFailure;
+import dev.detsim.runner.verdict.TestRecord;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.opentest4j.TestAbortedException;
+
+/**
+ * Classifies runs. It holds all the rules by which a failure does not count:
+ *
+ * <ul>
+ * <li>The baseline excuses it, and every exception that it suppresses.
+ * <li>It is a refusal, or comes after one in the same run and may be its consequence.
+ * <li>It belongs to a test that is not selected, and that ran only because a saved plan needs it.
+ * </ul>
+ *
+ * @param selection the subject that the build has asked for
+ */
+public record Triage(Subject selection, Baseline baseline, FailureIds ids) {
+    /**
+     * Classifies a run of a subject.
+     *
+     * @param canPass tells whether a test passes in some run of the simulation
+     */
+    RunOutcome classify(Subject subject, RunOptions options, RunResult run, Predicate<String> canPass) {
+        return new Run(this, subject, run, canPass).outcome(options.races().mode() == RaceRules.Mode.FAIL);
+    }
+
+    /** Returns the entries that the baseline lacks to excuse a failure of a run; none if no entry can excuse it. */
+    public List<BaselineEntry> missingEntries(String test, Throwable thrown, RunResult run) {
+        return !canBeExcused(run) ? List.of()
+                : ids.entries(test, thrown).stream().filter(part -> baseline.excusing(test, thrown, part).isEmpty())
+                        .toList();
+    }
+
+    /** More runs like these would end their JVMs, wait for the watchdog or leave threads behind. */
+    private static boolean canBeExcused(RunResult run) {
+        return !Sweep.isHarmful(run);
+    }
+
+    /** The classification of one run. */
+    private static final class Run {
+        private final Triage rules;
+        private final Subject subject;
+        private final RunResult raw;
+        private final Predicate<String> canPass;
+        private final Map<String, Throwable> failures = new LinkedHashMap<>();
+        private final Set<KnownFailure> known = new LinkedHashSet<>();
+        private final Map<String, String> refused = new LinkedHashMap<>();
+        private final Set<String> ignored = new HashSet<>();
+
+        Run(Triage rules, Subject subject, RunResult raw, Predicate<String> canPass) {
+            this.rules = rules;
+            this.subject = subject;
+            this.raw = raw;
+            this.canPass = canPass;
+        }
+
+        RunOutcome outcome(boolean racesFail) {
+            if (!raw.tests().isEmpty() && !subject.equals(rules.selection)) {
+                raw.tests().keySet().stream().filter(id -> !rules.selection.includes(id)).forEach(ignored::add);
+            }
+            var tests = new LinkedHashMap<>(raw.tests());
+            tests.replaceAll((id, test) -> new RunResult.Verdict(test.failure().map(thrown -> counted(id, thrown)),
+                    test.about(), test.moment()));
+            var whole =
+                    raw.failure().filter(thrown -> !isOfTest(thrown)).map(thrown -> counted(TestRecord.WHOLE, thrown));
+            if (racesFail && !raw.races().isEmpty() && failures.isEmpty()) {
+                var _ = excused(TestRecord.WHOLE, DataRaceError.of(raw.races()));
+            }
+            var failure =
+                    Optional.ofNullable(failures.get(TestRecord.WHOLE)).or(() -> failures.values().stream().findFirst())
+                            .or(() -> whole.filter(_ -> tests.isEmpty()));
+            if (raw.tainted() && failures.isEmpty() && refused.isEmpty()) {
+                failures.put(TestRecord.WHOLE, new AssertionError("the test left a thread that could not be stopped"));
+            }
+            var run = new RunResult(raw.seed(), failure, raw.steps(), raw.nanos(), raw.hash(), raw.recording(),
+                    raw.counters(),
+                    raw.leftovers(), raw.races(), tests, raw.missingServers());
+            return new RunOutcome(kind(), run, failures, known, refused, ignored);
+        }
+
+        private boolean isOfTest(Throwable thrown) {
+            return raw.tests().values().stream().flatMap(test -> test.failure().stream())
+                    .anyMatch(own -> FailureKey.areSame(own, thrown));
+        }
+
+        /** Returns the exception itself if it counts, and otherwise an abort with the reason. */
+        private Throwable counted(String id, Throwable thrown) {
+            if (thrown instanceof TestAbortedException) {
+                return thrown;
+            }
+            Refusals.reason(subject, thrown).filter(_ -> !isWhileFailing(id, thrown))
+                    .ifPresent(reason -> refused.put(refusedTest(id), reason));
+            if (!refused.isEmpty()) {
+                ignored.add(id);
+                return new TestAbortedException(refused.values().iterator().next());
+            }
+            return ignored.contains(id) ? new TestAbortedException(name(id) + " fails, but is not selected")
+                    : excused(id, thrown);
+        }
+
+        /** A test that has failed keeps that failure, so the refusal of its teardown is only the run's. */
+        private String refusedTest(String id) {
+            return id.equals(TestRecord.WHOLE) ? raw.tests().keySet().stream().reduce(id, (_, last) -> last) : id;
+        }
+
+        /** A test that makes a refused call only to report its failure has failed. Its plain run would most likely hide that. */
+        private boolean isWhileFailing(String id, Throwable thrown) {
+            return thrown instanceof EscapeError && !id.equals(TestRecord.WHOLE)
+                    && FailurePaths.leadsToFailure(subject.type().getClassLoader(), thrown.getStackTrace())
+                    && canPass.test(id);
+        }
+
+        private Throwable excused(String id, Throwable thrown) {
+            String name = name(id);
+            boolean isKnown = canBeExcused(raw) && !rules.baseline.entriesFor(name).isEmpty();
+            for (var part : isKnown ? rules.ids.entries(name, thrown) : List.<BaselineEntry>of()) {
+                var entries = rules.baseline.excusing(name, thrown, part);
+                entries.forEach(entry -> known
+                        .add(new KnownFailure(entry.toString(), id, part.id().orElseThrow(), entry.id().isEmpty())));
+                isKnown &= !entries.isEmpty();
+            }
+            if (isKnown) {
+                return new TestAbortedException("a known failure from detsim.baseline: " + StatedFailure.of(thrown));
+            }
+            failures.put(id, thrown);
+            return thrown;
+        }
+
+        private String name(String id) {
+            return subject.nameOf(id, Optional.ofNullable(raw.tests().get(id)).map(RunResult.Verdict::about));
+        }
+
+        private RunOutcome.Kind kind() {
+            if (!failures.isEmpty()) {
+                return RunOutcome.Kind.FAILED;
+            } else if (!refused.isEmpty()) {
+                return RunOutcome.Kind.REFUSED;
+            } else if (!known.isEmpty()) {
+                return RunOutcome.Kind.KNOWN;
+            }
+            boolean hasPassed = raw.tests().isEmpty() ? raw.passed()
+                    : raw.tests().entrySet().stream().anyMatch(test -> test.getValue().failure().isEmpty()
+                            && subject.qualified(test.getKey(), test.getValue().about()).isPresent());
+            return hasPassed ? RunOutcome.Kind.PASSED : RunOutcome.Kind.ABORTED;
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package dev.detsim.runner.phase;
+
+import dev.detsim.core.trace.CounterNames;
+import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.report.IneffectiveFaults;
+import dev.detsim.runner.report.NeverHeld;
+import dev.detsim.runner.sweep.StopReason;
+import dev.detsim.runner.trial.PropertyRules;
+import dev.detsim.runner.verdict.Check;
+import dev.detsim.runner.verdict.Coverage;
+import dev.detsim.runner.verdict.TestRecord;
+import java.time.Duration;
+import java.util.Optional;
+import org.opentest4j.AssertionFailedError;
+
+/** Checks what all runs together must show: a property's limits, that faults had an effect, and each {@code Detsim.sometimes} of the test. */
+public final class ConditionsPhase implements Phase {
+    private final SeedPhase seeds;
+    private final Optional<PropertyJudge> property;
+
+    /** Creates the phase. {@code rules} is empty unless the seeds choose the inputs of a property. */
+    public ConditionsPhase(SeedPhase seeds, Optional<PropertyRules> rules) {
+        this.seeds = seeds;
+        property = rules.map(PropertyJudge::new);
+        property.ifPresent(judge -> seeds.observe(judge::add));
+    }
+
+    /** Returns whether the time has cut off a search, which might have made a condition true. */
+    static boolean lacksSearch(TestRecord record) {
+        return record.checks().stream().anyMatch(each -> each.status() == StopReason.OUT_OF_TIME
+                && (each.check() == Check.FAULTS || each.check() == Check.SCHEDULES));
+    }
+
+    @Override
+    public Check check() {
+        return Check.CONDITIONS;
+    }
+
+    @Override
+    public Duration reserve(Duration share) {
+        return Duration.ZERO;
+    }
+
+    @Override
+    public Coverage run(Runs runs) {
+        var sweep = seeds.swept().orElseThrow();
+        var tally = sweep.result().tally();
+        var type = runs.trial().subject().type();
+        tally.addCountedElsewhere(runs.context().counted());
+        property.filter(_ -> !tally.counters().containsKey(CounterNames.DISABLED))
+                .flatMap(judge -> judge.failure(runs.trial()::warn))
+                .ifPresent(runs.record()::fail);
+        if (sweep.result().testedNothing()) {
+            return runs.coverage();
+        }
+        var neverTrue = NeverHeld.message(tally, type);
+        IneffectiveFaults.message(tally).or(() -> neverTrue.filter(_ -> !lacksSearch(runs.record())))
+                .map(AssertionFailedError::new)
+                .ifPresent(runs.record()::fail);
+        boolean isOpen =
+                neverTrue.isPresent() || NeverHeld.needsMoreSeeds(tally, type, sweep.trial().plan().seeds().count());
+        return isOpen && !runs.hasFailed()
+                ? runs.coverage(StopReason.OUT_OF_TIME,
+                        "there were too few runs to judge a condition that was never true, or a fault without effect")
+                : runs.coverage();
+    }
+}

@@ -1,0 +1,62 @@
+package dev.detsim.runner.phase;
+
+import dev.detsim.runner.executor.RunOutcome;
+import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.search.FailingCases;
+import dev.detsim.runner.search.FaultResults;
+import dev.detsim.runner.search.FaultSearch;
+import dev.detsim.runner.sweep.StopReason;
+import dev.detsim.runner.trial.CaseFiles;
+import dev.detsim.runner.verdict.Check;
+import dev.detsim.runner.verdict.Coverage;
+import java.util.Optional;
+
+/** Enumerates faults and disk states. */
+public record FaultPhase(Source source, CaseFiles files) implements Phase {
+    /** Runs the cases of a search, or gets their results from elsewhere. */
+    @FunctionalInterface
+    public interface Source {
+        /** Runs all cases now. */
+        Source OWN = (search, _) -> Optional.of(search.run(0, 1));
+
+        /** Returns the results of all cases; empty if this job has only some of them. */
+        Optional<FaultResults> cases(FaultSearch search, Runs runs);
+    }
+
+    @Override
+    public Check check() {
+        return Check.FAULTS;
+    }
+
+    @Override
+    public Coverage run(Runs runs) {
+        var trial = runs.trial();
+        var search = new FaultSearch(runs);
+        var base = search.baseResults();
+        if (base.runs().count(RunOutcome.Kind.REFUSED) > 0) {
+            return runs.coverage();
+        }
+        if (base.runs().count(RunOutcome.Kind.ABORTED) > 0) {
+            return runs.coverage(StopReason.NOT_RUN, "nothing was enumerated: an assumption fails with the first seed");
+        }
+        var whyEmpty = search.whyEmpty();
+        // An option applies to all tests of a build, so it cannot expect each of them to have faults.
+        if (whyEmpty.isPresent() && trial.settings().overrides().searches().isEmpty()
+                && base.runs().count(RunOutcome.Kind.KNOWN) == 0) {
+            throw new IllegalArgumentException(
+                    "@Simulation asks to enumerate faults or disk states, but " + whyEmpty.get());
+        } else if (whyEmpty.isPresent()) {
+            return runs.coverage(StopReason.NOT_RUN, "nothing was enumerated: " + whyEmpty.get());
+        }
+        return source.cases(search, runs).map(base::plus).map(all -> summarize(search, all, runs))
+                .orElseGet(runs::coverage);
+    }
+
+    private Coverage summarize(FaultSearch search, FaultResults all, Runs runs) {
+        runs.trial().say(String.join("\n", search.summary(all)));
+        FailingCases.describe(all.inOrder(), files).forEach(runs.trial()::print);
+        var own = runs.coverage();
+        boolean isRefused = own.status() == StopReason.COMPLETE && all.runs().count(RunOutcome.Kind.REFUSED) > 0;
+        return new Coverage(check(), isRefused ? StopReason.REFUSED : own.status(), all.runs().total(), own.reason());
+    }
+}

@@ -1,0 +1,125 @@
+package dev.detsim.runner.phase;
+
+import dev.detsim.core.plan.PlanText;
+import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.executor.SeedRules;
+import dev.detsim.runner.fix.Before;
+import dev.detsim.runner.fix.Proof;
+import dev.detsim.runner.sweep.Seeds;
+import dev.detsim.runner.sweep.StopReason;
+import dev.detsim.runner.sweep.SweepResult;
+import dev.detsim.runner.trial.CaseFiles;
+import dev.detsim.runner.trial.Planner;
+import dev.detsim.runner.trial.Trial;
+import dev.detsim.runner.verdict.Check;
+import dev.detsim.runner.verdict.Coverage;
+import dev.detsim.runner.verdict.TestRecord;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Repeats the seeds and plans that failed before a fix. They may pass only because the changed code takes another course, so it also
+ * chooses new seeds for the {@link SeedPhase}.
+ */
+public final class ProofPhase implements Phase, SeedPhase.Source {
+    private final List<Before> earlier;
+    private final Planner planner;
+    private final Trial trial;
+    private final CaseFiles files;
+    private boolean isAborted;
+    private boolean hasConcluded;
+    private Optional<SweepResult> newSeeds = Optional.empty();
+
+    /** Creates the phase for at least one earlier result. */
+    public ProofPhase(List<Before> earlier, Planner planner, Trial trial, CaseFiles files) {
+        this.earlier = earlier;
+        this.planner = planner;
+        this.trial = trial;
+        this.files = files;
+    }
+
+    @Override
+    public Check check() {
+        return Check.EARLIER_FAILURES;
+    }
+
+    @Override
+    public Coverage run(Runs runs) {
+        for (var before : earlier) {
+            before.plans().forEach(plan -> replay(plan, runs));
+            if (!before.failed().isEmpty()) {
+                repeatSeeds(before, runs);
+            }
+        }
+        return runs.coverage();
+    }
+
+    private void replay(String plan, Runs runs) {
+        trial.subject().overlapping(PlanText.parse(plan).test()).ifPresent(subject -> {
+            try (var own =
+                    runs.of(planner.of(subject).trial(trial.settings().replaying(files.of(plan)), trial.around()))) {
+                new SavedPlanRuns(own, files.of(plan)).search(_ -> Optional.empty());
+            }
+        });
+    }
+
+    /** Runs all of them, to show how many still fail. */
+    private void repeatSeeds(Before before, Runs runs) {
+        var then = planner.of(trial.subject().overlapping(before.subject()).orElseThrow()).trial(trial.settings(),
+                trial.around());
+        var dates = new TreeMap<Long, Instant>();
+        before.failed().forEach((seed, date) -> date.ifPresent(known -> dates.put(seed, known)));
+        var plan = then.plan().with(Seeds.of(List.copyOf(before.failed().keySet())), Integer.MAX_VALUE)
+                .dated(then.plan().dates().but(dates));
+        try (var own = runs.of(then.with(plan))) {
+            var old = own.sweep(SeedRules.NONE);
+            isAborted |= old.testedNothing();
+            if (!old.passed()) {
+                hasConcluded = true;
+                trial.print(Proof.failsStill(trial.subject().spoken(), before, old));
+            }
+        }
+    }
+
+    @Override
+    public Optional<Trial> seeds(Trial usual) {
+        long first = earlier.stream().mapToLong(before -> before.seeds().next()).max().orElseThrow();
+        return isAborted ? Optional.empty()
+                : Optional.of(usual.with(usual.plan().with(Seeds.range(first, count()), usual.plan().failures())));
+    }
+
+    private int count() {
+        return trial.settings().overrides().seeds()
+                .orElseGet(() -> earlier.stream().mapToInt(before -> before.newSeeds(trial.plan().seeds().count()))
+                        .max().orElseThrow());
+    }
+
+    @Override
+    public SweepResult sweep(Runs runs, SeedRules rules) {
+        newSeeds = Optional.of(runs.sweep(rules));
+        return newSeeds.get();
+    }
+
+    @Override
+    public void conclude(TestRecord record) {
+        if (!hasConcluded) {
+            doubt(record).ifPresentOrElse(why -> trial.say("the fix is not verified, because " + why),
+                    () -> trial.print(
+                            Proof.of(trial.subject().spoken(), earlier.getFirst(), count(), newSeeds.orElseThrow())));
+        }
+    }
+
+    private Optional<String> doubt(TestRecord record) {
+        var failed = record.checks().stream()
+                .filter(each -> each.status() == StopReason.FAILED && each.check() != Check.SEEDS).findFirst();
+        if (failed.isPresent()) {
+            return Optional.of("the check [%s] has found a failure".formatted(failed.get().check()));
+        } else if (isAborted) {
+            return Optional.of("every seed that failed before is now aborted by an assumption");
+        }
+        return newSeeds.filter(sweep -> sweep.earlyStop().isEmpty()).isEmpty()
+                ? Optional.of("its new seeds have not all run") : Optional.empty();
+    }
+}

@@ -1,0 +1,90 @@
+package dev.detsim.runner.phase;
+
+import dev.detsim.core.plan.Printing;
+import dev.detsim.core.race.RaceRules;
+import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.jvm.Conditions;
+import dev.detsim.runner.jvm.ProcessDied;
+import dev.detsim.runner.jvm.SeedProcess;
+import dev.detsim.runner.report.RaceNotice;
+import dev.detsim.runner.sweep.StopReason;
+import dev.detsim.runner.sweep.Sweep;
+import dev.detsim.runner.trial.Trial;
+import dev.detsim.runner.verdict.Check;
+import dev.detsim.runner.verdict.Coverage;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.opentest4j.AssertionFailedError;
+
+/** Repeats the first seeds in a JVM that detects data races. If races fail the test, it also fails when the detector cannot run. */
+public record RacePhase(SeedPhase seeds) implements Phase {
+    /** Nearly all races show in any run, so only a sweep of at least this many seeds gets a second one. */
+    private static final int MANY_SEEDS = 20;
+    /** The CPU time of a seed from which the optimizing compiler pays off. */
+    private static final Duration LONG_SEED = Duration.ofSeconds(30);
+    /** Real time for starting a JVM and running a few seeds. */
+    private static final Duration USUAL_TIME = Duration.ofSeconds(5);
+
+    @Override
+    public Check check() {
+        return Check.RACES;
+    }
+
+    @Override
+    public Duration reserve(Duration share) {
+        return Collections.min(List.of(share, USUAL_TIME));
+    }
+
+    @Override
+    public Coverage run(Runs runs) {
+        var sweep = seeds.swept().orElseThrow();
+        boolean isRequired = runs.trial().races().mode() == RaceRules.Mode.FAIL;
+        if (!isRequired && runs.isOver()) {
+            return runs.coverage();
+        }
+        var obstacle = runs.trial().subject().whyNotForkable().or(() -> search(runs, sweep, isRequired))
+                .map("data race detection did not run: "::concat);
+        obstacle.filter(_ -> isRequired).map(AssertionFailedError::new).ifPresent(runs.record()::fail);
+        return obstacle.map(why -> runs.coverage(StopReason.NOT_RUN, why)).orElseGet(runs::coverage);
+    }
+
+    /** Returns what has kept the detector from running. */
+    private static Optional<String> search(Runs runs, SeedPhase.Swept sweep, boolean isRequired) {
+        var trial = sweep.trial();
+        long nanosPerSeed = sweep.result().cost().cpuNanos() / Math.max(1, sweep.result().tally().seeds());
+        try (var jvm =
+                runs.jvm(nanosPerSeed < LONG_SEED.toNanos() ? Conditions.SEES_RACES_SOON : Conditions.SEES_RACES)) {
+            var obstacle = detect(runs, trial, jvm);
+            RaceNotice.of(trial.subject().spoken(), runs.record().races()).filter(_ -> !isRequired)
+                    .ifPresent(trial::print);
+            if (!runs.record().races().isEmpty() && !trial.isSingleSeed() && !runs.hasFailed()) {
+                new StaleReadSearch(runs, trial, jvm).run().ifPresent(trial::print);
+            }
+            return obstacle;
+        } catch (ProcessDied | RuntimeException noJvm) {
+            return Optional.of(String.valueOf(noJvm.getMessage()));
+        }
+    }
+
+    /** A seed that ends in a failed assumption may not have reached the threads, so one that has passed comes first. */
+    private static Optional<String> detect(Runs runs, Trial trial, SeedProcess jvm) throws ProcessDied {
+        var planned = trial.plan().seeds();
+        var passing = runs.record().evidence().values().stream().flatMapToLong(test -> test.passingSeed().stream());
+        var first = IntStream.range(0, planned.count() < MANY_SEEDS ? 1 : 2).mapToLong(planned::at);
+        for (long seed : LongStream.concat(passing, first).distinct().toArray()) {
+            var options = trial.plan().options(seed).shown(Printing.NOTHING).racing(trial.races());
+            var run = jvm.run(trial.subject(), options);
+            run.races().forEach(runs.record()::add);
+            if (Sweep.isStuck(run)) {
+                return Optional
+                        .of("seed %d was too slow for detsim.watchdog with the detector's overhead".formatted(seed));
+            }
+            runs.addSeed(options, run);
+        }
+        return Optional.empty();
+    }
+}

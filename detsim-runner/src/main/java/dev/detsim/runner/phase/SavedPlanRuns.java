@@ -1,0 +1,76 @@
+package dev.detsim.runner.phase;
+
+import dev.detsim.RunResult;
+import dev.detsim.core.plan.PlanResult;
+import dev.detsim.core.plan.PlanSearch;
+import dev.detsim.core.plan.Printing;
+import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.plan.SavedPlan;
+import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.sweep.FailureKind;
+import dev.detsim.runner.trial.PlanFile;
+import dev.detsim.runner.verdict.Finding;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Runs a plan from a file and its variants, for the corpus, {@code detsim.prove} and {@code detsim.plan}. Each failing run is a finding. */
+final class SavedPlanRuns {
+    private final Runs runs;
+    private final Path file;
+    private final RunOptions options;
+    private final SavedPlan saved;
+    private boolean hasExcused;
+
+    /** The trial of {@code runs} replays the file. */
+    SavedPlanRuns(Runs runs, Path file) {
+        this.runs = runs;
+        this.file = file;
+        var plan = runs.trial().plan();
+        options = plan.options(plan.seeds().at(0)).shown(Printing.NOTHING);
+        saved = SavedPlan.of(options.plan(), PlanFile.given(file));
+    }
+
+    SavedPlan saved() {
+        return saved;
+    }
+
+    /** Returns whether the result depends on the baseline, the selection of tests or the time, and not only on the code. */
+    boolean isConditional() {
+        return hasExcused || runs.wasStopped();
+    }
+
+    /** Runs the search, and prints its result. See {@link PlanSearch#run} for the shortcut. */
+    PlanResult search(Function<RunResult, Optional<PlanResult>> shortcut) {
+        var result = new PlanSearch(saved, options, this::run, this::showProgress).until(runs::isOver).run(shortcut);
+        if (hasExcused && result.kind() != PlanResult.Kind.FAILS) {
+            runs.trial().print(
+                    "detsim: the plan %s has only failures that are in the baseline, or of tests that are not selected or not simulated"
+                            .formatted(file));
+            return new PlanResult(PlanResult.Kind.NO_LONGER_APPLIES, "", result.plan(), result.run());
+        }
+        runs.trial().print(result.line(file));
+        return result;
+    }
+
+    /** A run that only misses a position of its plan shows nothing. The stated failure comes first in the report. */
+    private RunResult run(RunOptions variant) {
+        var outcome = runs.tryOut(variant);
+        var failures = outcome.failures().values();
+        hasExcused |= !outcome.known().isEmpty() || !outcome.refused().isEmpty()
+                || outcome.ignored().stream().anyMatch(test -> !outcome.run().of(test).passed());
+        if (!FailureKind.MISSED_PLACE.ended(outcome.run()) || failures.size() > 1 || outcome.run().tainted()) {
+            boolean isStated =
+                    saved.plan().failure().stream().allMatch(stated -> failures.stream().anyMatch(stated::matches));
+            runs.add(outcome, isStated ? 0 : 1, _ -> new Finding.Saved(file.toString(), variant.plan()));
+            runs.context().log().publish(Integer.MAX_VALUE);
+        }
+        return outcome.run();
+    }
+
+    private void showProgress(String phrase) {
+        if (runs.trial().settings().output().progress().isPositive()) {
+            runs.trial().print("detsim: the plan %s: %s".formatted(file, phrase));
+        }
+    }
+}

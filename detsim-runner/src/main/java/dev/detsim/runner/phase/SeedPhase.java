@@ -1,0 +1,130 @@
+package dev.detsim.runner.phase;
+
+import dev.detsim.RunResult;
+import dev.detsim.core.run.SharedStatics;
+import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.executor.SeedRules;
+import dev.detsim.runner.report.IneffectiveFaults;
+import dev.detsim.runner.report.NeverHeld;
+import dev.detsim.runner.report.Summary;
+import dev.detsim.runner.sweep.StopReason;
+import dev.detsim.runner.sweep.Sweep;
+import dev.detsim.runner.sweep.SweepResult;
+import dev.detsim.runner.trial.Trial;
+import dev.detsim.runner.verdict.Check;
+import dev.detsim.runner.verdict.Coverage;
+import dev.detsim.runner.verdict.TestRecord;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Runs the sweep, and keeps what later phases need of it. */
+public final class SeedPhase implements Phase {
+    /** How long a sweep may exceed its deadline to get enough seeds for judging a condition that was never true. */
+    private static final Duration OVERTIME = Duration.ofSeconds(5);
+
+    private final Source source;
+    private SeedRules rules;
+    private Optional<Swept> swept = Optional.empty();
+
+    /** Chooses the seeds, and where their runs come from. By default, these are the seeds of the test, and they run now. */
+    public interface Source {
+        /** The default. */
+        Source OWN = new Source() {
+        };
+
+        /** Returns the trial with the seeds to run; empty if they would show nothing. */
+        default Optional<Trial> seeds(Trial trial) {
+            return Optional.of(trial);
+        }
+
+        /** Returns the results of those seeds. */
+        default SweepResult sweep(Runs runs, SeedRules rules) {
+            return runs.sweep(rules);
+        }
+    }
+
+    /** A finished sweep. */
+    public record Swept(Trial trial, SweepResult result) {
+    }
+
+    public SeedPhase(Source source, SeedRules rules) {
+        this.source = source;
+        this.rules = rules;
+    }
+
+    /** Passes each run of the sweep to a later phase. */
+    void observe(Consumer<RunResult> observer) {
+        rules = rules.observedBy(observer);
+    }
+
+    /** Returns the sweep; empty if it has not run. */
+    public Optional<Swept> swept() {
+        return swept;
+    }
+
+    @Override
+    public Check check() {
+        return Check.SEEDS;
+    }
+
+    /** The other tests of a plain class still need their seeds. */
+    @Override
+    public boolean runsAfterFailure(TestRecord record) {
+        var subject = record.subject();
+        var findings = record.findings();
+        var failed =
+                findings.stream().flatMap(finding -> finding.failures().keySet().stream()).collect(Collectors.toSet());
+        boolean hasOthers = findings.stream().anyMatch(finding -> !finding.subject().equals(subject))
+                || record.evidence().entrySet().stream()
+                        .anyMatch(test -> !failed.contains(test.getKey()) && test.getValue().about()
+                                .flatMap(about -> subject.qualified(test.getKey(), about)).isPresent());
+        return hasOthers && findings.stream().noneMatch(finding -> Sweep.isHarmful(finding.run()));
+    }
+
+    @Override
+    public Coverage run(Runs runs) {
+        var chosen = source.seeds(runs.trial());
+        if (chosen.isEmpty()) {
+            return runs.coverage(StopReason.NOT_RUN, "they could not verify the fix");
+        }
+        var trial = chosen.get();
+        int planned = trial.plan().seeds().count();
+        var overtime = runs.deadline().reserving(OVERTIME.negated());
+        try (var own = runs.of(trial)) {
+            var result = source.sweep(own, rules.needing(soFar -> runs.deadline().isOver() && !overtime.isOver()
+                    && NeverHeld.needsMoreSeeds(soFar, trial.subject().type(), planned)));
+            swept = Optional.of(new Swept(trial, result));
+            if (!trial.isSingleSeed() && !trial.isFlakySearch() && runs.record().refusal().isEmpty()) {
+                printSummary(trial, result,
+                        trial.searches().schedules().isEmpty() && !ConditionsPhase.lacksSearch(runs.record()));
+            }
+            return result.cancelled() ? runs.coverage(StopReason.CANCELED, "canceled after %d of %d seeds%s"
+                    .formatted(result.tally().seeds(), planned, result.passed() ? ", none of which failed" : ""))
+                    : runs.coverage();
+        }
+    }
+
+    private static void printSummary(Trial trial, SweepResult sweep, boolean isLast) {
+        trial.print(
+                Summary.of(trial.subject(), trial.plan().seeds(), sweep, trial.settings().output().counters(), isLast));
+        if (sweep.earlyStop().equals(Optional.of(StopReason.OUT_OF_TIME))) {
+            trial.say("ran no more seeds, because its share of detsim.budget is used up");
+        }
+        if (sweep.passed() && trial.searches().faults() == 0) {
+            IneffectiveFaults.tooLate(sweep.tally()).ifPresent(trial::warn);
+        }
+        var early = SharedStatics.loadedTooEarly();
+        if (!early.isEmpty()) {
+            trial.print("detsim: " + early.size()
+                    + " classes were loaded before the agent started, so all seeds and nodes share their static fields: "
+                    + String.join(", ", early) + ". Start the JVM with -javaagent:<path of detsim-agent.jar>");
+        }
+    }
+
+    @Override
+    public void conclude(TestRecord record) {
+        swept.ifPresent(sweep -> NeverHeld.note(sweep.result().tally()));
+    }
+}

@@ -1,0 +1,89 @@
+package dev.detsim.runner.phase;
+
+import dev.detsim.runner.baseline.Baseline;
+import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.executor.SeedRules;
+import dev.detsim.runner.option.Knob;
+import dev.detsim.runner.option.Setting;
+import dev.detsim.runner.search.FaultResults;
+import dev.detsim.runner.search.FaultSearch;
+import dev.detsim.runner.shard.MergedUnits;
+import dev.detsim.runner.shard.Results;
+import dev.detsim.runner.shard.StoredSearch;
+import dev.detsim.runner.shard.SweepName;
+import dev.detsim.runner.sweep.SweepResult;
+import dev.detsim.runner.trial.Trial;
+import dev.detsim.runner.verdict.Check;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.StringJoiner;
+
+/** The shards of one trial, which store their results in a common directory. As a source, it gives the merge step those results. */
+public record ShardedSweep(Trial trial, int count, Path directory,
+        Baseline baseline) implements SeedPhase.Source, FaultPhase.Source {
+    Results results() {
+        return new Results(directory.toString(), trial.subject());
+    }
+
+    Instant dateOf(long seed) {
+        return trial.plan().options(seed).plan().date();
+    }
+
+    /** Returns what all shards and the merge step must have in common. */
+    SweepName name() {
+        var options = new StringJoiner(" ");
+        trial.settings().given().replayed().stream().filter(setting -> setting.knob() != Knob.OUTPUT)
+                .map(Setting::toString).forEach(options::add);
+        if (!baseline.entries().isEmpty()) {
+            options.add(Knob.BASELINE.key() + " with the digest " + baseline.digest());
+        }
+        if (trial.searches().hasFaults()) {
+            options.add(Knob.ENUMERATE.key() + " with faults or disk states");
+        }
+        return new SweepName("%s, %s in %d shards, detsim.failures=%d %s".formatted(trial.subject().qualified(),
+                trial.plan().seeds(), count, trial.plan().failures(), options).strip(), trial.fingerprint().toString(),
+                trial.plan().dates().now());
+    }
+
+    private MergedUnits read() {
+        return new MergedUnits(results(), name(), trial.plan().seeds(), count, this::dateOf);
+    }
+
+    @Override
+    public Optional<Trial> seeds(Trial usual) {
+        try (var merged = read()) {
+            return Optional.of(usual.with(usual.plan().dated(usual.plan().dates().but(merged.dates()))));
+        }
+    }
+
+    @Override
+    public SweepResult sweep(Runs runs, SeedRules rules) {
+        try (var merged = read()) {
+            return trial.settings().execution().stopAt().isPresent() ? runs.sweep(rules) : runs.sweep(rules, merged);
+        }
+    }
+
+    /** If a shard has run several times, an attempt with failures counts. */
+    @Override
+    public Optional<FaultResults> cases(FaultSearch search, Runs runs) {
+        var all = FaultResults.NONE;
+        try (var merged = read()) {
+            for (int shard = 0; shard < count; shard++) {
+                var stored = Collections.max(merged.searches(shard, search.name()),
+                        Comparator.comparingInt(each -> resultsOf(each).findings().size()));
+                runs.context().counted().addAll(stored.counted());
+                stored.known().forEach((known, times) -> runs.record().add(Check.FAULTS, known, times));
+                all = all.plus(resultsOf(stored));
+            }
+        }
+        all.inOrder().forEach(search::repeat);
+        return Optional.of(all);
+    }
+
+    private static FaultResults resultsOf(StoredSearch stored) {
+        return (FaultResults) stored.results();
+    }
+}

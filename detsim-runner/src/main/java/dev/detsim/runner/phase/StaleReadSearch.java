@@ -1,0 +1,77 @@
+package dev.detsim.runner.phase;
+
+import dev.detsim.RunResult;
+import dev.detsim.core.plan.Printing;
+import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.race.RaceRules;
+import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.jvm.ProcessDied;
+import dev.detsim.runner.jvm.SeedProcess;
+import dev.detsim.runner.report.Failure;
+import dev.detsim.runner.report.FailureReport;
+import dev.detsim.runner.report.RaceNotice;
+import dev.detsim.runner.sweep.Deadline;
+import dev.detsim.runner.sweep.Sweep;
+import dev.detsim.runner.trial.Trial;
+import dev.detsim.runner.verdict.Finding;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds out whether the data races of a passing test can fail it, by running seeds with stale reads. */
+final class StaleReadSearch {
+    /** Enough to find, 19 times of 20, a failure that one seed in 17 shows. */
+    private static final int MOST_SEEDS = 50;
+    /** No further seed starts after this much CPU time. */
+    private static final Duration BUDGET = Duration.ofSeconds(5);
+
+    private final Runs runs;
+    private final Trial trial;
+    private final SeedProcess jvm;
+    private final RaceRules stale;
+
+    /** Creates a search in a JVM whose classes report their memory accesses. */
+    StaleReadSearch(Runs runs, Trial trial, SeedProcess jvm) {
+        this.runs = runs;
+        this.trial = trial;
+        this.jvm = jvm;
+        stale = new RaceRules(RaceRules.Mode.STALE, trial.races().silent());
+    }
+
+    /**
+     * Runs consecutive seeds from the first one of the sweep, and returns the lines that state the result. The test has not asked for stale
+     * reads, so they cannot fail it. A seed that fails without them does, and ends the search without such lines.
+     */
+    Optional<String> run() {
+        var deadline = Deadline.after(BUDGET, jvm::cpuNanos);
+        int tried = 0;
+        do {
+            long seed = trial.plan().seeds().at(0) + tried++;
+            var options = trial.plan().options(seed).shown(Printing.NOTHING);
+            try {
+                var outcome = runs.classify(options.racing(stale), jvm.run(trial.subject(), options.racing(stale)));
+                if (outcome.hasFailed()) {
+                    return failsWithoutStaleReads(options) ? Optional.empty()
+                            : Optional.of(RaceNotice.harmful(outcome.run(), command(outcome.run())));
+                }
+            } catch (ProcessDied died) {
+                return Optional.of(RaceNotice.undecided(seed, died));
+            }
+        } while (tried < MOST_SEEDS && !deadline.isOver() && !runs.deadline().isOver());
+        return Optional.of(RaceNotice.notShownHarmful(tried));
+    }
+
+    /** The detector's overhead alone can trigger the watchdog, so a JVM without it decides about such a seed. */
+    private boolean failsWithoutStaleReads(RunOptions options) throws ProcessDied {
+        var run = jvm.run(trial.subject(), options.racing(trial.races()));
+        return (Sweep.isStuck(run) ? runs.run(options, 0, _ -> new Finding.Seed(options.plan()))
+                : runs.addSeed(options, run)).hasFailed();
+    }
+
+    private String command(RunResult run) {
+        var settings = trial.settings().withRaces(stale);
+        var date = Optional.of(trial.plan().options(run.seed()).plan().date()).filter(_ -> run.recording().dated());
+        return new FailureReport(trial.around().tool(), trial.fingerprint(), settings, trial.around().replays())
+                .command(new Failure(trial.subject(), run, Failure.Again.never(""), List.of(), date));
+    }
+}

@@ -1,0 +1,56 @@
+package dev.detsim.runner.search;
+
+import dev.detsim.RunResult;
+import dev.detsim.runner.report.Failure;
+import dev.detsim.runner.report.Figures;
+import dev.detsim.runner.report.Plain;
+import dev.detsim.runner.sweep.FailureKey;
+import dev.detsim.runner.trial.CaseFiles;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The count of a search's cases that have their last fault at the same code location, and fail in the same way.
+ *
+ * @param order    the index of the first such case
+ * @param location the faults of that case and their code locations, in words
+ * @param headline the failure of that case
+ * @param plan     the text of its plan
+ */
+public record FailingCases(int order, long cases, String location, FailureKey key, String headline, String plan) {
+    private static final int MOST_LOCATIONS = 5;
+
+    static FailingCases of(int order, String location, RunResult run, String plan) {
+        return new FailingCases(order, 1, location, FailureKey.of(run), Failure.headline(run), plan);
+    }
+
+    FailingCases plus(FailingCases other) {
+        var first = order <= other.order ? this : other;
+        return new FailingCases(first.order, cases + other.cases, first.location, first.key, first.headline,
+                first.plan);
+    }
+
+    /** Returns an indented paragraph for each failure. One bug often shows at many code locations, and must not hide a rarer one. */
+    public static Stream<String> describe(List<FailingCases> inOrder, CaseFiles files) {
+        return inOrder.stream()
+                .collect(Collectors.groupingBy(FailingCases::key, LinkedHashMap::new, Collectors.toList())).values()
+                .stream()
+                .map(group -> paragraph(group, files.of(group.getFirst().plan)));
+    }
+
+    private static String paragraph(List<FailingCases> group, Path plan) {
+        var text = new StringJoiner("\n    ", "  ", "");
+        text.add(Figures.count(group.stream().mapToLong(FailingCases::cases).sum(), "failing case") + ": "
+                + group.getFirst().headline);
+        group.stream().limit(MOST_LOCATIONS)
+                .forEach(each -> text.add(Figures.count(each.cases) + " with " + each.location));
+        if (group.size() > MOST_LOCATIONS) {
+            text.add("and others at " + Figures.count(group.size() - MOST_LOCATIONS, "more location"));
+        }
+        return Plain.text(text.add("plan: " + plan).toString());
+    }
+}

@@ -1,0 +1,103 @@
+package dev.detsim.runner.session;
+
+import dev.detsim.runner.executor.FindingLog;
+import dev.detsim.runner.phase.Phase;
+import dev.detsim.runner.report.Failure;
+import dev.detsim.runner.report.Plain;
+import dev.detsim.runner.sweep.DataRaceError;
+import dev.detsim.runner.sweep.FailureKey;
+import dev.detsim.runner.trial.Trial;
+import dev.detsim.runner.verdict.Check;
+import dev.detsim.runner.verdict.Finding;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Prints and saves the findings of a subject as they occur. It saves first, so that a user who interrupts at the sight of one finds it in the files. */
+final class LiveLog implements FindingLog {
+    /** Number of failing seeds that are named, apart from those that fail in a new way; a sweep may find thousands. */
+    private static final int MOST_NAMED = 10;
+    /** Maximum number of distinct failures that are named. */
+    private static final int MOST_DISTINCT = 100;
+    /** Time for saving failures one by one. After it they are saved in batches, because each save rewrites the whole report. */
+    private static final Duration UNBATCHED = Duration.ofSeconds(2);
+    /** Pause between two batches, as a multiple of the time that the last save took. */
+    private static final int PAUSE_FACTOR = 5;
+
+    private final Trial trial;
+    private final List<Phase> phases;
+    private final Runnable save;
+    private final List<Finding> queue = new ArrayList<>();
+    private final Set<FailureKey> keys = new HashSet<>();
+    private int named;
+    private boolean hasUnsaved;
+    private Instant nextBatch = Instant.MIN;
+    private Optional<Duration> spent = Optional.empty();
+
+    LiveLog(Trial trial, List<Phase> phases, Runnable save) {
+        this.trial = trial;
+        this.phases = phases;
+        this.save = save;
+    }
+
+    @Override
+    public synchronized void add(Finding finding) {
+        queue.add(finding);
+        hasUnsaved = true;
+    }
+
+    @Override
+    public synchronized boolean publish(int upTo) {
+        if (hasUnsaved && (spent.orElse(Duration.ZERO).compareTo(UNBATCHED) < 0 || Instant.now().isAfter(nextBatch))) {
+            save();
+        }
+        if (!queue.isEmpty()) {
+            queue.stream().filter(finding -> finding.order() <= upTo).sorted(Comparator.comparingInt(Finding::order))
+                    .forEach(this::announce);
+            queue.removeIf(finding -> finding.order() <= upTo);
+        }
+        return hasUnsaved;
+    }
+
+    /** Saves and prints everything. */
+    synchronized void flush() {
+        if (publish(Integer.MAX_VALUE)) {
+            save();
+        }
+    }
+
+    private void save() {
+        var start = Instant.now();
+        hasUnsaved = false;
+        save.run();
+        var took = Duration.between(start, Instant.now());
+        // The first save also computes the fingerprint, which says nothing about later ones.
+        spent = Optional.of(spent.map(took::plus).orElse(Duration.ZERO));
+        nextBatch = start.plus(took.multipliedBy(1L + PAUSE_FACTOR));
+    }
+
+    /** A single seed prints its own result, and the report on a data race follows at once. */
+    private void announce(Finding finding) {
+        if (phases.stream().anyMatch(phase -> phase.check() == finding.check() && phase.announce(finding))
+                || (trial.isSingleSeed() && finding.check() == Check.SEEDS)
+                || finding.run().failure().orElse(null) instanceof DataRaceError) {
+            return;
+        }
+        boolean isFirst = finding.origin() instanceof Finding.Seed && named++ < MOST_NAMED;
+        for (String test : finding.failures().keySet()) {
+            var run = finding.run().of(test);
+            if ((keys.size() < MOST_DISTINCT && keys.add(FailureKey.of(run))) || isFirst) {
+                trial.print("detsim: " + (finding.origin() instanceof Finding.Seed
+                        ? Failure.inBrief(finding.subject(), run)
+                        : Plain.text("%s: a run of the check [%s] failed: %s".formatted(finding.subject().spoken(),
+                                finding.check(), Failure.headline(run)))));
+            }
+            isFirst = false;
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package dev.detsim.runner.session;
+
+import dev.detsim.runner.baseline.FailureIds;
+import dev.detsim.runner.executor.Triage;
+import dev.detsim.runner.fix.Before;
+import dev.detsim.runner.option.Settings;
+import dev.detsim.runner.trial.CaseFiles;
+import dev.detsim.runner.trial.Planner;
+import dev.detsim.runner.trial.Surroundings;
+import dev.detsim.runner.trial.Trial;
+import java.util.List;
+
+/**
+ * A subject, ready to run.
+ *
+ * @param earlier how it failed before the fix that is to be verified; empty in any other build
+ */
+record Setup(Planner planner, Trial trial, Triage triage, List<Before> earlier, CaseFiles cases) {
+    /** A fix is verified under the options that showed the bug, and the baseline cannot excuse that bug. */
+    static Setup of(Planner planner, Settings given, Surroundings around, Inputs inputs) {
+        var subject = planner.subject();
+        var earlier = inputs.earlier().map(report -> report.of(name -> subject.overlapping(name).isPresent()))
+                .orElse(List.of());
+        var settings = given;
+        var baseline = inputs.baseline();
+        for (var before : earlier) {
+            settings = settings.inheriting(before.options());
+            baseline = baseline.without(before::isExcusedBy);
+        }
+        var trial = planner.trial(settings, around);
+        return new Setup(planner, trial, new Triage(subject, baseline, new FailureIds(subject.type())), earlier,
+                new CaseFiles(trial));
+    }
+}

@@ -1,0 +1,126 @@
+package dev.detsim.runner.session;
+
+import dev.detsim.core.run.Worlds;
+import dev.detsim.runner.executor.RunContext;
+import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.option.Settings;
+import dev.detsim.runner.phase.Phase;
+import dev.detsim.runner.phase.SeedPhase;
+import dev.detsim.runner.sweep.Deadline;
+import dev.detsim.runner.sweep.StopReason;
+import dev.detsim.runner.trial.PlannedRun;
+import dev.detsim.runner.verdict.Check;
+import dev.detsim.runner.verdict.Coverage;
+import dev.detsim.runner.verdict.Refusal;
+import dev.detsim.runner.verdict.TestRecord;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+
+/** Runs the phases of one subject in order, and then writes the reports on what they have found. */
+final class SubjectRun {
+    private final Setup setup;
+    private final List<Phase> phases;
+    private final TestRecord record;
+    private final LiveLog log;
+    private final RunContext context;
+    private final Explanations explanations;
+    private final Instant began = Instant.now();
+    private boolean isTimed;
+
+    SubjectRun(Setup setup, List<Phase> phases, TestRecord record, Resources resources, BooleanSupplier isCanceled) {
+        this.setup = setup;
+        this.phases = phases;
+        this.record = record;
+        log = new LiveLog(setup.trial(), phases, () -> resources.results().saveInterim(this));
+        context = new RunContext(record, setup.triage(), resources.jvms(), log, isCanceled,
+                ConcurrentHashMap.newKeySet());
+        explanations = new Explanations(setup, context, resources.budget());
+    }
+
+    void run(Deadline deadline) {
+        isTimed = deadline.isSet();
+        var trial = setup.trial();
+        trial.settings().output().fingerprint().flatMap(earlier -> trial.fingerprint().differenceFrom(earlier))
+                .ifPresent(difference -> trial.print("detsim: " + difference));
+        Worlds.prefixOutput(trial.settings().output().nodes() == Settings.NodeOutput.PREFIXED);
+        phases.forEach(phase -> record.request(phase.check()));
+        for (int index = 0; index < phases.size(); index++) {
+            var phase = phases.get(index);
+            var skipped = whySkipped(phase, record.checks().subList(0, index));
+            record.add(skipped.isPresent() ? new Coverage(phase.check(), StopReason.NOT_RUN, 0, skipped)
+                    : run(phase, reserving(deadline, phases.subList(index + 1, phases.size()))));
+        }
+        if (!record.isShard()) {
+            explanations.write();
+            PlannedRun.sign(trial);
+        }
+        phases.forEach(phase -> phase.conclude(record));
+    }
+
+    private Coverage run(Phase phase, Deadline deadline) {
+        try (var runs = new Runs(context, setup.trial(), phase.check(), deadline)) {
+            var coverage = phase.run(runs);
+            if (coverage.isIncomplete() && phase.check() != Check.SEEDS && !runs.hasFailed()) {
+                setup.trial().warn(coverage.text());
+            }
+            return coverage;
+        } finally {
+            log.flush();
+        }
+    }
+
+    /** Time that a phase does not use goes to the next one. */
+    private static Deadline reserving(Deadline deadline, List<Phase> later) {
+        var left = deadline.remaining();
+        if (!left.isPositive()) {
+            return deadline;
+        }
+        var share = deadline.share(1 + later.stream().filter(phase -> !phase.reserve(left).isZero()).count());
+        return deadline
+                .reserving(later.stream().map(phase -> phase.reserve(share)).reduce(Duration.ZERO, Duration::plus));
+    }
+
+    private Optional<String> whySkipped(Phase phase, List<Coverage> earlier) {
+        if (earlier.stream().anyMatch(check -> check.status() == StopReason.CANCELED)) {
+            return Optional.of("the test run was canceled");
+        } else if (record.failures() > 0 && !phase.runsAfterFailure(record)) {
+            return Optional.of("an earlier check has failed");
+        } else if (record.refusal().isPresent()) {
+            return record.refusal().map(Refusal::reason);
+        }
+        boolean isUntested = earlier.stream().anyMatch(check -> check.check() == Check.SEEDS) && swept()
+                .map(sweep -> sweep.result().testedNothing() && record.known(Check.SEEDS).isEmpty()
+                        && phase.check() != Check.CONDITIONS)
+                .orElse(true);
+        return isUntested ? Optional.of("no seed has completed the test") : Optional.empty();
+    }
+
+    Optional<SeedPhase.Swept> swept() {
+        return phases.stream().filter(SeedPhase.class::isInstance).findFirst()
+                .flatMap(seeds -> ((SeedPhase) seeds).swept());
+    }
+
+    Setup setup() {
+        return setup;
+    }
+
+    TestRecord record() {
+        return record;
+    }
+
+    Explanations explanations() {
+        return explanations;
+    }
+
+    Instant began() {
+        return began;
+    }
+
+    boolean isTimed() {
+        return isTimed;
+    }
+}

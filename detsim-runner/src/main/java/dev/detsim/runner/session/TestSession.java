@@ -1,0 +1,164 @@
+package dev.detsim.runner.session;
+
+import dev.detsim.runner.executor.SeedRules;
+import dev.detsim.runner.launch.BuildMemory;
+import dev.detsim.runner.launch.Interrupts;
+import dev.detsim.runner.option.Mode;
+import dev.detsim.runner.phase.OrderPhase;
+import dev.detsim.runner.phase.Phase;
+import dev.detsim.runner.sweep.Deadline;
+import dev.detsim.runner.sweep.StopReason;
+import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.sweep.Tally;
+import dev.detsim.runner.trial.Defaults;
+import dev.detsim.runner.verdict.Coverage;
+import dev.detsim.runner.verdict.Judge;
+import dev.detsim.runner.verdict.Refusal;
+import dev.detsim.runner.verdict.TestRecord;
+import dev.detsim.runner.verdict.TestResult;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * The runs of one simulation, or of one plain test class, which may need several subjects. Each subject gets a {@link TestRecord}. At the
+ * end, the {@link Judge} turns them into the one result that all outputs get.
+ */
+public final class TestSession {
+    private final SubjectRunner runner;
+    private final Predicate<String> isSelected;
+    private final BooleanSupplier isCanceled;
+    private final List<TestRecord> records = new ArrayList<>();
+    private final List<SubjectRun> runs = new ArrayList<>();
+
+    TestSession(SubjectRunner runner, Predicate<String> isSelected, BooleanSupplier isCanceled) {
+        this.runner = runner;
+        this.isSelected = isSelected;
+        this.isCanceled = isCanceled;
+    }
+
+    /** Runs one of so many subjects that are left to share the time budget. Its sweep ends early once it {@code isEnough}. */
+    public void run(Subject subject, Defaults defaults, long left, Predicate<Tally> isEnough) {
+        var mode = runner.settings().mode();
+        var time = runner.resources().time();
+        Consumer<Deadline> checks =
+                deadline -> run(subject, defaults, phases(mode, SeedRules.until(isEnough)), deadline);
+        if (runner.settings().execution().budget().isPresent()
+                && (mode instanceof Mode.Sweep || mode instanceof Mode.FlakySearch)) {
+            time.within(time.share(left), checks);
+        } else {
+            checks.accept(Deadline.NONE);
+        }
+    }
+
+    /** Runs those tests of a plain class that its seeds did not reach. No shard knows which these are, so the merge step runs their seeds. */
+    public void runRest(Subject subject, Defaults defaults, long left) {
+        var mode = runner.settings().mode();
+        if (mode instanceof Mode.Merge) {
+            run(subject, defaults, phases(new Mode.Sweep(), SeedRules.NONE), Deadline.NONE);
+        } else if (!(mode instanceof Mode.Shard || mode instanceof Mode.PlanReplay)) {
+            run(subject, defaults, left, _ -> false);
+        }
+    }
+
+    /**
+     * Runs a subject of a flaky-test search until a deadline, and returns its record. When a build tool reruns a failed test, the search still
+     * goes as far as the seeds that failed.
+     */
+    public TestRecord search(Subject subject, Defaults defaults, Deadline deadline, Predicate<Tally> isEnough) {
+        var key = "search " + subject.id() + runner.settings().given().spoken();
+        var known = BuildMemory.get(key);
+        long least = known.isEmpty() ? 0 : Long.parseLong(known);
+        run(subject, defaults,
+                phases(runner.settings().mode(), SeedRules.until(isEnough).needing(seen -> seen.seeds() < least)),
+                deadline);
+        long first = runs.getLast().setup().trial().plan().seeds().at(0);
+        Judge.judge(List.of(records.getLast()), _ -> true).listed().stream()
+                .flatMap(test -> test.findings().stream().limit(1))
+                .mapToLong(finding -> finding.run().seed() - first + 1).max()
+                .ifPresent(seeds -> BuildMemory.put(key, Long.toString(seeds)));
+        return records.getLast();
+    }
+
+    /** Runs plain tests in an order that has failed, and returns their record. */
+    public TestRecord runInOrder(Subject subject, Defaults defaults, OrderPhase phase) {
+        run(subject, defaults, _ -> List.of(phase), Deadline.NONE);
+        return records.getLast();
+    }
+
+    /** Notes that some tests of a plain class have to run without simulation. */
+    public void refuse(Subject part, String reason) {
+        var record = open(part);
+        record.add(new Refusal(reason, Optional.of(part)));
+        announceRefusal(record);
+    }
+
+    /** Ends the session of a test that cannot be run. */
+    void reject(Subject subject, Throwable error) {
+        open(subject).fail(error);
+        finish();
+    }
+
+    private Function<Setup, List<Phase>> phases(Mode mode, SeedRules rules) {
+        return setup -> new Phases(setup, runner.corpus(), rules).of(mode);
+    }
+
+    /** An exception, such as that for an invalid plan, ends the session as a failure and is thrown. */
+    private void run(Subject subject, Defaults defaults, Function<Setup, List<Phase>> phases, Deadline deadline) {
+        var record = open(subject);
+        try (var interrupts = Interrupts.suspend()) {
+            runner.resources().results().started(subject);
+            var setup = runner.setUp(subject, defaults);
+            runs.add(new SubjectRun(setup, phases.apply(setup), record, runner.resources(), isCanceled));
+            runs.getLast().run(deadline);
+            announceRefusal(record);
+            if (record.failures() == 0) {
+                interrupts.check();
+            }
+        } catch (RuntimeException | Error error) {
+            record.fail(error);
+            record.checks().forEach(check -> record
+                    .add(new Coverage(check.check(), StopReason.NOT_RUN, check.runs(), Optional.of("of an error"))));
+            try (var _ = Interrupts.suspend()) {
+                finish();
+            } catch (RuntimeException second) {
+                error.addSuppressed(second);
+            }
+            throw error;
+        }
+    }
+
+    private TestRecord open(Subject subject) {
+        records.add(new TestRecord(subject, runner.settings().mode() instanceof Mode.Shard));
+        return records.getLast();
+    }
+
+    private void announceRefusal(TestRecord record) {
+        record.refusal().filter(_ -> !record.isShard()).ifPresent(refusal -> runner.print(
+                "detsim: %s runs without simulation: %s".formatted(refusal.part().orElse(record.subject()).qualified(),
+                        refusal.reason())));
+    }
+
+    /** Returns whether the whole class has to run without simulation, so that no other subject needs to run. */
+    public boolean isRefused() {
+        return records.stream().anyMatch(record -> !record.isShard()
+                && record.refusal().filter(refusal -> refusal.part().isEmpty()).isPresent());
+    }
+
+    /** Returns the result so far, to decide what else to run. At least one subject must have run. */
+    public TestResult soFar() {
+        return Judge.judge(records, isSelected);
+    }
+
+    /** Judges the test, and gives the result to the JSON report and the closing table. The caller gives it to the test framework. */
+    public TestResult finish() {
+        var result = soFar();
+        runner.resources().summary().add(result, runs);
+        runner.resources().results().finished(result, runs);
+        return result;
+    }
+}

@@ -1,0 +1,30 @@
+package dev.detsim.runner.sweep;
+
+import dev.detsim.Race;
+import dev.detsim.core.race.Races;
+import java.util.List;
+
+/** The failure of a run that has data races, although {@code detsim.races} is {@code fail}. */
+public final class DataRaceError extends AssertionError {
+    private static final long serialVersionUID = 1L;
+
+    private final String identity;
+
+    private DataRaceError(Race race) {
+        super("a data race on " + race.memory());
+        identity = Races.key(race).replaceAll("\\d+", "");
+        setStackTrace(new StackTraceElement[0]);
+    }
+
+    /** Returns the error for the first race, which suppresses those for the others. */
+    public static DataRaceError of(List<Race> races) {
+        var error = new DataRaceError(races.getFirst());
+        races.stream().skip(1).map(DataRaceError::new).forEach(error::addSuppressed);
+        return error;
+    }
+
+    /** Returns a text that identifies the race, and has no line numbers. */
+    public String identity() {
+        return identity;
+    }
+}

@@ -1,0 +1,28 @@
+package dev.detsim.runner.trial;
+
+import dev.detsim.runner.sweep.FileNames;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Gives the plans of a trial's searches a file each, beside its reports. A reproduce command names that file. */
+public final class CaseFiles {
+    private final Trial trial;
+    private final Map<String, Path> files = new HashMap<>();
+
+    /** Creates the files of a trial. None is written yet. */
+    public CaseFiles(Trial trial) {
+        this.trial = trial;
+    }
+
+    /** Returns the file with this plan. Its name depends on the plan, so that a later build cannot change what a printed command runs. */
+    public Path of(String plan) {
+        return files.computeIfAbsent(plan, _ -> {
+            var file = trial.around().replays().path(trial.subject(), trial.plan().seeds().at(0))
+                    .map(stem -> stem + "-case-" + FileNames.hash(plan) + ".plan")
+                    .orElseGet(() -> new PlanFile().name());
+            PlanFile.write(file, plan);
+            return Path.of(file);
+        });
+    }
+}

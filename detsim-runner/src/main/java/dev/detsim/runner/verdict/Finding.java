@@ -1,0 +1,55 @@
+package dev.detsim.runner.verdict;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.detsim.RunResult;
+import dev.detsim.core.plan.PlanText;
+import dev.detsim.core.plan.RunPlan;
+import dev.detsim.runner.sweep.Subject;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A failing run that nothing excuses.
+ *
+ * @param subject  what has run; for a saved plan, it can be another selection of the same class
+ * @param order    the position among the findings of its check, which does not depend on the timing of workers
+ * @param failures the exceptions by test ID; a failure outside all tests has the ID {@link TestRecord#WHOLE}
+ */
+public record Finding(Check check, Subject subject, int order, Origin origin, RunResult run,
+        Map<String, Throwable> failures) {
+    /** What repeats the run. */
+    public sealed interface Origin {
+    }
+
+    /** A seed with the test's options. */
+    public record Seed(RunPlan plan) implements Origin {
+    }
+
+    /** A plan that a search has made, as text. */
+    public record Case(String plan) implements Origin {
+    }
+
+    /** The plan in a user's file, or a variant of it. */
+    public record Saved(String file, RunPlan variant) implements Origin {
+    }
+
+    /** Returns the failure of one of its tests. */
+    public Throwable failureOf(String test) {
+        return requireNonNull(failures.get(test));
+    }
+
+    /** Returns the text of a plan that repeats the failure of one of its tests. */
+    public String planFor(String test) {
+        return switch (origin) {
+            case Seed(RunPlan plan) -> PlanText.of(plan, run.of(test));
+            case Case(String plan) -> plan;
+            case Saved saved -> PlanText.of(saved.variant(), run.of(test));
+        };
+    }
+
+    /** Returns the name of one of its tests. */
+    public String nameOf(String test) {
+        return subject.nameOf(test, Optional.ofNullable(run.tests().get(test)).map(RunResult.Verdict::about));
+    }
+}

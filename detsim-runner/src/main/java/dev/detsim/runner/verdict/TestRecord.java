@@ -1,0 +1,160 @@
+package dev.detsim.runner.verdict;
+
+import dev.detsim.Race;
+import dev.detsim.core.race.Races;
+import dev.detsim.runner.summary.Diagnosis;
+import dev.detsim.runner.sweep.LostSeed;
+import dev.detsim.runner.sweep.StopReason;
+import dev.detsim.runner.sweep.Subject;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The record of one subject: the checks that were asked for, those that ran, and every failure. Facts can only be added. The record decides
+ * nothing; see {@link Judge}. It is thread-safe.
+ */
+public final class TestRecord {
+    /** The ID of the subject itself, as opposed to those of its tests. */
+    public static final String WHOLE = "";
+
+    private final Subject subject;
+    private final boolean isShard;
+    private final Set<Check> requested = new LinkedHashSet<>();
+    private final Map<Check, Coverage> coverage = new EnumMap<>(Check.class);
+    private final Map<Check, Long> runs = new EnumMap<>(Check.class);
+    private final Map<String, Evidence> evidence = new LinkedHashMap<>();
+    private final List<Finding> findings = new ArrayList<>();
+    private final List<Throwable> errors = new ArrayList<>();
+    private final Map<String, Explanation> explanations = new HashMap<>();
+    private final Map<Check, Map<KnownFailure, Long>> known = new EnumMap<>(Check.class);
+    private final Map<String, Race> races = new TreeMap<>();
+    private Optional<Refusal> refusal = Optional.empty();
+
+    /** The report of a test's first failure, as the exception that a test framework shows, and the class of that failure. */
+    public record Explanation(Throwable report, Diagnosis diagnosis) {
+    }
+
+    /** Creates an empty record. The findings of a shard are left to the merge step. */
+    public TestRecord(Subject subject, boolean isShard) {
+        this.subject = subject;
+        this.isShard = isShard;
+    }
+
+    /** Notes a check that was asked for. No test passes until its coverage is added. */
+    public synchronized void request(Check check) {
+        requested.add(check);
+    }
+
+    /** Notes the end of a check. */
+    public synchronized void add(Coverage ended) {
+        requested.add(ended.check());
+        coverage.putIfAbsent(ended.check(), ended);
+    }
+
+    /** Counts a run of a check. */
+    public synchronized void countRun(Check check) {
+        runs.merge(check, 1L, Long::sum);
+    }
+
+    /** Adds what a run has shown about a test. */
+    public synchronized void add(String test, Evidence more) {
+        evidence.merge(test, more, Evidence::and);
+    }
+
+    /** Adds a failing run. */
+    public synchronized void add(Finding finding) {
+        findings.add(finding);
+    }
+
+    /** Counts runs of a check that had a known failure. */
+    public synchronized void add(Check check, KnownFailure failure, long runs) {
+        known.computeIfAbsent(check, _ -> new LinkedHashMap<>()).merge(failure, runs, Long::sum);
+    }
+
+    /** Adds a data race, unless another seed has shown it. */
+    public synchronized void add(Race race) {
+        races.putIfAbsent(Races.key(race), race);
+    }
+
+    /** Notes that tests cannot be simulated. The first reason counts. */
+    public synchronized void add(Refusal found) {
+        refusal = refusal.or(() -> Optional.of(found));
+    }
+
+    /** Adds a failure that belongs to no single run, such as an invalid option or a condition that was never true. */
+    public synchronized void fail(Throwable error) {
+        errors.add(error);
+    }
+
+    /** Attaches a report to a failed test. The test fails without one too. */
+    public synchronized void explain(String test, Explanation explanation) {
+        explanations.putIfAbsent(test, explanation);
+    }
+
+    public Subject subject() {
+        return subject;
+    }
+
+    public boolean isShard() {
+        return isShard;
+    }
+
+    /** Returns the coverage of each requested check. A check that has not ended counts as canceled. */
+    public synchronized List<Coverage> checks() {
+        return requested.stream()
+                .map(check -> coverage.getOrDefault(check,
+                        new Coverage(check, StopReason.CANCELED, runs(check), Optional.empty())))
+                .toList();
+    }
+
+    /** Returns the number of runs of a check so far. */
+    public synchronized long runs(Check check) {
+        return Optional.ofNullable(coverage.get(check)).map(Coverage::runs).orElse(runs.getOrDefault(check, 0L));
+    }
+
+    /** Returns the evidence by test ID, in the order in which the tests first ended. */
+    public synchronized Map<String, Evidence> evidence() {
+        return new LinkedHashMap<>(evidence);
+    }
+
+    /** Returns the findings in the order of their checks. Those of a JVM that died come last, because little is known about them. */
+    public synchronized List<Finding> findings() {
+        return findings.stream().sorted(Comparator.comparing((Finding finding) -> LostSeed.is(finding.run()))
+                .thenComparing(Finding::check).thenComparingInt(Finding::order)).toList();
+    }
+
+    /** Returns the number of findings and errors. */
+    public synchronized int failures() {
+        return findings.size() + errors.size();
+    }
+
+    synchronized List<Throwable> errors() {
+        return List.copyOf(errors);
+    }
+
+    synchronized Optional<Explanation> explanation(String test) {
+        return Optional.ofNullable(explanations.get(test));
+    }
+
+    /** Returns the number of a check's runs with each known failure. */
+    public synchronized Map<KnownFailure, Long> known(Check check) {
+        return new LinkedHashMap<>(known.getOrDefault(check, Map.of()));
+    }
+
+    public synchronized List<Race> races() {
+        return List.copyOf(races.values());
+    }
+
+    public synchronized Optional<Refusal> refusal() {
+        return refusal;
+    }
+}

@@ -1,0 +1,88 @@
+package dev.detsim.runner.executor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.detsim.EscapeError;
+import dev.detsim.RunResult;
+import dev.detsim.SimBody;
+import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.trace.Recording;
+import dev.detsim.runner.Named;
+import dev.detsim.runner.baseline.Baseline;
+import dev.detsim.runner.baseline.FailureIds;
+import dev.detsim.runner.sweep.Subject;
+import io.quarkus.test.junit.QuarkusTest;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class RefusalsTest {
+    private static final Subject ORDINARY = new Ordinary(RefusalsTest.class);
+    private static final Throwable PROGRAM = new EscapeError("java.lang.ProcessBuilder.start()", "run a node");
+
+    private record Ordinary(Class<?> type) implements Subject {
+        @Override
+        public Optional<String> method() {
+            return Optional.empty();
+        }
+
+        @Override
+        public SimBody body() {
+            return Named.of(type, "").body();
+        }
+
+        @Override
+        public boolean isOrdinary() {
+            return true;
+        }
+    }
+
+    @Test
+    void callThatIsNotSimulatedIsNamed() {
+        assertThat(refusal(ORDINARY, failed(PROGRAM, Map.of())))
+                .hasValue("java.lang.ProcessBuilder.start() is not simulated");
+    }
+
+    /** The run of the class goes on after a test that fails: the first failure may be about something else. */
+    @Test
+    void nativeCodeThatOneOfTheTestsNeedsIsNamed() {
+        var unlinked = new UnsatisfiedLinkError("no store in java.library.path");
+        unlinked.setStackTrace(new StackTraceElement[] {new StackTraceElement("com.example.Store", "load", null, 1)});
+        var missing = new RunResult.Verdict(Optional.of(unlinked),
+                new Ordinary(RefusalsTest.class), Optional.empty());
+        assertThat(refusal(ORDINARY, failed(new AssertionError("broken"), Map.of("second", missing))))
+                .hasValue("the native code of com.example.Store is not simulated");
+    }
+
+    @Test
+    void testThatFailsIsNotRefused() {
+        assertThat(refusal(ORDINARY, failed(new AssertionError("broken"), Map.of()))).isEmpty();
+    }
+
+    @QuarkusTest
+    private static final class Reactive {
+    }
+
+    @Test
+    void testWithAClassLoaderOfItsOwnIsNamed() {
+        assertThat(refusal(new Ordinary(Reactive.class), failed(new IllegalStateException("loader"), Map.of())))
+                .hasValue("Quarkus loads it with its own class loader");
+    }
+
+    @Test
+    void simulationIsNotRefused() {
+        assertThat(refusal(Named.of(RefusalsTest.class, "simulation"), failed(PROGRAM, Map.of()))).isEmpty();
+    }
+
+    private static Optional<String> refusal(Subject subject, RunResult run) {
+        return new Triage(subject, Baseline.EMPTY, new FailureIds(subject.type()))
+                .classify(subject, RunOptions.of(1), run, _ -> false)
+                .refused().values().stream().findFirst();
+    }
+
+    private static RunResult failed(Throwable failure, Map<String, RunResult.Verdict> tests) {
+        return new RunResult(1, Optional.of(failure), 1, 1, 1, Recording.NONE, new TreeMap<>(), List.of(), tests);
+    }
+}
