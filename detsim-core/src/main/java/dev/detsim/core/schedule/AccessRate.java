@@ -10,10 +10,17 @@ import dev.detsim.core.plan.SwitchRates;
 public final class AccessRate {
     /**
      * For a node's thread that is alone in its process, the mean distance grows by one for each this many nanoseconds of uninterrupted work.
-     * Other processes cannot see its memory. For other threads, it grows {@link #LONGEST_DISTANCE} times as slowly.
+     * Other processes cannot see its memory.
      */
     private static final int THINNING = 16 * CpuTime.ACCESS_NANOS;
+    /** For other threads, the mean distance grows this many times as slowly. */
+    private static final int SHARED_THINNING_DIVISOR = 1_024;
+    /** Maximum mean number of accesses between two points that thinning can reach. */
     private static final int LONGEST_DISTANCE = 1_024;
+    /** Uninterrupted work after which a node's thread that is alone in its process gets fewer points. */
+    private static final int SPARSE_AFTER_NANOS = 12_500;
+    /** With points in plain memory, a new thread's mean distance is the square of its number of points, divided by this. */
+    private static final int PLAIN_START_DIVISOR = 16;
 
     private final SwitchRates rates;
     private final boolean startsDense;
@@ -25,7 +32,7 @@ public final class AccessRate {
 
     /** Returns whether a running thread gets fewer points only as long as no other thread of its process is ready. */
     public boolean isSparse(ThreadState thread, Turns turns) {
-        return !thread.process.isOfTest && thread.workSinceProgress > Turns.TIME_SLICE / 4 && rates.accesses() > 0
+        return !thread.process.isOfTest && thread.workSinceProgress > SPARSE_AFTER_NANOS && rates.accesses() > 0
                 && turns.isAloneInProcess(thread);
     }
 
@@ -39,10 +46,11 @@ public final class AccessRate {
         if (rates.accesses() == 0) {
             return 0;
         }
-        long young = rates.plain() ? points * points / SearchStrategy.PLAIN_FACTOR : points;
+        long young = rates.plain() ? points * points / PLAIN_START_DIVISOR : points;
         long usual = startsDense ? Math.min(rates.accesses(), young) : rates.accesses();
         long thinned =
-                Math.min(LONGEST_DISTANCE, thread.workSinceProgress / THINNING / (isSparse ? 1 : LONGEST_DISTANCE));
+                Math.min(LONGEST_DISTANCE,
+                        thread.workSinceProgress / THINNING / (isSparse ? 1 : SHARED_THINNING_DIVISOR));
         return (int) (-Math.log(1 - (random >>> 11) * 0x1.0p-53) * Math.max(usual, thinned));
     }
 }

@@ -16,10 +16,14 @@ import dev.detsim.core.time.Clock;
 public final class CpuTime {
     /** The price of an access to shared memory, in nanoseconds. An access to plain memory costs one, in the runs that count those. */
     public static final int ACCESS_NANOS = 5;
-    /** The price of a clock read, or of {@code Thread.onSpinWait}. */
-    public static final int CALL_NANOS = 25;
-    /** The price of {@code Thread.yield}, and the lowest price of a wakeup. */
-    public static final int SWITCH_NANOS = 250;
+    /** The price of a clock read. */
+    public static final int CLOCK_READ_NANOS = 25;
+    /** The price of {@code Thread.onSpinWait}. */
+    public static final int SPIN_WAIT_NANOS = 25;
+    /** The price of {@code Thread.yield}. */
+    public static final int YIELD_NANOS = 250;
+    /** The lowest price of a wakeup. */
+    private static final int WAKEUP_NANOS = 250;
     /** This many wakeups after idle time have their node's latency. Later ones get cheaper, as the processors are awake by then. */
     private static final int COLD_WAKEUPS = 256;
     /** The price of a site that the test's thread reaches for the first time. It stands for loading and interpreting the code around it. */
@@ -30,6 +34,8 @@ public final class CpuTime {
     private static final int POLLS_PER_NANO = 500;
     /** After n times this much work without idle time, in nanoseconds, work takes 1 + n<sup>3</sup> times as long. */
     private static final long BUSY_NANOS = 250_000_000;
+    /** In a polling loop, a call or a wakeup counts as one iteration for each this many nanoseconds of its price. */
+    private static final int WAIT_NANOS_PER_POLL = 25;
 
     private final Clock clock;
     private final ReadySet ready;
@@ -80,7 +86,7 @@ public final class CpuTime {
     public void waiting(ThreadState thread, long nanos) {
         work(thread, nanos);
         if (thread.isPolling()) {
-            speedUp(thread, nanos / CALL_NANOS);
+            speedUp(thread, nanos / WAIT_NANOS_PER_POLL);
         }
     }
 
@@ -130,8 +136,8 @@ public final class CpuTime {
     /** Charges the wakeup of a thread whose node has this latency. */
     void wakeUp(ThreadState thread, long latency) {
         double warmth = Math.max(1, (double) ++wakeups / COLD_WAKEUPS);
-        clock.pass(Math.max(0, (long) (latency / (warmth * warmth)) - SWITCH_NANOS));
-        waiting(thread, Math.min(latency, SWITCH_NANOS));
+        clock.pass(Math.max(0, (long) (latency / (warmth * warmth)) - WAKEUP_NANOS));
+        waiting(thread, Math.min(latency, WAKEUP_NANOS));
     }
 
     /** Notes that a thread's injected delay begins or ends. */

@@ -10,10 +10,14 @@ public final class DelayBudget {
     /** The shortest delay, in nanoseconds. */
     static final long SHORTEST = 16_000;
     /** The longest ordinary delay is {@link #SHORTEST} doubled this many times, 32 ms. */
-    static final int DOUBLINGS = 11;
+    private static final int DOUBLINGS = 11;
     private static final long CAPACITY = 340_000_000;
     /** The bucket gains one nanosecond in this many during which no thread is delayed. */
     private static final int REFILL_PERIOD = 5;
+    /** An ordinary delay may use a full bucket divided by this, and a smaller part of an emptier one. */
+    private static final int PART_DIVISOR = 5;
+    /** Number of times that a delay is halved in a node that is starting. */
+    private static final int START_UP_HALVINGS = 5;
 
     private long level = CAPACITY;
     /** The virtual time at which the last of the current delays ends. */
@@ -31,7 +35,7 @@ public final class DelayBudget {
 
     /** Returns the delay that a thread gets in place of a chosen one: at most 1 ms in a node that is starting, as tests wait for that with a sleep. */
     static long forThread(ThreadState thread, long nanos) {
-        return thread.process.isStarting ? nanos >> (DOUBLINGS / 2) : nanos;
+        return thread.process.isStarting ? nanos >> START_UP_HALVINGS : nanos;
     }
 
     /** Returns the longest delay that can start now. A delay costs nothing while it overlaps with another. */
@@ -50,7 +54,7 @@ public final class DelayBudget {
      */
     long spendPart(long now, long nanos) {
         long left = levelAt(now);
-        return spend(now, Math.min(nanos, Math.max(delayedUntil - now, left * left / CAPACITY / REFILL_PERIOD)));
+        return spend(now, Math.min(nanos, Math.max(delayedUntil - now, left * left / CAPACITY / PART_DIVISOR)));
     }
 
     /** Pays for a delay that starts now and is at most {@link #available}, and returns its duration. */

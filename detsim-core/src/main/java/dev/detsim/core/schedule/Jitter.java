@@ -14,7 +14,9 @@ public final class Jitter {
     private static final int NANOS_PER_POINT = 250_000;
     /** With {@code Delays.ALWAYS}, one of this many delays pauses a whole process. */
     private static final int PAUSE_RARITY = 256;
-    /** A pause lasts from twice the longest ordinary delay to that doubled this many times, 4 s. */
+    /** The shortest pause of a process. */
+    private static final long SHORTEST_PAUSE_NANOS = 65_536_000;
+    /** The longest pause is the shortest one doubled this many times, 4 s. */
     private static final int PAUSE_DOUBLINGS = 6;
 
     private final Draws draws;
@@ -63,7 +65,7 @@ public final class Jitter {
     public Pause take(ThreadState thread, long now) {
         planNext(now);
         if (pausesProcesses && draws.below(PAUSE_RARITY) == 0) {
-            long least = DelayBudget.SHORTEST << (DelayBudget.DOUBLINGS + 1 + draws.below(PAUSE_DOUBLINGS));
+            long least = SHORTEST_PAUSE_NANOS << draws.below(PAUSE_DOUBLINGS);
             return new Pause(draws.between(least, 2 * least), true);
         }
         long nanos = DelayBudget.forThread(thread, DelayBudget.randomDuration(draws));

@@ -27,10 +27,12 @@ public enum SearchStrategy {
     private static final List<Integer> ACCESSES = List.of(2, 8, 32);
     private static final List<Integer> STARTS = List.of(0, 4, 16);
     private static final List<Integer> OTHERS = List.of(1, 16);
-    /** The share of the runs with points in plain memory. Half of them have such points in libraries too. */
+    /** The share of the runs with points in plain memory. */
     private static final double PLAIN_SHARE = 0.25;
+    /** One of this many such runs has those points in libraries too. */
+    private static final int LIBRARY_RARITY = 2;
     /** Plain accesses are about this many times as frequent as shared ones. */
-    static final int PLAIN_FACTOR = 16;
+    private static final int PLAIN_FACTOR = 16;
 
     /** The number of seeds, out of the sum for all strategies, that use this one. */
     private final int share;
@@ -75,7 +77,7 @@ public enum SearchStrategy {
         }
         boolean isPlain = draws.chance(PLAIN_SHARE);
         return new SwitchRates(oneOf(ACCESSES, draws) * (isPlain ? PLAIN_FACTOR : 1), oneOf(STARTS, draws), others,
-                isPlain, isPlain && draws.below(2) == 0);
+                isPlain, isPlain && draws.below(LIBRARY_RARITY) == 0);
     }
 
     static <T> T oneOf(List<T> values, Draws draws) {

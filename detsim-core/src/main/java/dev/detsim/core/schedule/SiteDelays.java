@@ -14,8 +14,16 @@ import java.util.function.BooleanSupplier;
  * Nothing is learned from other runs, so the seed alone decides.
  */
 public final class SiteDelays {
-    /** A run's p is one over one of these. It is half as much for long delays, of which the budget allows only a few. */
+    /** A run's p is one over one of these. */
     private static final List<Integer> RARITIES = List.of(4, 16, 64);
+    /** Long delays are this many times as rare, because the budget allows only a few. */
+    private static final int LONG_DELAY_RARITY_FACTOR = 2;
+    /** In lockstep, p is one over this. */
+    private static final int LOCKSTEP_RARITY = 2;
+    /** One of this many runs lets no delays overlap, except in lockstep. */
+    private static final int ONE_AT_A_TIME_RARITY = 2;
+    /** A long delay outlasts one timer, and each further timer with a probability of one over this. */
+    private static final int NEXT_TIMER_RARITY = 4;
     /** The nanoseconds by which a long delay outlasts a timer, so that the thread of that timer can wake up and look. */
     private static final long HEAD_START = 500_000;
     /** In lockstep, the number of points that a thread passes after a delay before it can be delayed again. */
@@ -47,9 +55,10 @@ public final class SiteDelays {
         key = newKey;
         var draws = new Draws(key, "delays by site");
         boolean isLockstep = strategy == SearchStrategy.LOCKSTEP;
-        int rarity = SearchStrategy.oneOf(RARITIES, draws) * (strategy == SearchStrategy.LONG_DELAYS ? 2 : 1);
-        threshold = (1L << Integer.SIZE) / (isLockstep ? 2 : rarity);
-        isOneAtATime = !isLockstep && draws.below(2) == 0;
+        int rarity = SearchStrategy.oneOf(RARITIES, draws)
+                * (strategy == SearchStrategy.LONG_DELAYS ? LONG_DELAY_RARITY_FACTOR : 1);
+        threshold = (1L << Integer.SIZE) / (isLockstep ? LOCKSTEP_RARITY : rarity);
+        isOneAtATime = !isLockstep && draws.below(ONE_AT_A_TIME_RARITY) == 0;
         lockstepNanos = DelayBudget.randomDuration(draws);
     }
 
@@ -97,8 +106,8 @@ public final class SiteDelays {
 
     /** Returns the nanoseconds by which a chosen delay that has outlasted {@code timers} timers continues, to outlast the next one; or 0. */
     public long extension(SiteVisits visits, Clock clock, int timers) {
-        // A long delay outlasts one timer, and each further one with probability 1/4.
-        boolean continues = isLong(visits) && (timers == 0 || new Draws(visits.key() + timers).below(4) == 0);
+        boolean continues =
+                isLong(visits) && (timers == 0 || new Draws(visits.key() + timers).below(NEXT_TIMER_RARITY) == 0);
         return continues && clock.isTimerDueWithin(budget.available(clock.now()) - HEAD_START)
                 ? budget.spend(clock.now(), clock.untilTimer() + HEAD_START) : 0;
     }

@@ -10,6 +10,7 @@ final class SiteTable {
     // An entry, from its low bits up: 32 bits of the site, one flag, and 31 bits of the visits in this episode.
     private static final long USED = 1L << 32;
     private static final int VISITS = 33;
+    private static final long ONE_VISIT = 1L << VISITS;
 
     /** The key of the node's random choices in this episode. */
     long key;
@@ -70,7 +71,7 @@ final class SiteTable {
     int visit(int slot) {
         long entry = entries[slot];
         if (entry >>> VISITS < Integer.MAX_VALUE) {
-            entry += 1L << VISITS;
+            entry += ONE_VISIT;
             entries[slot] = entry;
         }
         return (int) (entry >>> VISITS);
@@ -80,7 +81,7 @@ final class SiteTable {
     void startEpisode(long newKey) {
         key = newKey;
         for (int slot = 0; slot < entries.length; slot++) {
-            entries[slot] &= (1L << VISITS) - 1;
+            entries[slot] &= ONE_VISIT - 1;
         }
     }
 

@@ -62,7 +62,7 @@ final class ProgramClocks {
     /** Charges a read of the clock, and returns the virtual time. */
     private long read(@Nullable SimThread reader) {
         if (reader != null && !isInitializing(reader)) {
-            points.call(reader, CpuTime.CALL_NANOS);
+            points.call(reader, CpuTime.CLOCK_READ_NANOS);
         }
         return stepper.clock.now();
     }

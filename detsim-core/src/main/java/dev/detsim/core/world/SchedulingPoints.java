@@ -47,7 +47,7 @@ final class SchedulingPoints {
 
     /** Passes one iteration of a spin loop. */
     void spin() {
-        spin(CpuTime.CALL_NANOS);
+        spin(CpuTime.SPIN_WAIT_NANOS);
     }
 
     private void spin(int nanos) {
@@ -63,7 +63,7 @@ final class SchedulingPoints {
     void mayWait() {
         SimThread thread = threads.running();
         if (thread != null && thread.state.repeatsVainCall()) {
-            spin(CpuTime.SWITCH_NANOS);
+            spin(CpuTime.YIELD_NANOS);
         }
     }
 

@@ -168,7 +168,7 @@ final class Play {
     }
 
     private boolean yields(Actor a) {
-        turns.cpu().waiting(a, CpuTime.SWITCH_NANOS);
+        turns.cpu().waiting(a, CpuTime.YIELD_NANOS);
         a.yields();
         a.yieldsCarrier();
         return makesRoom(a);
@@ -197,7 +197,7 @@ final class Play {
 
     /** Whether so many reads of the clock show that the step is a loop. */
     private boolean polls(Actor a, int reads) {
-        turns.cpu().work(a, (long) reads * CpuTime.CALL_NANOS);
+        turns.cpu().work(a, (long) reads * CpuTime.CLOCK_READ_NANOS);
         return turns.isSliceOver(a);
     }
 

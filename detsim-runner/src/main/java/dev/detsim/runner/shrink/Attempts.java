@@ -22,8 +22,6 @@ import java.util.stream.Stream;
  * probably end after the current deadline is not started, and counts as not failing.
  */
 final class Attempts {
-    /** The number of alternatives that a search tries: schedules, code sites, visits or times. */
-    static final int TRIES = 16;
     /** A candidate is cut off after this many times the virtual duration of the original run, because one that hangs would use up the budget. */
     private static final int TIMEOUT_FACTOR = 10;
 

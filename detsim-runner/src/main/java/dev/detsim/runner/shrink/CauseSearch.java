@@ -12,6 +12,15 @@ import java.util.stream.Stream;
 
 /** Experiments with a minimal trigger. The most useful ones come first, because the time may run out. */
 record CauseSearch(Trigger original, Trigger minimal, Attempts attempts) {
+    /** Share of the remaining time that the search for an earlier decision may use. */
+    private static final double RISE_TIME_SHARE = 0.5;
+    /** Maximum number of schedules that are run to find other racing pairs. */
+    private static final int OTHER_SCHEDULES = 80;
+    /** Maximum number of failing runs among those schedules that are analyzed. */
+    private static final int OTHER_FAILURES = 2;
+    /** Number of schedules that must pass with another locale or date before the failure is attributed to it. */
+    private static final int ENVIRONMENT_SCHEDULES = 5;
+
     /** {@code isDated} tells whether the program has seen the date. */
     Cause run(boolean isDated) {
         var plan = minimal.toPlan();
@@ -20,7 +29,7 @@ record CauseSearch(Trigger original, Trigger minimal, Attempts attempts) {
                         .toList();
         var pair = pairOf(plan);
         var passing = nearestPassing(pair);
-        var rise = pair.flatMap(found -> attempts.within(0.5, () -> riseBefore(plan, found)));
+        var rise = pair.flatMap(found -> attempts.within(RISE_TIME_SHARE, () -> riseBefore(plan, found)));
         return new Cause(environment, pair, passing, rise, pair.isEmpty() ? List.of() : otherPairs());
     }
 
@@ -50,11 +59,12 @@ record CauseSearch(Trigger original, Trigger minimal, Attempts attempts) {
                         .filter(rise -> !rise.stopped().frames().equals(pair.second().frames()));
     }
 
-    /** Lets the seed choose other schedules and delays for the same workload and faults, and analyzes the first two that fail. */
+    /** Lets the seed choose other schedules and delays for the same workload and faults, and analyzes the first few that fail. */
     private List<RacingPair> otherPairs() {
         var faults = original.with(minimal.parts());
-        return IntStream.rangeClosed(1, Trigger.FEW * Attempts.TRIES).takeWhile(_ -> !attempts.isOver())
-                .mapToObj(faults::withLaterVariant).map(Trigger::withRandomDelays).filter(attempts::fails).limit(2)
+        return IntStream.rangeClosed(1, OTHER_SCHEDULES).takeWhile(_ -> !attempts.isOver())
+                .mapToObj(faults::withLaterVariant).map(Trigger::withRandomDelays).filter(attempts::fails)
+                .limit(OTHER_FAILURES)
                 .flatMap(other -> pairOf(other).stream()).toList();
     }
 
@@ -74,7 +84,7 @@ record CauseSearch(Trigger original, Trigger minimal, Attempts attempts) {
 
     /** Another environment may shift the schedule, so a few schedules have to pass. */
     private boolean passes(RunPlan plan) {
-        return IntStream.range(0, Trigger.FEW).mapToObj(new Trigger(plan, minimal.parts())::withLaterVariant)
+        return IntStream.range(0, ENVIRONMENT_SCHEDULES).mapToObj(new Trigger(plan, minimal.parts())::withLaterVariant)
                 .allMatch(other -> attempts.result(other.toPlan()).filter(RunResult::passed).isPresent());
     }
 }

@@ -14,8 +14,18 @@ import java.util.stream.Stream;
  * have made the threads interleave.
  */
 final class DelayIsolation {
-    /** A suspect is also tried with this duration in nanoseconds, which sweeps inject anywhere, or with a fraction of it. */
-    private static final long LONG = 8_000_000;
+    /** Duration with which a short suspect is also tried. Sweeps inject delays of this length anywhere. */
+    private static final long LONG_NANOS = 8_000_000;
+    /** Duration with which a long suspect is also tried. */
+    private static final long SHORT_NANOS = 250_000;
+    /** A suspect below this duration counts as short. */
+    private static final long SHORT_SUSPECT_NANOS = 1_600_000;
+    /** Maximum number of code sites that are tried alone. */
+    private static final int MAX_SITES = 16;
+    /** Maximum number of visits to one site that are tried alone. */
+    private static final int MAX_VISITS = 16;
+    /** Maximum number of faults in a trigger whose delays are isolated. */
+    private static final int MAX_FAULTS = 5;
 
     private DelayIsolation() {
     }
@@ -35,13 +45,13 @@ final class DelayIsolation {
         for (var delay : needsIsolation(failing) ? failing.delays().reversed() : List.<Delay>of()) {
             delay.position().ifPresent(_ -> suspects.putIfAbsent(atEveryVisit(delay, 0), delay));
         }
-        return suspects.values().stream().limit(Attempts.TRIES)
+        return suspects.values().stream().limit(MAX_SITES)
                 .flatMap(suspect -> amplified(failing, suspect, attempts).stream()).findFirst();
     }
 
     private static boolean needsIsolation(Trigger failing) {
         return (!failing.explainsInterleaving() || failing.delays().size() > 1)
-                && failing.faults().size() <= Trigger.FEW;
+                && failing.faults().size() <= MAX_FAULTS;
     }
 
     private static Trigger alone(Trigger failing, Delay delay) {
@@ -53,9 +63,8 @@ final class DelayIsolation {
         if (failing.plan().threads().often() == Delays.NONE) {
             return Optional.empty();
         }
-        long brief = LONG / Attempts.TRIES / 2;
-        var durations = suspect.nanos() == 0 ? Stream.of(brief, LONG)
-                : Stream.of(suspect.nanos(), suspect.nanos() < LONG / Trigger.FEW ? LONG : brief);
+        var durations = suspect.nanos() == 0 ? Stream.of(SHORT_NANOS, LONG_NANOS)
+                : Stream.of(suspect.nanos(), suspect.nanos() < SHORT_SUSPECT_NANOS ? LONG_NANOS : SHORT_NANOS);
         return attempts.firstFailing(durations.map(nanos -> alone(failing, atEveryVisit(suspect, nanos))))
                 .map(every -> atOneVisit(every, attempts).orElse(every));
     }
@@ -69,6 +78,6 @@ final class DelayIsolation {
     private static Optional<Trigger> atOneVisit(Trigger every, Attempts attempts) {
         var visits = Passes.shortestPrefix(attempts.delaysOf(every.toPlan()), every::withDelays, attempts).delays();
         return attempts
-                .firstFailing(visits.reversed().stream().limit(Attempts.TRIES).map(visit -> alone(every, visit)));
+                .firstFailing(visits.reversed().stream().limit(MAX_VISITS).map(visit -> alone(every, visit)));
     }
 }

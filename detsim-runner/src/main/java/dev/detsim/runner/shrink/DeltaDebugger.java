@@ -17,6 +17,9 @@ import java.util.function.Predicate;
  * it tests about twice the binary logarithm of their number.
  */
 public final class DeltaDebugger {
+    /** A trigger with at most this many faults and delays is not worth trying under other schedules. */
+    private static final int SMALL_TRIGGER = 2;
+
     private DeltaDebugger() {
     }
 
@@ -26,7 +29,7 @@ public final class DeltaDebugger {
      */
     static Pass underSchedules(int schedules) {
         return (failing, attempts) -> {
-            if (schedules > 1 && Part.injected(failing.parts(), Disturbance.class).count() <= 2) {
+            if (schedules > 1 && Part.injected(failing.parts(), Disturbance.class).count() <= SMALL_TRIGGER) {
                 return Optional.empty();
             }
             var found = new AtomicReference<>(failing);

@@ -10,6 +10,9 @@ import java.util.stream.IntStream;
 
 /** The passes that try the last faults alone. Other faults may be needed only because they shift the moment that the last one hits. */
 final class FaultIsolation {
+    /** Number of equal steps into which the time before the last fault is divided, to try that fault earlier. */
+    private static final int TIME_STEPS = 16;
+
     private FaultIsolation() {
     }
 
@@ -35,8 +38,8 @@ final class FaultIsolation {
             return Optional.empty();
         }
         var last = faults.getLast();
-        return attempts.firstFailing(IntStream.range(1, Attempts.TRIES)
-                .mapToObj(step -> last.movedTo(last.at() - last.at() / Attempts.TRIES * step))
+        return attempts.firstFailing(IntStream.range(1, TIME_STEPS)
+                .mapToObj(step -> last.movedTo(last.at() - last.at() / TIME_STEPS * step))
                 .map(earlier -> failing.withFaults(List.of(earlier))));
     }
 

@@ -8,6 +8,25 @@ import java.util.stream.IntStream;
 
 /** Shrinks a trigger by a list of passes under one budget. */
 final class Passes {
+    /** Number of rounds that any trigger may take. Each doubling of its parts allows one more. */
+    private static final int BASE_ROUNDS = 5;
+    /** Share of the remaining time that one pass may use. */
+    private static final double PASS_TIME_SHARE = 0.5;
+    /** Number of schedules under which the last pass tries each smaller trigger. */
+    private static final int SCHEDULES_PER_CANDIDATE = 16;
+    /** Removing more delays than this shifts a run so much that its faults are tried under several schedules. */
+    private static final int MANY_DELAYS = 5;
+    /** Number of schedules under which those faults are tried. */
+    private static final int SCHEDULES_WITHOUT_DELAYS = 16;
+    /** A trigger that explains its interleaving with at most this many delays needs no restart. */
+    private static final int MAX_DELAYS_WITHOUT_RESTART = 2;
+    /** Maximum number of faults in a trigger for which a restart is tried. */
+    private static final int MAX_FAULTS_FOR_RESTART = 5;
+    /** Maximum number of schedules in which a restart looks for the failure. */
+    private static final int RESTART_SCHEDULES = 256;
+    /** Maximum number of failing runs among those schedules that are shrunk. */
+    private static final int MAX_RESTARTS = 5;
+
     private Passes() {
     }
 
@@ -16,21 +35,21 @@ final class Passes {
         return List.of(Passes::removeAllDelays, Passes::cutTail, FaultIsolation::lastFaults,
                 DelayIsolation::decisiveStop,
                 DelayIsolation::lastSites, Passes::restart, DeltaDebugger.underSchedules(1), FaultIsolation::earlier,
-                PreemptionListing::apply, DelayMerger::apply, DeltaDebugger.underSchedules(Attempts.TRIES));
+                PreemptionListing::apply, DelayMerger::apply, DeltaDebugger.underSchedules(SCHEDULES_PER_CANDIDATE));
     }
 
     /**
-     * Repeats the passes until none finds a smaller trigger. Each pass may use half of the time that is left, so that an expensive one
+     * Repeats the passes until none finds a smaller trigger. Each pass may use only a share of the time that is left, so that an expensive one
      * cannot starve the others. The number of rounds is logarithmic in the number of parts, and no pass takes more than linearly many runs.
      */
     static Trigger shrink(Trigger failing, List<Pass> passes, Attempts attempts) {
         var smallest = failing;
-        int rounds = Trigger.FEW + Integer.SIZE - Integer.numberOfLeadingZeros(failing.parts().size());
+        int rounds = BASE_ROUNDS + Integer.SIZE - Integer.numberOfLeadingZeros(failing.parts().size());
         for (int round = 0; round < rounds && !attempts.isOver(); round++) {
             var before = smallest;
             for (var pass : passes) {
                 var current = smallest;
-                smallest = attempts.within(0.5, () -> pass.apply(current, attempts))
+                smallest = attempts.within(PASS_TIME_SHARE, () -> pass.apply(current, attempts))
                         .filter(found -> found.size() < current.size()).orElse(current);
             }
             if (smallest.equals(before) && isMinimal(smallest, attempts)) {
@@ -50,10 +69,10 @@ final class Passes {
     /** Delays shift the time of everything after them, so faults may need another schedule to cause the failure alone. */
     private static Optional<Trigger> removeAllDelays(Trigger failing, Attempts attempts) {
         var without = failing.withDelays(List.of());
-        boolean needsLuck = !failing.faults().isEmpty() && failing.delays().size() > Trigger.FEW;
+        boolean needsLuck = !failing.faults().isEmpty() && failing.delays().size() > MANY_DELAYS;
         return attempts.failingVariant(without.nonPreemptive(), 1)
                 .or(() -> failing.delays().isEmpty() ? Optional.empty()
-                        : attempts.failingVariant(without, needsLuck ? Attempts.TRIES : 1));
+                        : attempts.failingVariant(without, needsLuck ? SCHEDULES_WITHOUT_DELAYS : 1));
     }
 
     /** Removes the faults and delays after the cause. That is safe, because they have not changed anything before them. */
@@ -72,14 +91,15 @@ final class Passes {
      * that hardly any can be removed, and a failure that preemptions have caused has no delay that points at it.
      */
     private static Optional<Trigger> restart(Trigger failing, Attempts attempts) {
-        if ((failing.explainsInterleaving() && failing.delays().size() <= 2) || failing.faults().size() > Trigger.FEW
+        if ((failing.explainsInterleaving() && failing.delays().size() <= MAX_DELAYS_WITHOUT_RESTART)
+                || failing.faults().size() > MAX_FAULTS_FOR_RESTART
                 || failing.plan().threads().often() == Delays.NONE) {
             return Optional.empty();
         }
-        return IntStream.rangeClosed(1, Attempts.TRIES * Attempts.TRIES).takeWhile(_ -> !attempts.isOver())
+        return IntStream.rangeClosed(1, RESTART_SCHEDULES).takeWhile(_ -> !attempts.isOver())
                 .mapToObj(failing.nonPreemptive()::withLaterVariant)
                 .filter(other -> attempts.fails(other.withRandomDelays()))
-                .limit(Trigger.FEW).map(other -> other.withDelays(attempts.delaysOf(other.withRandomDelays())))
+                .limit(MAX_RESTARTS).map(other -> other.withDelays(attempts.delaysOf(other.withRandomDelays())))
                 .filter(attempts::fails).flatMap(other -> cutTail(other, attempts).stream())
                 .map(other -> DelayIsolation.decisiveStop(other, attempts).orElse(other))
                 .filter(other -> other.size() < failing.size()).findFirst();

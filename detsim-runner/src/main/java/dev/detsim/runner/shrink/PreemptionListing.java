@@ -7,6 +7,9 @@ import java.util.stream.Stream;
 
 /** The pass that replaces a random schedule by a non-preemptive one with a list of preemptions, and removes those that are not needed. */
 final class PreemptionListing {
+    /** Maximum number of delays and preemptions that the pass tries to replace with one preemption. */
+    private static final int MAX_REPLACED_DELAYS = 5;
+
     private PreemptionListing() {
     }
 
@@ -25,7 +28,7 @@ final class PreemptionListing {
     /** One preemption may only change which thread arrives at another. With its roles swapped, that other one is then enough. */
     private static Optional<Trigger> withOnePreemption(Trigger listed, Attempts attempts) {
         var successors = listed.delays().stream().flatMap(delay -> delay.next().stream()).distinct().toList();
-        if (successors.size() < 2 || listed.delays().size() > Trigger.FEW) {
+        if (successors.size() < 2 || listed.delays().size() > MAX_REPLACED_DELAYS) {
             return Optional.empty();
         }
         return attempts.firstFailing(attempts.recording(listed.toPlan()).stream()

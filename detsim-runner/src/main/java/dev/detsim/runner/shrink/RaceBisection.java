@@ -26,6 +26,13 @@ import java.util.stream.Stream;
  * Outcomes are not monotone, so the result is one boundary between failing and passing runs, and there may be others.
  */
 record RaceBisection(RunPlan plan, Attempts attempts) {
+    /** Number of random continuations from which the chance of failure at a step is estimated. */
+    private static final int CONTINUATIONS = 16;
+    /** Minimum number of failing continuations for the failure to count as likely. */
+    private static final int LIKELY_FAILURES = CONTINUATIONS / 2;
+    /** Minimum number of failing continuations that one decision must add to be reported. */
+    private static final int SHARP_RISE = CONTINUATIONS / 2;
+
     /** Returns the failing plan in which the decisive stop is as late as possible; empty if no single stop is decisive. */
     Optional<RunPlan> latestStop() {
         if (fails(Cut.at(0))) {
@@ -87,19 +94,18 @@ record RaceBisection(RunPlan plan, Attempts attempts) {
      * share of random continuations that fail.
      */
     Optional<Rise> earlierRise(long decisiveStep) {
-        int half = Attempts.TRIES / 2;
         long refusals = attempts.refusals();
-        if (decisiveStep < 2 || failures(decisiveStep - 1) < half) {
+        if (decisiveStep < 2 || failures(decisiveStep - 1) < LIKELY_FAILURES) {
             return Optional.empty();
         }
-        long step = Attempts.bisect(0, decisiveStep - 1, middle -> failures(middle) >= half);
+        long step = Attempts.bisect(0, decisiveStep - 1, middle -> failures(middle) >= LIKELY_FAILURES);
         int before = failures(step - 1);
         int after = failures(step);
 
-        return after - before < half || attempts.refusals() > refusals ? Optional.empty()
+        return after - before < SHARP_RISE || attempts.refusals() > refusals ? Optional.empty()
                 : variants(step).filter(this::fails).findFirst().flatMap(cut -> attempts.recording(plan.cut(cut)))
                         .flatMap(run -> run.evidence().cut().stopped())
-                        .map(stack -> new Rise(stack, before, after, Attempts.TRIES));
+                        .map(stack -> new Rise(stack, before, after, CONTINUATIONS));
     }
 
     private int failures(long step) {
@@ -107,7 +113,7 @@ record RaceBisection(RunPlan plan, Attempts attempts) {
     }
 
     private static Stream<Cut> variants(long step) {
-        return IntStream.rangeClosed(1, Attempts.TRIES).mapToObj(Cut.at(step)::withVariant);
+        return IntStream.rangeClosed(1, CONTINUATIONS).mapToObj(Cut.at(step)::withVariant);
     }
 
     private Optional<CutResult> observed(Cut cut) {

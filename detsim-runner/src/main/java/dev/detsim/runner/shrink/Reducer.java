@@ -21,6 +21,8 @@ import java.util.function.Predicate;
 public final class Reducer {
     /** The share of the time that the passes may use. The rest is for the search for the cause. */
     private static final double SHARE_OF_PASSES = 0.75;
+    /** The share of the time after the passes that may be used to show that no part can be removed. */
+    private static final double SHARE_OF_MINIMALITY_CHECK = 0.25;
 
     private final Runner runner;
     private final BiPredicate<Throwable, Throwable> isSameFailure;
@@ -78,7 +80,7 @@ public final class Reducer {
         int preemptions = (int) needed.stream().filter(Part::isPreemption).count();
         var faults = Part.injected(needed, FaultEvent.class).map(fault -> needed(fault, run)).toList();
         var plan = lastingPlan(smallest, run, attempts);
-        boolean isMinimal = attempts.within(1 - SHARE_OF_PASSES, () -> Passes.isMinimal(smallest, attempts));
+        boolean isMinimal = attempts.within(SHARE_OF_MINIMALITY_CHECK, () -> Passes.isMinimal(smallest, attempts));
         return new Reduction(disturbances(original.parts()), disturbances(needed) - preemptions, preemptions,
                 Part.operations(original.parts()).size(), Part.operations(needed), faults, delays, run, plan,
                 isMinimal, new CauseSearch(original, smallest, attempts).run(run.recording().dated()));

@@ -18,7 +18,9 @@ import java.util.stream.Stream;
  */
 record Trigger(RunPlan plan, List<Part> parts) {
     /** A trigger with more delays and preemptions than this does not point at a bug. */
-    static final int FEW = 5;
+    private static final int MAX_EXPLAINING_DELAYS = 5;
+    /** Number of parts that unexplained random preemptions add to the size of a trigger. */
+    private static final int RANDOM_SCHEDULE_WEIGHT = 5;
 
     /** Returns the plan that runs this trigger. */
     RunPlan toPlan() {
@@ -74,7 +76,8 @@ record Trigger(RunPlan plan, List<Part> parts) {
 
     /** Returns whether a few delays, or nothing but faults and operations, account for how the threads interleave. */
     boolean explainsInterleaving() {
-        return plan.threads().isCalm() ? delays().size() <= FEW : !faults().isEmpty() && delays().isEmpty();
+        return plan.threads().isCalm() ? delays().size() <= MAX_EXPLAINING_DELAYS
+                : !faults().isEmpty() && delays().isEmpty();
     }
 
     /**
@@ -85,7 +88,8 @@ record Trigger(RunPlan plan, List<Part> parts) {
         boolean isRandom = !plan.threads().isCalm();
         long repeating = delays().stream().flatMap(delay -> delay.position().stream())
                 .filter(at -> at.visit() == Position.EVERY).count();
-        long weight = parts.stream().distinct().count() + repeating + (isRandom && !explainsInterleaving() ? FEW : 0);
+        long weight = parts.stream().distinct().count() + repeating
+                + (isRandom && !explainsInterleaving() ? RANDOM_SCHEDULE_WEIGHT : 0);
         return (int) (2 * weight + (isRandom ? 1 : 0));
     }
 }
