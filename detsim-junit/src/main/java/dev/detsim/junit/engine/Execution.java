@@ -26,8 +26,10 @@ final class Execution {
     /** Opened for the first simulation that runs, because it may need a child JVM. */
     private @Nullable TestHost host;
     private final boolean skips;
-    /** The number of simulations that have started, including the current one. */
-    private long started;
+    /** The number of simulations that were reported as skipped because of {@code detsim.skip}. */
+    private int skipped;
+    /** The number of simulations that have not finished, including the current one. */
+    private long remaining;
     private List<Method> methods = List.of();
 
     @FunctionalInterface
@@ -46,13 +48,14 @@ final class Execution {
         var root = request.getRootTestDescriptor();
         methods = root.getDescendants().stream().filter(SimulationDescriptor.class::isInstance)
                 .map(each -> ((SimulationDescriptor) each).test().method()).toList();
+        remaining = methods.size();
         if (!root.getChildren().isEmpty()) {
             GradleWorker.warnIfUntracked();
         }
         report(root, () -> {
             try {
                 root.getChildren().forEach(this::execute);
-                SkipOption.print(skips ? methods.size() : 0);
+                SkipOption.print(skipped);
                 if (root.getChildren().isEmpty() && TestHosts.isJdkSupported() && Requirements.missing().isEmpty()) {
                     host(Optional.empty()); // Reports a misspelled or invalid option, such as detsim.all.
                 }
@@ -65,20 +68,27 @@ final class Execution {
     }
 
     private void execute(TestDescriptor descriptor) {
-        started += descriptor instanceof SimulationDescriptor ? 1 : 0;
         if (descriptor instanceof Adopted adopted) {
             adopted.execute(listener);
-        } else if (skips && descriptor instanceof SimulationDescriptor) {
-            listener.executionSkipped(descriptor, SkipOption.REASON);
         } else if (descriptor instanceof SimulationDescriptor simulation) {
-            simulation.disabled().ifPresentOrElse(reason -> listener.executionSkipped(simulation, reason),
-                    () -> report(simulation, () -> run(simulation)));
+            runOrSkip(simulation);
+            remaining--;
         } else if (descriptor instanceof FailingDescriptor) {
             report(descriptor, () -> {
                 throw new AgentException(descriptor.getDisplayName());
             });
         } else {
             report(descriptor, () -> descriptor.getChildren().forEach(this::execute));
+        }
+    }
+
+    private void runOrSkip(SimulationDescriptor simulation) {
+        if (skips) {
+            skipped++;
+            listener.executionSkipped(simulation, SkipOption.REASON);
+        } else {
+            simulation.disabled().ifPresentOrElse(reason -> listener.executionSkipped(simulation, reason),
+                    () -> report(simulation, () -> run(simulation)));
         }
     }
 
@@ -92,11 +102,11 @@ final class Execution {
             var tests = host(Optional.of(type));
             var cases = simulation.isContainer() ? tests.cases(reference) : List.<TestHost.Case>of();
             if (cases.isEmpty()) {
-                run(tests, TestHost.Case.whole(reference).firstOf(methods.size() - started + 1));
+                run(tests, TestHost.Case.whole(reference).firstOf(remaining));
             }
             var selected = simulation.selected(cases);
             selected.forEach(one -> {
-                long sweeps = (methods.size() - started + 1) * (selected.size() - selected.indexOf(one));
+                long sweeps = remaining * (selected.size() - selected.indexOf(one));
                 var invocation = simulation.add(one);
                 listener.dynamicTestRegistered(invocation);
                 report(invocation, () -> run(tests, one.firstOf(sweeps)));

@@ -17,9 +17,12 @@ import org.junit.jupiter.engine.JupiterTestEngine;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.platform.engine.CancellationToken;
 import org.junit.platform.engine.Filter;
 import org.junit.platform.launcher.EngineFilter;
 import org.junit.platform.launcher.TagFilter;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
@@ -82,6 +85,22 @@ class ExcludedEngineTest {
         assertThat(printed(() -> bench.run(selectClass(Samples.Outcomes.class)).testEvents()
                 .assertStatistics(tests -> tests.skipped(6).started(0)))).contains(SKIPPED);
         assertThat(bench.seeds()).isEmpty();
+    }
+
+    @Test
+    void aCanceledRunCountsOnlyTheSimulationsThatItReached() {
+        var token = CancellationToken.create();
+        var cancelsAtFirstSkip = new TestExecutionListener() {
+            @Override
+            public void executionSkipped(TestIdentifier test, String reason) {
+                token.cancel();
+            }
+        };
+        var request = request(includeEngines("detsim")).selectors(selectClass(Samples.Child.class))
+                .configurationParameter("detsim.skip", "true").forExecution().cancellationToken(token)
+                .listeners(cancelsAtFirstSkip).build();
+
+        assertThat(printed(() -> LauncherFactory.create().execute(request))).contains(SKIPPED);
     }
 
     @ParameterizedTest
