@@ -42,17 +42,21 @@ public final class CounterWorkload extends Workload<CounterWorkload.Client, Coun
     @Override
     Task<Client, CounterOp, Long> next(Turn turn) {
         long delta = 1L + turn.random().nextInt(LARGEST_DELTA);
-        return turn.random().nextInt(3) == 0 ? Task.query(new CounterOp.Read(), Client::read)
+        return turn.random().nextInt(3) == 0 ? read()
                 : Task.command(new CounterOp.Add(delta), delta, client -> client.add(delta));
     }
 
     @Override
     Optional<Task<Client, CounterOp, Long>> finalTask() {
-        return Optional.of(Task.query(new CounterOp.Read(), Client::read));
+        return Optional.of(read());
     }
 
     @Override
     List<Anomaly> check(History<CounterOp, Long> history) {
         return CounterChecker.check(history);
+    }
+
+    private static Task<Client, CounterOp, Long> read() {
+        return Task.query(new CounterOp.Read(), Client::read);
     }
 }

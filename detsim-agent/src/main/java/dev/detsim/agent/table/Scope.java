@@ -4,8 +4,6 @@ import java.util.List;
 
 /** The places where a row applies: everywhere, or in the given places, and never in the excepted ones. */
 public record Scope(List<Place> in, List<Place> except) {
-    static final Scope EVERYWHERE = new Scope(List.of(), List.of());
-
     /** Whether some method of the class may be within. */
     public boolean mayInclude(String className) {
         for (Place place : except) {
