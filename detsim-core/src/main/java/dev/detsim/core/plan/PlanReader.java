@@ -183,7 +183,7 @@ final class PlanReader {
             case "" -> {
                 // for people only
             }
-            case "format" -> format = format(line);
+            case "format" -> format = format(line, FORMAT);
             case "option" -> plan = plan.with(plan.settings().read(line));
             case "failure" -> plan = plan.stating(Optional.of(StatedFailure.parse(line)));
             case "seed" -> plan = plan.seeded(seed(line));
@@ -265,10 +265,14 @@ final class PlanReader {
                 Integer.parseInt(m.group(3)));
     }
 
-    private static int format(String line) {
-        return Integer.parseInt(match(line, Pattern.compile("format ([1-" + FORMAT + "])"),
-                "a format from 1 to " + FORMAT + "; a plan of a later format needs a later release of detsim")
-                .group(1));
+    /** Returns the number in a {@code format} line, which must not exceed {@code latest}. */
+    static int format(String line, int latest) {
+        String expected = "a format from 1 to " + latest + "; a plan of a later format needs a later release of detsim";
+        int number = Integer.parseInt(match(line, Pattern.compile("format ([1-9]\\d{0,8})"), expected).group(1));
+        if (number > latest) {
+            throw new IllegalArgumentException("expected " + expected);
+        }
+        return number;
     }
 
     private static long seed(String line) {
