@@ -28,6 +28,15 @@ final class BrokerJars {
     private static final String MARKER = "lib/detsim-not-under-test";
     private static Path @Nullable [] unpacked;
 
+    /** The broker's jars cannot be provided on this machine. */
+    static final class UnpackException extends IllegalStateException {
+        private static final long serialVersionUID = 1L;
+
+        UnpackException(String message, Exception cause) {
+            super(message, cause);
+        }
+    }
+
     private BrokerJars() {
     }
 
@@ -35,7 +44,7 @@ final class BrokerJars {
         try {
             return world.call(BrokerJars::unpackOnce);
         } catch (Exception e) {
-            throw new IllegalStateException(
+            throw new UnpackException(
                     "cannot unpack Kafka's jars: " + e
                             + ". Set DETSIM_AGENT_CACHE to a writable directory with 100 MB of free space",
                     e);

@@ -3,6 +3,7 @@ package dev.detsim.kafka;
 import dev.detsim.Sim;
 import dev.detsim.testcontainers.bridge.Image;
 import dev.detsim.testcontainers.bridge.Recipe;
+import dev.detsim.testcontainers.bridge.ServerUnavailable;
 import dev.detsim.testcontainers.bridge.UnsupportedFeature;
 import java.util.List;
 import java.util.Locale;
@@ -25,12 +26,20 @@ final class ContainerImage implements Image {
         if (!recipe.files().isEmpty()) {
             throw new UnsupportedFeature("file", recipe.files().firstKey());
         }
-        Kafka kafka = Kafka.startOne(sim, name, settings(recipe.environment()));
+        Kafka kafka = startBroker(sim, name, recipe);
         String same = recipe.repository().endsWith("cp-kafka") ? CONFLUENT_VERSION : VERSION;
         List<String> notices = recipe.tag().startsWith(same + ".") ? List.of()
                 : List.of("runs as Apache Kafka " + VERSION + ", the only version in detsim-kafka");
         // Testcontainers' older class for Confluent's image has its clients on 9093.
         return new Started(kafka.nodes().get(0), Map.of(9092, Kafka.PORT, 9093, Kafka.PORT), notices);
+    }
+
+    private static Kafka startBroker(Sim sim, String name, Recipe recipe) throws InterruptedException {
+        try {
+            return Kafka.startOne(sim, name, settings(recipe.environment()));
+        } catch (BrokerJars.UnpackException e) {
+            throw new ServerUnavailable(e);
+        }
     }
 
     static Map<String, String> settings(Map<String, String> environment) {

@@ -6,12 +6,15 @@ import dev.detsim.Sim;
 import dev.detsim.postgres.server.Cluster;
 import dev.detsim.testcontainers.bridge.Image;
 import dev.detsim.testcontainers.bridge.Recipe;
+import dev.detsim.testcontainers.bridge.ServerUnavailable;
 import dev.detsim.testcontainers.bridge.UnsupportedFeature;
 import java.io.IOException;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -33,12 +36,8 @@ final class ContainerImage implements Image {
                 .ifPresent(path -> {
                     throw new UnsupportedFeature("file", path);
                 });
-        Postgres db = Postgres.start(sim, name, cluster(recipe), settings(recipe));
-        for (var file : recipe.files().entrySet()) {
-            if (file.getKey().matches(SCRIPT)) {
-                ContainerScript.run(db, file.getKey(), new String(file.getValue(), UTF_8));
-            }
-        }
+        Postgres db = startServer(sim, name, recipe);
+        runScripts(db, recipe);
         var notices = new ArrayList<String>();
         if (!recipe.tag().matches(db.majorVersion() + "(\\D.*)?")) {
             notices.add("runs as PostgreSQL " + db.majorVersion()
@@ -46,6 +45,40 @@ final class ContainerImage implements Image {
         }
         db.notices().forEach(notice -> notices.add("differs from its image: " + notice));
         return new Started(db.node(), Map.of(5432, db.port()), notices);
+    }
+
+    private static Postgres startServer(Sim sim, String name, Recipe recipe) throws InterruptedException {
+        try {
+            return Postgres.start(sim, name, cluster(recipe), settings(recipe));
+        } catch (PostgresException e) {
+            // A setting that PostgreSQL itself rejects does not arrive here: it fails the run on the server's node.
+            throw new ServerUnavailable(e);
+        }
+    }
+
+    /** As in the image, the server does not outlive a script that fails. */
+    private static void runScripts(Postgres db, Recipe recipe) throws SQLException, IOException {
+        try {
+            for (var file : recipe.files().entrySet()) {
+                if (file.getKey().matches(SCRIPT)) {
+                    ContainerScript.run(db, file.getKey(), new String(file.getValue(), UTF_8));
+                }
+            }
+        } catch (SQLException | IOException e) {
+            db.node().kill();
+            requireDriver(db);
+            throw e;
+        }
+    }
+
+    /** The image runs its scripts with psql, so a project need not have the JDBC driver that runs them here. */
+    private static void requireDriver(Postgres db) {
+        try {
+            DriverManager.getDriver(db.jdbcUrl());
+        } catch (SQLException e) {
+            throw new ServerUnavailable(
+                    new SQLException("init scripts need org.postgresql:postgresql on the class path", e));
+        }
     }
 
     private static Cluster cluster(Recipe recipe) {
@@ -89,7 +122,7 @@ final class ContainerImage implements Image {
             if (setting.length < 2 || !setting[0].matches("-[c-].+")) {
                 throw new UnsupportedFeature("command", String.join(" ", command));
             }
-            settings.put(setting[0].substring(2).strip().replace('-', '_'), setting[1]);
+            settings.put(setting[0].substring(2).strip().toLowerCase(Locale.ROOT).replace('-', '_'), setting[1]);
         }
         return settings;
     }

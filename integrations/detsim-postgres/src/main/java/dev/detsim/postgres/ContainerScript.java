@@ -37,7 +37,9 @@ final class ContainerScript {
                 }
             }
         } catch (SQLException e) {
-            throw new SQLException("init script [" + path + "]: " + e.getMessage(), e.getSQLState(), e);
+            throw new SQLException(
+                    "init script [" + path + "] failed on PostgreSQL " + db.majorVersion() + ": " + e.getMessage(),
+                    e.getSQLState(), e);
         } finally {
             connection.close();
         }

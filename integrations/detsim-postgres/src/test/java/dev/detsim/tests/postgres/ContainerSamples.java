@@ -13,6 +13,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.testcontainers.containers.ContainerLaunchException;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.PostgreSQLContainer;
 import org.testcontainers.images.builder.Transferable;
@@ -127,6 +128,7 @@ final class ContainerSamples {
         }
     }
 
+    /** Do not change this code, because a saved plan counts its operations. */
     @Testcontainers
     static class Retried {
         @Container
@@ -158,6 +160,59 @@ final class ContainerSamples {
         @Test
         void runs() {
             assertThat(REDIS.isRunning()).isTrue();
+        }
+    }
+
+    @Testcontainers(disabledWithoutDocker = true)
+    static class BrokenSchema {
+        @Container
+        static final PostgreSQLContainer<?> DB = withBrokenScript();
+
+        @Test
+        void runs() {
+            assertThat(DB.isRunning()).isTrue();
+        }
+    }
+
+    private static PostgreSQLContainer<?> withBrokenScript() {
+        return new PostgreSQLContainer<>(IMAGE).withCopyToContainer(Transferable.of("create tabel t (id int);"),
+                "/docker-entrypoint-initdb.d/schema.sql");
+    }
+
+    static class FailedStarts {
+        @Simulation(seeds = 1)
+        void copiedScript() {
+            assertDoesNotStart(withBrokenScript(), "syntax error");
+        }
+
+        @Simulation(seeds = 1)
+        void missingScript() {
+            assertDoesNotStart(new PostgreSQLContainer<>(IMAGE).withInitScript("absent.sql"), "absent.sql");
+        }
+
+        @Simulation(seeds = 1)
+        void scriptThatRunsTwice() {
+            assertDoesNotStart(new PostgreSQLContainer<>(IMAGE).withInitScripts(SCRIPT, SCRIPT), "already exists");
+        }
+
+        private static void assertDoesNotStart(PostgreSQLContainer<?> db, String cause) {
+            assertThatThrownBy(db::start).isInstanceOf(ContainerLaunchException.class).hasStackTraceContaining(cause);
+            assertThat(db.getContainerId()).isNull();
+            assertThatThrownBy(() -> DriverManager.getConnection("jdbc:postgresql://postgres/test", "test", "test"))
+                    .hasRootCauseInstanceOf(ConnectException.class);
+        }
+    }
+
+    static class Limits {
+        @Simulation(seeds = 1)
+        void restrictedSetting() {
+            new PostgreSQLContainer<>(IMAGE).withCommand("postgres", "-c", "ssl=on").start();
+        }
+
+        @Simulation(seeds = 1)
+        void scriptWithoutADriver() throws SQLException {
+            DriverManager.deregisterDriver(DriverManager.getDriver("jdbc:postgresql://postgres/test"));
+            withBrokenScript().start();
         }
     }
 

@@ -45,4 +45,47 @@ class ContainerTest {
                 "the Docker command [logContainerCmd]", "the Docker networks of the container [postgres]");
         assertThat(run.dockerRequests()).isEmpty();
     }
+
+    @Test
+    void aBrokenInitScriptFailsAPlainTest(@TempDir Path home) throws Exception {
+        var run = ContainerJvm.run(home, List.of("-Ddetsim.seeds=1", "-Ddetsim.explain=0"),
+                ContainerSamples.BrokenSchema.class);
+
+        assertThat(run.output()).contains("0 tests passed, 1 failed", "ContainerLaunchException", "syntax error")
+                .doesNotContain("is not simulated");
+    }
+
+    @Test
+    void aFailedStartThrowsAsWithDockerAndLeavesNoServer(@TempDir Path home) throws Exception {
+        var run = ContainerJvm.run(home, List.of("-Ddetsim.explain=0"), ContainerSamples.FailedStarts.class);
+
+        assertThat(run.output()).contains("3 tests passed, 0 failed");
+        assertThat(run.dockerRequests()).isEmpty();
+    }
+
+    @Test
+    void aContainerThatOnlyDockerCouldStartIsRefused(@TempDir Path home) throws Exception {
+        var run = ContainerJvm.run(home, List.of("-Ddetsim.explain=0"), ContainerSamples.Limits.class);
+
+        assertThat(run.output()).containsPattern("ssl=on.* is not simulated")
+                .containsPattern("need org.postgresql:postgresql.* is not simulated")
+                .doesNotContain("ContainerLaunchException");
+    }
+
+    @Test
+    void aPlainTestUsesDockerIfTheServerIsMissing(@TempDir Path home) throws Exception {
+        var run = ContainerJvm.run(home, List.of("-Ddetsim.postgres=" + home), ContainerSamples.Retried.class);
+
+        assertThat(run.output()).contains("runs without simulation", "lacks the programs postgres and initdb");
+        assertThat(run.dockerRequests()).isNotEmpty();
+    }
+
+    @Test
+    void aPlanOfAnEarlierBuildKillsTheContainer(@TempDir Path home) throws Exception {
+        Path plan = Path.of("src/test/resources/kept/4ccfcffb/container-targets.txt").toAbsolutePath();
+        var run = ContainerJvm.run(home, List.of("-Ddetsim.plan=" + plan, "-Ddetsim.explain=0"),
+                ContainerSamples.Retried.class);
+
+        assertThat(run.output()).contains("FAILED takesOneItem()", "but was: \"3\"");
+    }
 }

@@ -3,6 +3,8 @@ package dev.detsim.testcontainers.bridge;
 import dev.detsim.EscapeError;
 import dev.detsim.core.run.Worlds;
 import dev.detsim.core.world.Containers;
+import java.util.List;
+import org.testcontainers.containers.ContainerLaunchException;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.utility.DockerImageName;
 
@@ -15,14 +17,48 @@ public final class Bridge {
     private Bridge() {
     }
 
-    /** Replaces {@code GenericContainer.doStart}. */
+    /** Replaces {@code GenericContainer.doStart}. Only a limit of detsim is refused; any other error fails as it does with Docker. */
     public static void start(Object generic) throws Throwable {
         var container = (GenericContainer<?>) generic;
-        var internals = new Internals(container);
         Containers all = Worlds.containers().orElseThrow();
-        internals.call("configure");
+        new Internals(container).call("configure");
         String what = "the container [" + container.getDockerImageName() + "]";
-        Image.Started server = startNode(all, container, what);
+        try {
+            Image.Started server = startNode(all, container, what);
+            List<String> notices = server.notices().stream().map(notice -> what + " " + notice).toList();
+            initialize(container, server, notices);
+            all.started(server.node(), server.ports().values(), notices);
+        } catch (UnsupportedFeature e) {
+            throw all.refuse(what + " with " + e.getMessage(), "configure the container without that");
+        } catch (ServerUnavailable e) {
+            EscapeError error = all.refuse(what + ", whose node did not start (" + e.getCause() + "),",
+                    "remove that cause");
+            error.addSuppressed(e);
+            throw error;
+        } catch (Exception e) {
+            throw new ContainerLaunchException("Container startup failed for image " + container.getDockerImageName(),
+                    e);
+        }
+    }
+
+    private static Image.Started startNode(Containers all, GenericContainer<?> container, String what)
+            throws Exception {
+        var name = DockerImageName.parse(container.getDockerImageName());
+        Server server = Server.of(name).orElseThrow(() -> all.refuse(what,
+                "replace it with a node or a fake. Only the official images of PostgreSQL and Kafka become nodes"));
+        try {
+            Image image = server.image().orElseThrow(() -> all.refuse(what + " without " + server.module(),
+                    "add dev.detsim:" + server.module() + " to the class path"));
+            return image.start(all.sim(), all.newName(server.word()), Recipes.of(container, name));
+        } catch (ReflectiveOperationException unsupportedVersion) {
+            throw new ServerUnavailable(unsupportedVersion);
+        }
+    }
+
+    /** Runs the container's callback, which includes {@code withInitScript}. A container whose callback fails is left stopped. */
+    private static void initialize(GenericContainer<?> container, Image.Started server, List<String> notices)
+            throws Throwable {
+        var internals = new Internals(container);
         var info = new NodeInfo(server);
         internals.setInfo(info);
         try {
@@ -30,32 +66,11 @@ public final class Bridge {
                 internals.call(STARTED, info, false);
             }
         } catch (Exception e) {
-            throw didNotStart(all, what, e);
+            server.node().kill();
+            internals.setInfo(null);
+            // A notice may explain the error, such as a server that is older than the image.
+            throw notices.isEmpty() ? e : new ContainerLaunchException(String.join("; ", notices), e);
         }
-        all.started(server.node(), server.ports().values(),
-                server.notices().stream().map(notice -> what + " " + notice).toList());
-    }
-
-    private static Image.Started startNode(Containers all, GenericContainer<?> container, String what)
-            throws ReflectiveOperationException {
-        var name = DockerImageName.parse(container.getDockerImageName());
-        Server server = Server.of(name).orElseThrow(() -> all.refuse(what,
-                "replace it with a node or a fake. Only the official images of PostgreSQL and Kafka become nodes"));
-        Image image = server.image().orElseThrow(() -> all.refuse(what + " without " + server.module(),
-                "add dev.detsim:" + server.module() + " to the class path"));
-        try {
-            return image.start(all.sim(), all.newName(server.word()), Recipes.of(container, name));
-        } catch (UnsupportedFeature e) {
-            throw all.refuse(what + " with " + e.getMessage(), "configure the container without that");
-        } catch (Exception e) {
-            throw didNotStart(all, what, e);
-        }
-    }
-
-    private static EscapeError didNotStart(Containers all, String what, Exception cause) {
-        EscapeError error = all.refuse(what + ", whose node did not start (" + cause + "),", "remove that cause");
-        error.addSuppressed(cause);
-        return error;
     }
 
     /** Replaces {@code GenericContainer.stop}, which kills the container. */

@@ -20,6 +20,8 @@ public interface Image {
      * Starts a server on a new node with this name.
      *
      * @throws UnsupportedFeature if the recipe asks for something that the server would not honor
+     * @throws ServerUnavailable  if the server is missing, or cannot run in a simulation
+     * @throws Exception          if the container would not start with Docker either
      */
     Started start(Sim sim, String name, Recipe recipe) throws Exception;
 }
