@@ -1,0 +1,75 @@
+package dev.detsim.tests.verdict;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A generated test class, which is one row in the table of {@link OptionPairsTest}. */
+record Row(Search search, Kind kind) {
+    /** JUnit's default order runs {@code test} before {@code write}. */
+    private static final String SOURCE = """
+            class {name} {
+                static boolean isPolluted;
+                final boolean hasFirstBug = {first};
+                final boolean hasSecondBug = {second} && Triggers.isEdited();
+                int first, second;
+
+                void race() {
+                    if (hasFirstBug) first++;
+                    if (hasSecondBug) second++;
+                }
+
+                {declaration} throws Exception {
+                    int state = {state};
+                    Assumptions.assumeFalse({aborts});
+                    assertFalse(hasFirstBug && state == 1);
+                    assertFalse(hasSecondBug && state == 2);
+                }
+
+                {sibling} void write() { isPolluted = true; }
+
+                {sibling} void tool() throws Exception {
+                    if (Boolean.getBoolean("verdict.fallback")) Triggers.startProcess();
+                }
+            }
+            """;
+
+    /** The behavior of the test. */
+    enum Kind {
+        PASSES, ABORTS,
+        /** Has one bug, which the earlier build has found. */
+        FAILS,
+        /** Has that bug, and a second one that was added after the earlier build. */
+        REGRESSES
+    }
+
+    static List<Row> all() {
+        return Stream.of(Search.values()).flatMap(search -> Stream.of(Kind.values()).map(kind -> new Row(search, kind)))
+                .toList();
+    }
+
+    String className() {
+        return "sample." + search + "_" + kind;
+    }
+
+    String test() {
+        return className() + ".test";
+    }
+
+    boolean hasBug() {
+        return kind == Kind.FAILS || kind == Kind.REGRESSES;
+    }
+
+    boolean isPlain() {
+        return search.suite != Search.Suite.SIMULATIONS;
+    }
+
+    String source() {
+        String simulation = "@Simulation(enumerate = \"%s\", races = \"%s\") void test(Sim sim)"
+                .formatted(search.enumerate, search.check.equals("races") ? "fail" : "off");
+        return SOURCE.replace("{name}", search + "_" + kind).replace("{first}", String.valueOf(hasBug()))
+                .replace("{second}", String.valueOf(kind == Kind.REGRESSES))
+                .replace("{declaration}", isPlain() ? "@Test void test()" : simulation)
+                .replace("{state}", search.state).replace("{aborts}", String.valueOf(kind == Kind.ABORTS))
+                .replace("{sibling}", isPlain() ? "@Test" : "");
+    }
+}

@@ -1,0 +1,132 @@
+package dev.detsim.tests.verdict;
+
+import dev.detsim.DiskProfile;
+import dev.detsim.FaultKind;
+import dev.detsim.Faults;
+import dev.detsim.Node;
+import dev.detsim.Sim;
+import dev.detsim.api.Detsim;
+import java.io.File;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
+
+/**
+ * Programs with two rare states, 1 and 2, which only one kind of search reaches. Each returns its state, which is
+ * usually 0. The class is public because generated tests call it.
+ */
+public final class Triggers {
+    /** The system property that stands for a later commit. */
+    static final String EDITED = "verdict.edited";
+
+    private Triggers() {
+    }
+
+    public static boolean isEdited() {
+        return Boolean.getBoolean(EDITED);
+    }
+
+    /** Returns the seed, also in a plain JUnit test, or -1 outside a simulation. */
+    public static long seed() {
+        return Pattern.compile("\\d+").matcher(Detsim.where()).results()
+                .mapToLong(number -> Long.parseLong(number.group())).findFirst().orElse(-1);
+    }
+
+    /** Reaches state 1 in seed 1, and state 2 in seed 2. */
+    public static int earlySeeds() {
+        return seed() == 1 || seed() == 2 ? (int) seed() : 0;
+    }
+
+    /** Reaches a rare state only in seed 5, so a shorter sweep needs a saved plan. */
+    public static int lateSeed(boolean isSecond) {
+        return stateIf(seed() == 5, isSecond);
+    }
+
+    public static int stateIf(boolean isReached, boolean isSecond) {
+        int rare = isSecond ? 2 : 1;
+        return isReached ? rare : 0;
+    }
+
+    /** Returns the number of the lock file that a kill has left behind. */
+    public static int staleLock(Sim sim) throws InterruptedException {
+        var state = new AtomicInteger();
+        var isDone = new AtomicBoolean();
+        Node node = sim.node("store").main(() -> {
+            for (int lock = 1; lock <= 2; lock++) {
+                var file = new File("lock" + lock);
+                if (!file.createNewFile()) {
+                    state.set(lock);
+                }
+                Files.delete(file.toPath());
+            }
+            isDone.set(true);
+            Thread.sleep(Long.MAX_VALUE);
+        });
+        sim.faults(Faults.swarm().only(FaultKind.KILL), List.of(node));
+        node.start();
+        Thread.sleep(10_000);
+        sim.heal();
+        sim.eventually("the store has started", Duration.ofMinutes(1), isDone::get);
+        return inFirstSeed(state.get());
+    }
+
+    /** Overwrites three pages before a power failure. In the rare states, old and new pages alternate. */
+    public static int lostPages(Sim sim) throws Exception {
+        int page = 4096;
+        Path path = Path.of("/tmp/pages");
+        Node node = sim.node("store").disk(DiskProfile.BTRFS).main(() -> Thread.sleep(Long.MAX_VALUE)).start();
+        node.call(() -> {
+            try (var file = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                    var directory = FileChannel.open(path.resolveSibling("."))) {
+                file.write(StandardCharsets.US_ASCII.encode("o".repeat(3 * page)), 0);
+                file.force(true);
+                directory.force(true);
+                return file.write(StandardCharsets.US_ASCII.encode("n".repeat(3 * page)), 0);
+            }
+        });
+        node.powerOff();
+        node.restart();
+        String text = node.call(() -> Files.readString(path));
+        return inFirstSeed(
+                List.of("ono", "non").indexOf("" + text.charAt(0) + text.charAt(page) + text.charAt(2 * page)) + 1);
+    }
+
+    /** Returns the intermediate value that a reader sees if it preempts a writer. There are few schedules. */
+    public static int preemptedWriter() throws InterruptedException {
+        var value = new AtomicInteger();
+        var writer = Thread.ofPlatform().start(() -> {
+            value.set(1);
+            value.set(2);
+            value.set(0);
+        });
+        int seen = value.get();
+        writer.join();
+        return inFirstSeed(seen);
+    }
+
+    /** Runs a task in two threads, and returns state 0. */
+    public static int inTwoThreads(Runnable task) throws InterruptedException {
+        var other = Thread.ofPlatform().start(task);
+        task.run();
+        other.join();
+        return 0;
+    }
+
+    /** Starts a process, which makes a plain JUnit test fall back to a run without simulation. */
+    public static int startProcess() throws IOException, InterruptedException {
+        return new ProcessBuilder("true").start().waitFor();
+    }
+
+    /** Hides a state from all random runs but one. The exhaustive searches use the first seed. */
+    private static int inFirstSeed(int state) {
+        return seed() == 0 ? state : 0;
+    }
+}
