@@ -43,11 +43,19 @@ class KeptPlansTest {
                 .map(parts -> new Kept(PLANS.resolve(parts[0]), parts[1])).toList();
     }
 
-    /** Returns one plan of each build, which together have all formats. */
+    /** Returns one plan of each build that wrote the formats 1 to 5. */
     static List<Kept> few() throws IOException {
         return all().stream().filter(kept -> kept.file().toString().matches(
                 ".*(b7b7c28c.*withdrawsOnce|05a1c235.*initializesOnce|782c428e.*transfersBothWays"
                         + "|f2f7483b.*createsEachSessionOnce|554ccd2a.*hasOnePrimary|c4de83e0.*freesOnce).*"))
+                .toList();
+    }
+
+    /** Returns one plan of each format from 6 on. */
+    static List<Kept> laterFormats() throws IOException {
+        return all().stream().filter(kept -> kept.file().toString().matches(
+                ".*(e9830b0f.*withdrawsOnce|1c70b549.*keepsItsSnapshot|4ccfcffb.*writesWithinItsLease"
+                        + "|db64ceaf.*keepsASession).*"))
                 .toList();
     }
 
@@ -58,6 +66,7 @@ class KeptPlansTest {
                     .containsExactlyInAnyOrderElementsOf(all().stream().map(Kept::file).toList());
         }
         assertThat(few()).hasSize(6);
+        assertThat(laterFormats()).hasSize(4);
     }
 
     @ParameterizedTest
@@ -85,14 +94,14 @@ class KeptPlansTest {
     }
 
     @ParameterizedTest
-    @MethodSource("few")
+    @MethodSource({"few", "laterFormats"})
     void failsThroughThePlanOption(Kept kept) throws Exception {
         assertThat(report(kept, "detsim.plan", kept.file())).get().asString().contains(kept.failure(),
                 "-Ddetsim.plan=" + kept.file());
     }
 
     @ParameterizedTest
-    @MethodSource("few")
+    @MethodSource({"few", "laterFormats"})
     void failsThroughTheCorpus(Kept kept, @TempDir Path corpus) throws Exception {
         Path copy = Files.writeString(corpus.resolve("plan.txt"),
                 "# passing since 2026-01-01\n" + Files.readString(kept.file()));
