@@ -47,5 +47,21 @@
         <targetPath>META-INF</targetPath>
       </resource>
     </resources>
+    <plugins>
+      <plugin>
+        <!-- The plugin cannot depend on detsim-runner: Gradle reads every class of a plugin's jars, and older versions reject those for JDK 25. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>shared-sources</id>
+            <goals><goal>add-source</goal></goals>
+            <configuration>
+              <sources><source>../../detsim-runner/src/main/java/dev/detsim/runner/command</source></sources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 </project>

@@ -156,7 +156,7 @@ final class Execution {
         } catch (TestAbortedException e) {
             return TestExecutionResult.aborted(e);
         } catch (Throwable e) {
-            GradleWorker.show("detsim: " + (e instanceof AssertionError ? e : e.getMessage())); // The whole report.
+            GradleWorker.showFailure(e);
             return TestExecutionResult.failed(e);
         }
     }

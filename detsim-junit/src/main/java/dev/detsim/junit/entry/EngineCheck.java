@@ -111,7 +111,7 @@ public final class EngineCheck implements PostDiscoveryFilter {
         private static void reject(LauncherDiscoveryRequest request, List<String> simulations, String message) {
             if (!simulations.isEmpty() && !SkipOption.isOn(request.getConfigurationParameters())) {
                 var error = new AgentException(message.formatted(simulations.get(0)));
-                GradleWorker.show("detsim: " + error.getMessage());
+                GradleWorker.showFailure(error);
                 throw error;
             }
             SKIPPED.addAll(simulations);

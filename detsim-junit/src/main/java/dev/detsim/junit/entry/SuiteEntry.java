@@ -3,6 +3,7 @@ package dev.detsim.junit.entry;
 import dev.detsim.agent.AgentException;
 import dev.detsim.agent.JdkVersion;
 import dev.detsim.junit.extension.Requirements;
+import dev.detsim.runner.launch.GradleWorker;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Optional;
 import java.util.Set;
@@ -11,10 +12,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
+import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.LauncherDiscoveryListener;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.PostDiscoveryFilter;
 import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**
@@ -73,6 +76,14 @@ public final class SuiteEntry implements PostDiscoveryFilter {
     /** A class of its own, because JUnit before 5.6 loads this listener but lacks the other interfaces. */
     public static final class End implements TestExecutionListener {
         private static final AtomicReference<Optional<Found>> LAST = new AtomicReference<>(Optional.empty());
+
+        /** Other engines report the failures of plain tests, including those that call {@code SeedSweep}. */
+        @Override
+        public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+            result.getThrowable().filter(thrown -> result.getStatus() == TestExecutionResult.Status.FAILED)
+                    .filter(thrown -> LAST.get().isPresent() || thrown.getClass().getName().startsWith("dev.detsim."))
+                    .ifPresent(GradleWorker::showFailure);
+        }
 
         @Override
         public void testPlanExecutionFinished(TestPlan all) {

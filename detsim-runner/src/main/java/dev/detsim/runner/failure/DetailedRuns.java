@@ -79,7 +79,9 @@ final class DetailedRuns {
     }
 
     private Optional<Path> page(String test, RunResult run) {
-        return FailureFiles.of(trial.around().replays(), trial.subject(), run.seed(), test).map(FailureFiles::page);
+        var replays = FailureFiles.destination(trial.around().replays(), trial.settings().mode(),
+                Shrinker.feasibility(trial, run));
+        return FailureFiles.of(replays, trial.subject(), run.seed(), test).map(FailureFiles::page);
     }
 
     private RecordingPlan recording(RunResult expected, Optional<RacingPair> pair, Optional<Path> page) {

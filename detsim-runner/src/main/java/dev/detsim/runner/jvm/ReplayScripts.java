@@ -61,7 +61,8 @@ public final class ReplayScripts implements Replays {
     /** A report without it is better than none. */
     @Override
     public Optional<Path> leave(Subject test, long seed, List<String> settings) {
-        var script = path(test, seed).filter(_ -> test.whyNotForkable().isEmpty());
+        var script = SuffixedReplays.script(settings).or(() -> path(test, seed))
+                .filter(_ -> test.whyNotForkable().isEmpty());
         try {
             return script.isPresent() ? Optional.of(write(script.get(), test, seed, settings)) : script;
         } catch (IOException | RuntimeException noPlace) {

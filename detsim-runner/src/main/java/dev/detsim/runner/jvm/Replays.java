@@ -18,4 +18,9 @@ public interface Replays {
     default Optional<Path> path(Subject test, long seed) {
         return Optional.empty();
     }
+
+    /** Returns a view in which the script and all other files of a seed have a longer name. */
+    default Replays withSuffix(String suffix) {
+        return new SuffixedReplays(this, suffix);
+    }
 }

@@ -6,8 +6,11 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 
@@ -17,7 +20,12 @@ public final class GradleWorker {
     private static final String RESULTS = "dev.detsim.gradle.results";
     /** The property by which a build without the plugin declares that its test task is never up to date. */
     private static final String RERUNS = "dev.detsim.gradle.reruns";
-    private static final Pattern ADVICE = Pattern.compile("-Ddetsim\\.(?!share|memory)(\\w+)=");
+    /** The properties by which the plugin says that Gradle's console shows {@code System.err}, and the messages of failures. */
+    private static final String SHOWS_OUTPUT = "dev.detsim.launch.showsOutput";
+    private static final String SHOWS_FAILURES = "dev.detsim.launch.showsFailures";
+    private static final Set<Throwable> SHOWN = Collections.newSetFromMap(new WeakHashMap<>());
+    /** An option in a sentence. In a reproduce command, it is quoted. */
+    private static final Pattern ADVICE = Pattern.compile("(?<![\"'])-Ddetsim\\.(?!share|memory)(\\w+)=");
     private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
 
     private GradleWorker() {
@@ -30,7 +38,21 @@ public final class GradleWorker {
 
     /** Prints a line on Gradle's console, which by default shows neither {@code System.err} nor the message of a failure. */
     public static void show(String line) {
-        if (isThisJvm() && System.getProperty("detsim.command") == null) {
+        if (!Boolean.getBoolean(SHOWS_OUTPUT)) {
+            print(line);
+        }
+    }
+
+    /** Prints the whole report of a failure on Gradle's console, unless Gradle shows it or it has been printed. */
+    public static synchronized void showFailure(Throwable failure) {
+        if (isThisJvm() && !Boolean.getBoolean(SHOWS_FAILURES) && SHOWN.add(failure)) {
+            print("detsim: " + (failure instanceof AssertionError || failure.getMessage() == null ? failure
+                    : failure.getMessage()));
+        }
+    }
+
+    private static void print(String line) {
+        if (isThisJvm()) {
             new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8)
                     .println(System.getProperty(RESULTS) == null ? withVariables(line) : line);
         }

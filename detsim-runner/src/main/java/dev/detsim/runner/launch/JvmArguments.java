@@ -25,6 +25,8 @@ public final class JvmArguments {
             Pattern.compile("java\\.(home|library\\.path|(version|vendor|vm|specification"
                     + "|runtime|class)\\..*|version|vendor)|os\\..*|jdk\\.debug|native\\.encoding|(file|path|line)\\.separator"
                     + "|sun\\.(arch|boot|cpu|io|java|jnu)\\..*");
+    /** The prefix hides this property from simulations, like Surefire's own. */
+    private static final String SUREFIRE_COMMAND = "surefire.detsim.command";
 
     private JvmArguments() {
     }
@@ -55,7 +57,15 @@ public final class JvmArguments {
                 .filter(name -> name.equals("java.class.path") || !describesJvm(name) && !describesJdk(name))
                 .filter(name -> !name.matches("(file|stdin|sun\\.std(out|err))\\.encoding|jdk\\.module\\..*"))
                 .forEach(name -> inherited.put(name, system.getProperty(name, "")));
+        if (surefireCommand(system).contains("surefire")) {
+            inherited.put(SUREFIRE_COMMAND, surefireCommand(system));
+        }
         return inherited;
+    }
+
+    /** Returns the main class and the arguments of the JVM that Surefire has started, which is this one or its parent. */
+    public static String surefireCommand(Properties system) {
+        return system.getProperty(SUREFIRE_COMMAND, system.getProperty("sun.java.command", ""));
     }
 
     /** Returns the launcher's arguments that start this class. */

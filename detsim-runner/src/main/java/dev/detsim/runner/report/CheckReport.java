@@ -68,6 +68,6 @@ public final class CheckReport {
 
     private String again(Mismatch mismatch) {
         return "Repeat the check: " + ReproduceCommand.of(tool, mismatch.test(), mismatch.first().seed(), options,
-                List.of(new Setting(Knob.CHECK, "all", Knob.CHECK.key())));
+                List.of(new Setting(Knob.CHECK, "all", Knob.CHECK.key()))) + ReproduceCommand.advice(tool);
     }
 }

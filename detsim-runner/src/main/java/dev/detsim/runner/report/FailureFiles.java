@@ -2,6 +2,7 @@ package dev.detsim.runner.report;
 
 import dev.detsim.core.trace.Printed;
 import dev.detsim.runner.jvm.Replays;
+import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.sweep.FileNames;
 import dev.detsim.runner.sweep.Subject;
 import java.io.BufferedOutputStream;
@@ -28,6 +29,20 @@ public record FailureFiles(Path report, Path page, Path output) {
         var part = test.equals(Failure.Again.WHOLE) ? "" : "-" + FileNames.hash(test);
         return replays.path(subject, seed).map(base -> new FailureFiles(Path.of(base + part + ".txt"),
                 Path.of(base + part + ".html"), Path.of(base + ".log")));
+    }
+
+    /**
+     * Returns where the files of a failure go. A replay gets names of its own, so that the shrunk report of the build that found the
+     * failure stays. A plan that is shrunk is no replay: a search has just found it.
+     */
+    public static Replays destination(Replays replays, Mode mode, Analysis.Shrinking shrinking) {
+        boolean isNew = switch (shrinking) {
+            case ATTEMPTED, OUT_OF_TIME, FAILED -> true;
+            case SINGLE_SEED, UNSAFE, NOT_REPLAYED -> false;
+        };
+        boolean isReplay = mode instanceof Mode.FixVerification || mode instanceof Mode.SingleSeed
+                || (mode instanceof Mode.PlanReplay && !isNew);
+        return isReplay ? replays.withSuffix("-replay") : replays;
     }
 
     /** Returns the file for the plan of one of the twin runs. */

@@ -1,6 +1,7 @@
 package dev.detsim.runner.report;
 
 import dev.detsim.core.trace.Recording;
+import dev.detsim.runner.command.Shell;
 import dev.detsim.runner.jvm.Replays;
 import dev.detsim.runner.option.Knob;
 import dev.detsim.runner.option.Mode;
@@ -40,9 +41,9 @@ public final class FailureReport {
     public AssertionFailedError error(Failure failure, String test) {
         var cause = failure.first().failure().orElse(null);
         failure.shown().failure().ifPresent(Frames::prune);
-        var text = new ReportText(failure, command(failure), options);
+        var text = new ReportText(failure, commandWithAdvice(failure), options);
         var footer = footer(failure);
-        var console = FailureFiles.of(replays, failure.test(), failure.first().seed(), test)
+        var console = files(failure, test)
                 .flatMap(files -> save(failure, text, footer, files)).orElseGet(() -> text.full(footer));
         var error = ReportError.of(text.summary(), console, cause);
         if (cause != null) {
@@ -64,7 +65,7 @@ public final class FailureReport {
 
     /** Returns the text of the full report, without the names of its files. */
     public String text(Failure failure) {
-        return new ReportText(failure, command(failure), options).full(footer(failure));
+        return new ReportText(failure, commandWithAdvice(failure), options).full(footer(failure));
     }
 
     private List<String> footer(Failure failure) {
@@ -100,16 +101,34 @@ public final class FailureReport {
         return ReproduceCommand.of(tool, failure.test(), failure.first().seed(), options, more(failure));
     }
 
+    /** Returns the command, followed by lines that name the properties which the user has to add. */
+    public String commandWithAdvice(Failure failure) {
+        return command(failure) + ReproduceCommand.advice(tool);
+    }
+
+    private Replays destination(Failure failure) {
+        return FailureFiles.destination(replays, options.mode(), failure.again().analysis().shrinking());
+    }
+
+    /** The output of the nodes was saved before it was known whether the failure would be shrunk. */
+    private Optional<FailureFiles> files(Failure failure, String test) {
+        var seed = failure.first().seed();
+        return FailureFiles.of(replays, failure.test(), seed, test)
+                .flatMap(shared -> FailureFiles.of(destination(failure), failure.test(), seed, test)
+                        .map(own -> new FailureFiles(own.report(), own.page(), shared.output())));
+    }
+
     private Optional<String> script(Failure failure) {
         var seed = failure.first().seed();
-        return replays.leave(failure.test(), seed, replayed(seed, failure)).map(Path::toString);
+        return destination(failure).leave(failure.test(), seed, replayed(seed, failure)).map(Path::toString);
     }
 
     /** The report of a replay names the same command. */
     private List<String> replayed(long seed, Failure failure) {
         var command = options.output().command().map(text -> new Setting(Knob.COMMAND, text, Knob.COMMAND.key()));
-        return Stream.concat(command.stream(), ReproduceCommand.settings(seed, options, more(failure)).stream())
-                .map(Setting::toString).toList();
+        var settings = Stream.concat(command.stream(), ReproduceCommand.settings(seed, options, more(failure)).stream())
+                .map(Setting::toString);
+        return Stream.concat(settings, Stream.of(tool.saved())).toList();
     }
 
     /** What the seed alone does not say. One that ends its JVM needs one to end. */

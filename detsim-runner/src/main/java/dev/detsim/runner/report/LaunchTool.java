@@ -1,10 +1,16 @@
 package dev.detsim.runner.report;
 
+import dev.detsim.runner.command.Shell;
+import dev.detsim.runner.command.UserProperties;
+import dev.detsim.runner.launch.JvmArguments;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,14 +21,20 @@ import java.util.stream.Stream;
  * @param kind    what it is
  * @param program how it is called from the root of the build: by the wrapper, if the project has one
  * @param task    what runs these tests
+ * @param properties the properties that the user gave to it
+ * @param isInferred whether the properties are inferred from those of this JVM, because the tool does not reveal its command line
  */
-public record LaunchTool(Kind kind, String program, String task) {
+public record LaunchTool(Kind kind, String program, String task, UserProperties properties, boolean isInferred) {
     /** Kinds of tools. */
     public enum Kind {
-        /** Surefire or Failsafe. */
+        /** Surefire, or detsim's Maven plugin. */
         MAVEN,
         /** The same, in a build of several modules. */
         MAVEN_MODULES,
+        /** Failsafe. */
+        FAILSAFE,
+        /** Failsafe, in a build of several modules. */
+        FAILSAFE_MODULES,
         /** A test worker of Gradle. */
         GRADLE,
         /** An IDE, the console launcher, anything else. */
@@ -38,30 +50,79 @@ public record LaunchTool(Kind kind, String program, String task) {
     /** What has no command. */
     public static final LaunchTool OTHER = new LaunchTool(Kind.OTHER, "", "");
 
-    /** The options without which the build may not find its tests or what they need: profiles, settings and the repository. */
-    private static final Pattern FOR_THE_BUILD = Pattern.compile(
-            "(?<!\\S)(?:(?:-P|-s|--activate-profiles|--settings)[\\s=]*\\S+|-Dmaven\\.repo\\.local=\\S+)");
+    /** The system property in which a replay script keeps the tool of the build that wrote it. */
+    private static final String SAVED = "dev.detsim.launch.tool";
+    /** System properties that a JVM, Gradle or detsim sets. Some builds forward all of the daemon's properties. */
+    private static final Pattern NOT_FORWARDED =
+            Pattern.compile("(java|jdk|sun|user|library\\.jansi|net\\.bytebuddy)\\..*");
+
+    /** Creates a tool that was called without properties. */
+    public LaunchTool(Kind kind, String program, String task) {
+        this(kind, program, task, UserProperties.NONE, false);
+    }
 
     /** Looks at the system properties of the JVM and at its environment. */
     public static LaunchTool of(Properties system, Map<String, String> environment) {
+        if (system.containsKey(SAVED)) {
+            var parts = system.getProperty(SAVED).split("\t", -1);
+            return new LaunchTool(Kind.valueOf(parts[0]), parts[1], parts[2], UserProperties.decode(parts[3]),
+                    Boolean.parseBoolean(parts[4]));
+        }
         if (system.containsKey("org.gradle.test.worker") || command(system).contains("worker.org.gradle")) {
-            return gradle(system);
+            var tool = gradle(system);
+            var properties = fromPlugin(system)
+                    .orElseGet(() -> forwarded(system, ManagementFactory.getRuntimeMXBean().getInputArguments()));
+            return new LaunchTool(tool.kind, tool.program, tool.task, properties,
+                    fromPlugin(system).isEmpty() && !properties.equals(UserProperties.NONE));
         }
         var maven = system.containsKey("surefire.test.class.path") || system.containsKey("surefire.real.class.path")
                 || command(system).contains("surefire");
         return maven ? maven(system, environment) : OTHER;
     }
 
+    /** Returns the system property, as {@code name=value}, from which {@link #of} restores this tool. */
+    String saved() {
+        return SAVED + "="
+                + String.join("\t", kind.name(), program, task, properties.encoded(), Boolean.toString(isInferred));
+    }
+
+    private static Optional<UserProperties> fromPlugin(Properties system) {
+        return Optional.ofNullable(system.getProperty(UserProperties.PROPERTY)).map(UserProperties::decode);
+    }
+
+    /** Returns the system properties of a Gradle task in both forms from which a build file usually takes them. */
+    static UserProperties forwarded(Properties system, List<String> jvmArguments) {
+        var given = new TreeMap<String, String>();
+        jvmArguments.stream().filter(argument -> argument.startsWith("-D"))
+                .map(argument -> argument.substring(2).split("=", 2))
+                .filter(parts -> system.containsKey(parts[0]) && !NOT_FORWARDED.matcher(parts[0]).matches()
+                        && !JvmArguments.describesJdk(parts[0]) && !JvmArguments.describesJvm(parts[0]))
+                .forEach(parts -> given.put(parts[0], parts.length == 1 ? "" : parts[1]));
+        return UserProperties.ofGradle(given, given);
+    }
+
     /** Surefire tells the folder of the module whose tests it runs, and Maven's script where the build begins and its options. */
     private static LaunchTool maven(Properties system, Map<String, String> environment) {
+        var fork = SurefireFork.of(system);
+        var arguments = MavenArguments.parse(Optional.ofNullable(environment.get("MAVEN_CMD_LINE_ARGS"))
+                .map(line -> environment.getOrDefault("MAVEN_ARGS", "") + " " + line).orElseGet(fork::mavenCommandLine),
+                system);
+        boolean isFailsafe = fromPlugin(system).isEmpty() && fork.isFailsafe(arguments);
+        var task = Stream.concat(arguments.goals(isFailsafe), arguments.options().stream()).map(Shell::word)
+                .collect(Collectors.joining(" "));
+        var program = Optional.ofNullable(environment.get("MAVEN_PROJECTBASEDIR")).map(root -> Path.of(root, "mvnw"))
+                .filter(Files::exists).map(wrapper -> arguments.namesPom() ? Shell.word(wrapper.toString()) : "./mvnw")
+                .orElse(MAVEN.program);
+        return new LaunchTool(mavenKind(system, isFailsafe), program, task,
+                fromPlugin(system).orElse(arguments.properties()), false);
+    }
+
+    private static Kind mavenKind(Properties system, boolean isFailsafe) {
         var above = folder(system, "basedir").stream().flatMap(LaunchTool::above).skip(1);
-        var tool = above.anyMatch(folder -> Files.exists(folder.resolve("pom.xml"))) ? MAVEN_MODULES : MAVEN;
-        var options = FOR_THE_BUILD.matcher(environment.getOrDefault("MAVEN_CMD_LINE_ARGS", "")).results()
-                .flatMap(option -> Stream.of(option.group().split("\\s+"))).map(Shell::word);
-        var task = Stream.concat(Stream.of(tool.task), options).collect(Collectors.joining(" "));
-        return Optional.ofNullable(environment.get("MAVEN_PROJECTBASEDIR"))
-                .filter(root -> Files.exists(Path.of(root, "mvnw"))).map(_ -> tool.calledBy("./mvnw")).orElse(tool)
-                .running(task);
+        if (above.anyMatch(folder -> Files.exists(folder.resolve("pom.xml")))) {
+            return isFailsafe ? Kind.FAILSAFE_MODULES : Kind.MAVEN_MODULES;
+        }
+        return isFailsafe ? Kind.FAILSAFE : Kind.MAVEN;
     }
 
     /** A worker runs in the folder of its project, and has one for temporary files that is named after its task. */
@@ -85,10 +146,6 @@ public record LaunchTool(Kind kind, String program, String task) {
 
     private LaunchTool calledBy(String wrapper) {
         return new LaunchTool(kind, wrapper, task);
-    }
-
-    private LaunchTool running(String what) {
-        return new LaunchTool(kind, program, what);
     }
 
     private static Optional<Path> folder(Properties system, String name) {

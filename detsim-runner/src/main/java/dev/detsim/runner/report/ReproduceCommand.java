@@ -1,11 +1,15 @@
 package dev.detsim.runner.report;
 
+import dev.detsim.runner.command.Shell;
+import dev.detsim.runner.command.UserProperties;
 import dev.detsim.runner.option.Knob;
 import dev.detsim.runner.option.Setting;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.sweep.Subject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,6 +25,9 @@ public final class ReproduceCommand {
     private static final Pattern PROGRAM = Pattern.compile("^(mvn|gradle)(?= )");
     /** What a name may have that a tool or a shell could take for something else: one character of it, with {@code ?} or {@code *} instead. */
     private static final Pattern SPECIAL = Pattern.compile("[^\\p{L}\\p{N}_.*()' -]|^ | $");
+    private static final String INFERRED =
+            "The -P and -D values are this task's system properties, because Gradle hides its command line."
+                    + " If you passed others, use those.";
 
     private ReproduceCommand() {
     }
@@ -29,16 +36,21 @@ public final class ReproduceCommand {
     public static String of(LaunchTool tool, Subject test, long seed, Settings options, List<Setting> more) {
         var settings = settings(seed, options, more);
         var command = options.output().command().orElse(tool.program() + " " + tool.task());
-        var called = PROGRAM.matcher(command).replaceFirst(tool.program());
+        var called = PROGRAM.matcher(command).replaceFirst(Matcher.quoteReplacement(tool.program()));
+        var properties = properties(tool);
         return switch (tool.kind()) {
-            case MAVEN -> maven(called, test, settings);
-            case MAVEN_MODULES -> maven(called.contains(IN_ALL_MODULES) ? called
-                    : called + " " + Shell.word("-D" + IN_ALL_MODULES + "=false"), test, settings);
-            case GRADLE -> gradle(called, test, settings);
+            case MAVEN, MAVEN_MODULES, FAILSAFE, FAILSAFE_MODULES -> append(called,
+                    Stream.concat(selection(tool.kind(), called, test), options(settings, properties)));
+            case GRADLE -> append(gradle(called, test, settings), properties.printable());
             case OTHER -> "run %s with the VM option%s %s".formatted(
                     test.qualified(), settings.size() == 1 ? "" : "s",
-                    options(settings).collect(Collectors.joining(" ")));
+                    options(settings, properties).collect(Collectors.joining(" ")));
         };
+    }
+
+    /** Returns the lines that tell the user what to add to the command, each after a line break. */
+    static String advice(LaunchTool tool) {
+        return properties(tool).advice().map("\n  "::concat).orElse("") + (tool.isInferred() ? "\n  " + INFERRED : "");
     }
 
     static List<Setting> settings(long seed, Settings options, List<Setting> more) {
@@ -47,9 +59,23 @@ public final class ReproduceCommand {
                 .toList();
     }
 
-    private static String maven(String command, Subject test, List<Setting> settings) {
-        return Stream.concat(Stream.of("-Dtest=" + surefire(test)), options(settings)).map(Shell::word)
-                .collect(Collectors.joining(" ", command + " ", ""));
+    private static String append(String command, Stream<String> arguments) {
+        return Stream.concat(Stream.of(command), arguments.map(Shell::word)).collect(Collectors.joining(" "));
+    }
+
+    /** Surefire runs before Failsafe and must find no test. Failsafe 2 and 3 have different names for one property. */
+    private static Stream<String> selection(LaunchTool.Kind kind, String command, Subject test) {
+        boolean isFailsafe = kind == LaunchTool.Kind.FAILSAFE || kind == LaunchTool.Kind.FAILSAFE_MODULES;
+        var arguments = new ArrayList<String>();
+        if (kind != LaunchTool.Kind.MAVEN && !command.contains(IN_ALL_MODULES)) {
+            arguments.add("-D" + IN_ALL_MODULES + "=false");
+        }
+        if (kind == LaunchTool.Kind.FAILSAFE_MODULES) {
+            arguments.addAll(List.of("-Dfailsafe.failIfNoSpecifiedTests=false", "-Dit.failIfNoSpecifiedTests=false"));
+        }
+        arguments.addAll(isFailsafe ? List.of("-Dtest=none", "-Dit.test=" + surefire(test))
+                : List.of("-Dtest=" + surefire(test)));
+        return arguments.stream();
     }
 
     /** {@code OrdersTest#pays+ships,OrdersTest?Late#pays}: classes without their packages. */
@@ -81,10 +107,15 @@ public final class ReproduceCommand {
     }
 
     /** {@code detsim.memory} and Jupiter's parameters are no options of the runner, but other values would give another run. */
-    private static Stream<String> options(List<Setting> settings) {
+    private static UserProperties properties(LaunchTool tool) {
         var properties = System.getProperties().stringPropertyNames().stream()
-                .filter(name -> name.equals("detsim.memory") || name.startsWith("junit.jupiter.")).sorted()
-                .map(name -> name + "=" + System.getProperty(name));
-        return Stream.concat(settings.stream().map(Setting::toString), properties).map("-D"::concat);
+                .filter(name -> name.equals("detsim.memory") || name.startsWith("junit.jupiter."))
+                .collect(Collectors.toMap(name -> name, name -> System.getProperty(name, "")));
+        return tool.kind() == LaunchTool.Kind.GRADLE ? tool.properties()
+                : tool.properties().and(UserProperties.of("-D", properties));
+    }
+
+    private static Stream<String> options(List<Setting> settings, UserProperties properties) {
+        return Stream.concat(settings.stream().map(setting -> "-D" + setting), properties.printable());
     }
 }

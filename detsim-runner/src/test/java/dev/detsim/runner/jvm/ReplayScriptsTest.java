@@ -44,6 +44,16 @@ class ReplayScriptsTest {
                 .isEqualTo("rw-------");
     }
 
+    @Test
+    void aViewWithASuffixLeavesTheFirstScriptAlone() {
+        var scripts = new ReplayScripts(ReplayScriptsTest.class, system(), Map.of());
+        var first = scripts.leave(TEST, 8, List.of("run=first")).orElseThrow();
+        assertThat(scripts.withSuffix("-2").withSuffix("-replay").leave(TEST, 8, List.of("run=second")))
+                .hasValue(Path.of(first + "-2-replay"));
+        assertThat(Path.of(first + ".options")).content().contains("run=first");
+        assertThat(Path.of(first + "-2-replay.options")).content().contains("run=second");
+    }
+
     /** Those of the sweep would contradict the seed. */
     @Test
     void knobsOfTheSweepAreReplaced() {

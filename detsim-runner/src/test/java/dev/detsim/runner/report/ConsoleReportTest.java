@@ -105,6 +105,16 @@ class ConsoleReportTest {
     }
 
     @Test
+    void aReplayKeepsTheEarlierFilesAndNamesOnlyItsOwn() throws IOException {
+        var report = Files.writeString(directory.resolve("orders-8.txt"), "shrunk");
+        var page = Files.writeString(directory.resolve("orders-8.html"), "shrunk");
+        assertThat(error(replays(), Settings.DEFAULT.replaying(Path.of("bug.plan"))).toString())
+                .contains("orders-8-replay.txt", "orders-8-replay.html")
+                .doesNotContain(report.toString(), page.toString());
+        assertThat(List.of(report, page)).allSatisfy(file -> assertThat(file).hasContent("shrunk"));
+    }
+
+    @Test
     void aLogThatWasNotSavedIsNotNamed() {
         assertThat(error().toString()).doesNotContain("Node output: ");
     }
@@ -138,11 +148,14 @@ class ConsoleReportTest {
     }
 
     private static Throwable error(Replays replays) {
+        return error(replays, Settings.DEFAULT);
+    }
+
+    private static Throwable error(Replays replays, Settings options) {
         var events = events();
         var recording = new Recording(events, events.size(), Folds.NONE).waiting(BLOCKED).printed(OUTPUT);
         var run = new RunResult(SEED, Optional.of(new AssertionError(String.join("\n", MESSAGE))), events.size(),
                 events.size() * MILLISECOND, 1, recording, new TreeMap<>(), List.of(), Map.of());
-        var options = Settings.DEFAULT;
         return new FailureReport(LaunchTool.MAVEN, FINGERPRINT, options, replays)
                 .error(new Failure(TEST, run, Again.inFreshJvm(run, Optional.empty()), List.of()), Again.WHOLE);
     }

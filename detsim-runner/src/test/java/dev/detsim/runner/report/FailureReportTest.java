@@ -51,7 +51,8 @@ class FailureReportTest {
         Golden.assertMatches("report-maven.txt",
                 report(LaunchTool.MAVEN, knobs, failure(again(0xabc)), replays));
         assertThat(left).containsExactly("dev.detsim.tests.runner.Samples$Outcomes.chosen 8402 "
-                + "[detsim.command=mvn -Praft, detsim.seed=8402, detsim.timeLimit=20m]");
+                + "[detsim.command=mvn -Praft, detsim.seed=8402, detsim.timeLimit=20m, " + LaunchTool.MAVEN.saved()
+                + "]");
     }
 
     @Test

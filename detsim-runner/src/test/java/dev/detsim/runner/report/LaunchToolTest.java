@@ -2,6 +2,7 @@ package dev.detsim.runner.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.runner.command.Shell;
 import dev.detsim.runner.report.LaunchTool.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,14 +67,17 @@ class LaunchToolTest {
 
     /** Maven's script hands on how it was called, without quotes. */
     @ParameterizedTest
-    @CsvSource(delimiter = '>', quoteCharacter = '`', value = {" clean verify -Pslow -T 2 -DskipITs > test -Pslow",
+    @CsvSource(delimiter = '>', quoteCharacter = '`', value = {
+        " clean verify -Pslow -T 2 -DskipITs > test -Pslow -DskipITs=true",
         " -B --activate-profiles slow,db -s ci/settings.xml test > test --activate-profiles \"slow,db\" -s ci/settings.xml",
         " -P !quick test -Dmaven.repo.local=/tmp/m2 > test -P '!quick' \"-Dmaven.repo.local=/tmp/m2\"",
-        " test --show-version -Dit=a-Pb > test"})
+        " test --show-version -Dit=a-Pb > test -Dit=a-Pb"})
     void optionsThatTheBuildNeedsStay(String called, String task) {
         var system = new Properties();
         system.setProperty("surefire.test.class.path", "target/classes");
-        assertThat(LaunchTool.of(system, Map.of("MAVEN_CMD_LINE_ARGS", called)).task()).isEqualTo(task);
+        var tool = LaunchTool.of(system, Map.of("MAVEN_CMD_LINE_ARGS", called));
+        assertThat(tool.properties().printable().map(Shell::word).reduce(tool.task(), (all, word) -> all + " " + word))
+                .isEqualTo(task);
     }
 
     @Test

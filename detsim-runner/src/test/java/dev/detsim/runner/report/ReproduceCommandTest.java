@@ -3,6 +3,7 @@ package dev.detsim.runner.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.SimBody;
+import dev.detsim.runner.command.Shell;
 import dev.detsim.runner.option.KnobSource;
 import dev.detsim.runner.option.Knobs;
 import dev.detsim.runner.option.Settings;

@@ -72,7 +72,7 @@ public final class DetsimPlugin implements Plugin<Project> {
     }
 
     /** A failure is a report, and what a sweep has done is what it prints. */
-    private static void report(Test task) {
+    static void report(Test task) {
         task.getTestLogging().setExceptionFormat(TestExceptionFormat.FULL);
         task.getTestLogging().setShowStandardStreams(true);
     }

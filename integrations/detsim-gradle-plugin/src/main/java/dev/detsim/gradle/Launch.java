@@ -1,5 +1,6 @@
 package dev.detsim.gradle;
 
+import dev.detsim.runner.command.UserProperties;
 import java.io.File;
 import java.util.HashMap;
 import java.util.List;
@@ -17,11 +18,14 @@ import org.gradle.api.tasks.testing.Test;
  */
 final class Launch implements Action<Task> {
     private final String command;
+    private final CommandLine commandLine;
     private final Provider<Map<String, String>> variables;
     private final Provider<Map<String, String>> properties;
 
-    private Launch(String command, Provider<Map<String, String>> variables, Provider<Map<String, String>> properties) {
+    private Launch(String command, CommandLine commandLine, Provider<Map<String, String>> variables,
+            Provider<Map<String, String>> properties) {
         this.command = command;
+        this.commandLine = commandLine;
         this.variables = variables;
         this.properties = properties;
     }
@@ -41,7 +45,8 @@ final class Launch implements Action<Task> {
         var environment = new HashMap<>(task.getEnvironment());
         environment.keySet().removeIf(name -> name.startsWith("DETSIM_"));
         task.setEnvironment(environment);
-        task.doFirst(new Launch(gradle + task.getPath(), variables, properties));
+        task.doFirst(new Launch(gradle + task.getPath(), project.getObjects().newInstance(CommandLine.class), variables,
+                properties));
     }
 
     /** Gradle itself tracks the task's system properties and the resources on its class path, but not the files that they name. */
@@ -85,6 +90,8 @@ final class Launch implements Action<Task> {
         }
         tune(test);
         test.getSystemProperties().putIfAbsent("detsim.command", command);
+        test.systemProperty(UserProperties.PROPERTY, commandLine.userProperties().encoded());
+        TestConsole.prepare(test);
         test.systemProperties(properties.get());
         test.systemProperty("dev.detsim.gradle.results", test.getBinaryResultsDirectory().get().getAsFile().getPath());
         var environment = new HashMap<>(test.getEnvironment());

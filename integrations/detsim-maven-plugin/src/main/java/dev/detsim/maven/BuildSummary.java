@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugin.logging.Log;
 
@@ -26,6 +27,11 @@ final class BuildSummary {
     BuildSummary(Path directory, int modules) {
         this.directory = directory;
         modulesLeft = modules;
+        empty(directory(false));
+        empty(directory(true));
+    }
+
+    private static void empty(Path directory) {
         try (var old = Files.newDirectoryStream(Files.createDirectories(directory))) {
             for (Path file : old) {
                 Files.delete(file);
@@ -36,9 +42,9 @@ final class BuildSummary {
         }
     }
 
-    /** Returns the directory in which the test JVMs save their rows. */
-    Path directory() {
-        return directory;
+    /** Returns the directory in which the test JVMs save their rows. Executions with {@code testFailureIgnore} have their own. */
+    Path directory(boolean ignoresFailures) {
+        return directory.resolve(ignoresFailures ? "ignored" : "enforced");
     }
 
     synchronized void addFailure(String module, Exception failure) {
@@ -57,7 +63,9 @@ final class BuildSummary {
 
     /** Prints the table, and fails if tests have failed, or if none was simulated although that {@code isRequired}. */
     synchronized void close(Log log, boolean isRequired) throws MojoFailureException, IOException {
-        var table = new ClosingTable(SummaryRow.load(directory));
+        var enforced = SummaryRow.load(directory(false));
+        var table =
+                new ClosingTable(Stream.concat(enforced.stream(), SummaryRow.load(directory(true)).stream()).toList());
         table.lines().forEach(log::info);
         if (table.hasFailureOf(Diagnosis.Category.PLAIN_JVM)) {
             log.info(
@@ -67,6 +75,11 @@ final class BuildSummary {
         }
         if (!failures.isEmpty()) {
             throw new MojoFailureException(String.join("\n", failures));
+        }
+        var failed = enforced.stream().filter(row -> row.section() == SummaryRow.Section.FAILED)
+                .map(SummaryRow::subject).distinct().sorted().toList();
+        if (!failed.isEmpty()) {
+            throw new MojoFailureException("There are test failures: " + failed + ". The table above lists them.");
         }
         if (isRequired && table.count(SummaryRow.Section.SIMULATED) == 0) {
             throw new MojoFailureException(

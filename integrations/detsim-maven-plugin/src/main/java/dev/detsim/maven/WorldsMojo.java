@@ -1,6 +1,7 @@
 package dev.detsim.maven;
 
 import dev.detsim.agent.JdkVersion;
+import dev.detsim.runner.command.UserProperties;
 import dev.detsim.runner.summary.SummaryRow;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -88,7 +89,8 @@ abstract class WorldsMojo extends AbstractMojo {
             try {
                 summary.close(getLog(), !allowUnsimulated && !areTestsSkipped());
             } catch (IOException e) {
-                throw new MojoExecutionException("Cannot read the results in [" + summary.directory() + "]: " + e, e);
+                throw new MojoExecutionException("Cannot read the results in [" + summary.directory(false) + "]: " + e,
+                        e);
             }
         }
     }
@@ -199,12 +201,17 @@ abstract class WorldsMojo extends AbstractMojo {
                     "Ignoring " + RERUNS + ": a failing seed is reproducible, so failed tests are not retried");
         }
         var configuration = runner.only(session.getUserProperties().getProperty("test"),
-                SurefireConfiguration.of(own, argLine, properties(summary)));
+                SurefireConfiguration.of(own, argLine, properties(summary.directory(ignoresFailures(own)))));
         if (isSet("hunt") || isSet("budget")) {
             runInSharedTime(tested, run.id(), configuration);
         } else {
             others().run(runner.of(tested), runner.goal(), new TestExecution(run.id(), configuration));
         }
+    }
+
+    private boolean ignoresFailures(Xpp3Dom configuration) throws MojoExecutionException {
+        return Boolean.parseBoolean(
+                text(Dom.value(configuration, "testFailureIgnore").orElse("${maven.test.failure.ignore}")));
     }
 
     private boolean isSet(String option) {
@@ -216,17 +223,27 @@ abstract class WorldsMojo extends AbstractMojo {
             throws MojoExecutionException, MojoFailureException {
         var hunt = (HuntTime) context().computeIfAbsent(
                 runner.toString(),
-                key -> new HuntTime(
-                        session.getProjects().stream().mapToInt(one -> runner.executions(one).size()).sum()));
+                key -> new HuntTime(runsWithTests()));
         boolean isIsolated = text(Dom.value(configuration, "reuseForks").orElse("${reuseForks}")).equals("false");
         try {
-            var properties = new TreeMap<>(hunt.begin(tested.getArtifactId()));
+            var properties = new TreeMap<>(hunt.begin(runName(tested, id)));
             properties.put("dev.detsim.isolated", Boolean.toString(isIsolated));
             others().run(runner.of(tested), runner.goal(),
                     new TestExecution(id, SurefireConfiguration.hunting(configuration, properties)));
         } finally {
-            hunt.end(tested.getArtifactId());
+            hunt.end(runName(tested, id));
         }
+    }
+
+    private List<String> runsWithTests() {
+        return session.getProjects().stream()
+                .flatMap(module -> new TestSources(runner, module, session.getUserProperties())
+                        .executionsWithTests().map(run -> runName(module, run.id())))
+                .toList();
+    }
+
+    private static String runName(MavenProject module, String id) {
+        return module.getId() + "@" + id;
     }
 
     /** What Maven makes of an expression here and now; nothing if that is unknown. */
@@ -240,11 +257,13 @@ abstract class WorldsMojo extends AbstractMojo {
     }
 
     /** Surefire hands on what the user has given, and warns of what is given twice. */
-    private Map<String, String> properties(BuildSummary summary) {
+    private Map<String, String> properties(Path rows) {
         var properties = new TreeMap<String, String>();
         properties.put("detsim.all", all);
-        properties.put(SummaryRow.DIRECTORY, summary.directory().toString());
+        properties.put(SummaryRow.DIRECTORY, rows.toString());
         properties.put("detsim.command", command());
+        var given = session.getRepositorySession().getUserProperties(); // as they were when Maven began
+        properties.put(UserProperties.PROPERTY, UserProperties.of("-D", given).encoded());
         properties.putAll(JUnitUpgrade.settings(project.getArtifacts()));
         properties.keySet().removeAll(session.getUserProperties().keySet());
         return properties;
@@ -253,8 +272,7 @@ abstract class WorldsMojo extends AbstractMojo {
     private String command() {
         var goal = "%s:%s:%s".formatted(plugin.getGroupId(), plugin.getArtifactId(), execution.getGoal());
         var settings = session.getProjects().size() > 1 ? List.of(runner.prefix() + IN_ALL_MODULES) : List.<String>of();
-        var given = session.getRepositorySession().getUserProperties(); // as they were when Maven began
-        return Invocation.again(session.getRequest(), given, Path.of("").toAbsolutePath(), goal, settings);
+        return Invocation.again(session.getRequest(), Path.of("").toAbsolutePath(), goal, settings);
     }
 
     private String agent() {

@@ -30,18 +30,31 @@ class BuildSummaryTest {
     @Test
     void oneSimulatedTestInAnyModuleIsEnough(@TempDir Path directory) throws IOException {
         var summary = new BuildSummary(directory, 2);
-        SummaryRow.save(ONE_TEST, directory);
-        SummaryRow.save(List.of(new SummaryRow(Section.UNSIMULATED, "DbTest", 3, "a reason")), directory);
+        SummaryRow.save(ONE_TEST, summary.directory(false));
+        SummaryRow.save(List.of(new SummaryRow(Section.UNSIMULATED, "DbTest", 3, "a reason")),
+                summary.directory(false));
         assertThatCode(() -> summary.close(new SystemStreamLog(), true)).doesNotThrowAnyException();
     }
 
     @Test
     void theTestsOfAnEarlierBuildDoNotCount(@TempDir Path directory) throws IOException {
-        SummaryRow.save(ONE_TEST, directory);
+        SummaryRow.save(ONE_TEST, new BuildSummary(directory, 1).directory(false));
         var summary = new BuildSummary(directory, 1);
         assertThatThrownBy(() -> summary.close(new SystemStreamLog(), true)).hasMessageContainingAll(
                 "No test was simulated",
                 "detsim.allowUnsimulated");
         assertThatCode(() -> summary.close(new SystemStreamLog(), false)).doesNotThrowAnyException();
+    }
+
+    @Test
+    void aFailureInTheTableFailsTheBuildUnlessItsOwnExecutionIgnoresFailures(@TempDir Path directory)
+            throws IOException {
+        var summary = new BuildSummary(directory, 2);
+        SummaryRow.save(List.of(new SummaryRow(Section.FAILED, "a", "OldTest.pays", 1, "")), summary.directory(true));
+        assertThatCode(() -> summary.close(new SystemStreamLog(), false)).doesNotThrowAnyException();
+
+        SummaryRow.save(List.of(new SummaryRow(Section.FAILED, "a", "NewTest.pays", 1, "")), summary.directory(false));
+        assertThatThrownBy(() -> summary.close(new SystemStreamLog(), false)).isInstanceOf(MojoFailureException.class)
+                .hasMessageContaining("[NewTest.pays]");
     }
 }

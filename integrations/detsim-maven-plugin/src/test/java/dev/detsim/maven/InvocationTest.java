@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Properties;
 import org.apache.maven.execution.DefaultMavenExecutionRequest;
 import org.junit.jupiter.api.Test;
@@ -18,11 +17,7 @@ class InvocationTest {
     private final DefaultMavenExecutionRequest first = new DefaultMavenExecutionRequest();
 
     private String again(String... settings) {
-        return again(Map.of(), settings);
-    }
-
-    private String again(Map<String, String> given, String... settings) {
-        return Invocation.again(first, given, folder, "detsim:test", List.of(settings));
+        return Invocation.again(first, folder, "detsim:test", List.of(settings));
     }
 
     @Test
@@ -37,18 +32,18 @@ class InvocationTest {
         var added = new Properties();
         added.setProperty("git.commit.message.full", "Two\nlines");
         first.setUserProperties(added).setPom(folder.resolve("pom.xml").toFile());
-        assertThat(again(Map.of("db", "h2"))).isEqualTo("mvn detsim:test -Ddb=h2");
+        assertThat(again()).isEqualTo("mvn detsim:test");
     }
 
     /** Tests and knobs are named anew by the report. */
     @Test
     void whatDecidesAboutTheBuildIsKept() throws IOException {
-        var user = Map.of("test", "OldTest", "detsim.seeds", "3", "argLine", "-Dx=1 -Dy='2'", "db", "h2");
+        first.setUserSettingsFile(folder.resolve("ci.xml").toFile());
         first.setPom(folder.resolve("shop/pom.xml").toFile());
         first.addActiveProfile("it").addInactiveProfile("slow");
         Files.createFile(folder.resolve("mvnw"));
-        assertThat(again(user, "surefire.failIfNoSpecifiedTests=false"))
-                .isEqualTo("./mvnw -f shop/pom.xml '-Pit,!slow' detsim:test "
-                        + "\"-DargLine=-Dx=1 -Dy='2'\" -Ddb=h2 \"-Dsurefire.failIfNoSpecifiedTests=false\"");
+        assertThat(again("surefire.failIfNoSpecifiedTests=false"))
+                .isEqualTo("./mvnw -f shop/pom.xml -s ci.xml '-Pit,!slow' detsim:test "
+                        + "\"-Dsurefire.failIfNoSpecifiedTests=false\"");
     }
 }

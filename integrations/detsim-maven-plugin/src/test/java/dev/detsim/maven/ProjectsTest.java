@@ -111,6 +111,10 @@ class ProjectsTest {
                 "FeaturesTest: ran 10 of 10 seeds", "Tests run: 10, Failures: 0, Errors: 0, Skipped: 1",
                 "29 tests simulated, 1 not simulated", "  cases.SeatTest.isSoldOnce[", "BUILD FAILURE");
 
+        assertThat(maven(project, GOAL + "test", "-Dtest=SeatTest", "-Ddetsim.explain=0", "-Ddetsim.races=off",
+                "-Dmaven.test.failure.ignore"))
+                .contains("  cases.SeatTest.isSoldOnce[", "BUILD SUCCESS")
+                .doesNotContain("-Dmaven.test.failure.ignore");
         assertThat(maven(project, GOAL + "test", "-Dtest=ProcessTest")).contains("0 tests simulated, 1 not simulated",
                 "No test was simulated", "BUILD FAILURE");
         assertThat(maven(project, GOAL + "test", "-Dtest=ProcessTest", "-Ddetsim.allowUnsimulated=true"))

@@ -1,0 +1,8 @@
+/**
+ * The parts of a reproduce command that the runner and the build plugins share. The Gradle plugin compiles these sources into its own jar,
+ * so they use only Java 17 and no other package of detsim.
+ */
+@NullMarked
+package dev.detsim.runner.command;
+
+import org.jspecify.annotations.NullMarked;

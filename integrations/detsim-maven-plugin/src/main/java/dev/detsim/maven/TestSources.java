@@ -1,0 +1,78 @@
+package dev.detsim.maven;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.maven.project.MavenProject;
+import org.apache.maven.surefire.api.testset.TestListResolver;
+import org.codehaus.plexus.util.xml.Xpp3Dom;
+
+/**
+ * Predicts which executions of a module will run tests, so that only those share a time budget. It reads the names of source files,
+ * because later modules are not compiled yet when the first one needs its share.
+ *
+ * @param given the properties on Maven's command line
+ */
+record TestSources(Runner runner, MavenProject module, Properties given) {
+    private static final Pattern SOURCE = Pattern.compile("\\.(java|kt|groovy|scala)$");
+
+    /** Returns the executions that are not skipped, and whose patterns match a source file. */
+    Stream<TestExecution> executionsWithTests() {
+        return runner.executions(module).stream().filter(run -> !isSkipped(run.configuration()))
+                .filter(run -> run.configuration().getChild("dependenciesToScan") != null
+                        || roots().anyMatch(root -> hasMatch(root, patterns(run.configuration()))));
+    }
+
+    private boolean isSkipped(Xpp3Dom configuration) {
+        return isOn(configuration, "skip", "maven.test.skip") || isOn(configuration, "skipTests", "skipTests")
+                || (runner == Runner.FAILSAFE && isOn(configuration, "skipITs", "skipITs"));
+    }
+
+    private boolean isOn(Xpp3Dom configuration, String parameter, String property) {
+        return Boolean.parseBoolean(Dom.value(configuration, parameter)
+                .orElseGet(() -> given.getProperty(property, module.getProperties().getProperty(property, ""))));
+    }
+
+    private TestListResolver patterns(Xpp3Dom configuration) {
+        var named = given.getProperty("test", runner == Runner.FAILSAFE ? given.getProperty("it.test", "") : "");
+        if (!named.isBlank()) {
+            return new TestListResolver(named);
+        }
+        var includes = values(configuration, "includes");
+        var defaults = runner == Runner.FAILSAFE ? List.of("IT*", "*IT", "*ITCase")
+                : List.of("Test*", "*Test", "*Tests", "*TestCase");
+        return new TestListResolver(includes.isEmpty() ? defaults : includes, values(configuration, "excludes"));
+    }
+
+    private static List<String> values(Xpp3Dom configuration, String list) {
+        return Stream.ofNullable(configuration.getChild(list)).flatMap(parent -> Stream.of(parent.getChildren()))
+                .map(Xpp3Dom::getValue).filter(Objects::nonNull).toList();
+    }
+
+    /** Plugins add roots such as {@code src/test/kotlin} and {@code src/it/java} only when their module is built. */
+    private Stream<Path> roots() {
+        var conventional = Stream.of("test", "it", "integration-test")
+                .flatMap(set -> Stream.of("java", "kotlin", "groovy", "scala")
+                        .map(language -> "src/" + set + "/" + language));
+        return Stream.concat(module.getTestCompileSourceRoots().stream(), conventional)
+                .map(module.getBasedir().toPath()::resolve).distinct().filter(Files::isDirectory);
+    }
+
+    private static boolean hasMatch(Path root, TestListResolver patterns) {
+        try (var files = Files.walk(root)) {
+            return files.map(file -> root.relativize(file).toString().replace(File.separatorChar, '/'))
+                    .filter(SOURCE.asPredicate())
+                    .anyMatch(file -> patterns.shouldRun(SOURCE.matcher(file).replaceFirst(".class"), null));
+        } catch (IOException e) {
+            throw new UncheckedIOException(
+                    "test sources [" + root + "]: expected a readable directory; check its permissions", e);
+        }
+    }
+}
