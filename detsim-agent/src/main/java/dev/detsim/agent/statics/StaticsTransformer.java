@@ -153,7 +153,9 @@ public final class StaticsTransformer {
             gaps.accept(Gap.EARLY.in(name));
         }
         Facts facts = known.facts();
-        return reported(finished(isLeftOut ? AccessLevel.NONE : level, name, classFile,
+        // A generated class gets no points if it is loaded later either. The calls of an annotation's proxy depend on JUnit's caches.
+        boolean isGenerated = facts.classes().get(name) == null;
+        return reported(finished(isLeftOut || isGenerated ? AccessLevel.NONE : level, name, classFile,
                 request -> StaticsRewriter.rewriteCode(facts, model(facts, name, classFile), classFile, request)));
     }
 
