@@ -38,6 +38,21 @@ record UserProject(Path directory, Path jdk) {
         }
     }
 
+    /** Adds both build plugins, and the module that the Gradle plugin gives to every project. */
+    static void installPlugins() throws IOException {
+        install("dev.detsim.gradle.plugin", Repository.ROOT.resolve("integrations/detsim-gradle-plugin/marker/pom.xml"),
+                ".pom");
+        for (var path : List.of("detsim-check", "integrations/detsim-maven-plugin",
+                "integrations/detsim-gradle-plugin")) {
+            var module = Repository.ROOT.resolve(path);
+            var name = module.getFileName().toString();
+            var jar = module.resolve("target/" + name + "-" + VERSION + ".jar");
+            assertThat(jar).as("the jars, which the Maven phase [package] creates").exists();
+            install(name, module.resolve("pom.xml"), ".pom");
+            install(name, jar, ".jar");
+        }
+    }
+
     private static void install(String artifact, Path file, String extension) throws IOException {
         var directory = Files.createDirectories(REPOSITORY.resolve("dev/detsim/" + artifact + "/" + VERSION));
         Files.copy(file, directory.resolve(artifact + "-" + VERSION + extension), StandardCopyOption.REPLACE_EXISTING);
@@ -80,6 +95,13 @@ record UserProject(Path directory, Path jdk) {
                 && Repository.text(home.resolve("release")).contains("JAVA_VERSION=\"" + version)).findFirst()
                 .orElseThrow(() -> new TestAbortedException(
                         "JDK %s is not installed: set JAVA%1$s_HOME".formatted(version)));
+    }
+
+    /** Replaces all matches of a pattern in a file of the project. */
+    void edit(String file, String pattern, String replacement) throws IOException {
+        var text = Files.readString(directory.resolve(file));
+        assertThat(text).containsPattern(pattern);
+        Files.writeString(directory.resolve(file), text.replaceAll(pattern, replacement));
     }
 
     /** Runs a shell command in the project, and returns all that it printed. */

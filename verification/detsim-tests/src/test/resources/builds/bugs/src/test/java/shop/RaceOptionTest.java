@@ -1,0 +1,18 @@
+package shop;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.detsim.junit.Simulation;
+import org.junit.jupiter.api.Test;
+
+class RaceOptionTest {
+    @Simulation(seeds = 2)
+    void findsTheBug() throws Exception {
+        Scenarios.visit();
+    }
+
+    @Test
+    void startsEmpty() {
+        assertEquals(0, new Shop().sold.get());
+    }
+}
