@@ -20,6 +20,9 @@ final class MessagePattern {
     /** A word with a digit, a number, or an identity hash, with its unit of time. */
     private static final Pattern NUMBER =
             Pattern.compile("(?:@\\p{XDigit}++|-?\\b[a-zA-Z_]*+\\d(?:[.,-]?\\w)*+)(?: (?:[nµum]?s|min|h)\\b)?");
+    /** A number with the digits and separators of any locale. The seed chooses the locale of a node. */
+    private static final Pattern LOCAL_NUMBER =
+            Pattern.compile("\\p{Cf}?\u2212?\\p{Nd}++(?:[\u066b\u066c\u00a0\u202f\u2019]\\p{Nd}++)*+");
     private static final Pattern LIST = Pattern.compile("#(?:,? #)++");
     private static final Pattern PLURAL = Pattern.compile("(# \\p{L}+)s\\b");
 
@@ -72,7 +75,7 @@ final class MessagePattern {
 
     /** Returns the first words of a message without its values. They are equal for two runs of the same bug. */
     static String of(String message) {
-        String words = withoutValues(firstLine(message));
+        String words = withoutValues(LOCAL_NUMBER.matcher(firstLine(message)).replaceAll("0"));
         return words.substring(0, Math.min(words.length(), PATTERN_LENGTH));
     }
 

@@ -14,6 +14,7 @@ import org.junit.platform.engine.EngineExecutionListener;
 import org.junit.platform.engine.ExecutionRequest;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.reporting.ReportEntry;
 import org.opentest4j.TestAbortedException;
 
 /** Runs the simulations of a request one after the other. Only their seeds run in parallel. */
@@ -102,14 +103,14 @@ final class Execution {
             var tests = host(Optional.of(type));
             var cases = simulation.isContainer() ? tests.cases(reference) : List.<TestHost.Case>of();
             if (cases.isEmpty()) {
-                run(tests, TestHost.Case.whole(reference).firstOf(remaining));
+                run(simulation, tests, TestHost.Case.whole(reference).firstOf(remaining));
             }
             var selected = simulation.selected(cases);
             selected.forEach(one -> {
                 long sweeps = remaining * (selected.size() - selected.indexOf(one));
                 var invocation = simulation.add(one);
                 listener.dynamicTestRegistered(invocation);
-                report(invocation, () -> run(tests, one.firstOf(sweeps)));
+                report(invocation, () -> run(invocation, tests, one.firstOf(sweeps)));
             });
         } finally {
             thread.setContextClassLoader(usual);
@@ -117,10 +118,13 @@ final class Execution {
     }
 
     /** An interrupt cancels the sweep in a child JVM, which then reports it as aborted. */
-    private void run(TestHost tests, TestHost.Case one) throws Throwable {
+    private void run(TestDescriptor test, TestHost tests, TestHost.Case one) throws Throwable {
         try (var interrupts = Interrupts.suspend()) {
             try {
-                tests.run(one, this::isCanceled);
+                tests.run(one, this::isCanceled).forEach(check -> {
+                    listener.reportingEntryPublished(test, ReportEntry.from(TestHost.INCOMPLETE, check));
+                    GradleWorker.show("detsim: warning: " + test.getDisplayName() + ": " + check);
+                });
             } catch (TestAbortedException aborted) {
                 interrupts.check();
                 throw aborted;

@@ -7,20 +7,25 @@ import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.run.JvmOptions;
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.junit.engine.SimulatedTest;
+import dev.detsim.junit.engine.Simulations;
+import dev.detsim.runner.baseline.BaselineEntry;
 import dev.detsim.runner.launch.TestHost;
 import dev.detsim.runner.option.Knobs;
+import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.session.SubjectRunner;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.sweep.Tally;
 import dev.detsim.runner.trial.Defaults;
 import dev.detsim.runner.trial.Planner;
 import dev.detsim.runner.trial.Surroundings;
+import dev.detsim.runner.verdict.Coverage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Runs the simulations of one test run in this JVM. */
 public final class SimulationHost implements TestHost {
@@ -71,18 +76,20 @@ public final class SimulationHost implements TestHost {
     }
 
     @Override
-    public void run(Case one, BooleanSupplier isCanceled) throws Throwable {
+    public List<String> run(Case one, BooleanSupplier isCanceled) throws Throwable {
         var test = checked(one.test());
         var subject = subject(test, one);
         var session = runner().open(_ -> true, isCanceled);
         session.run(subject, defaults(test, subject), one.left(), SimulationHost::isDisabled);
-        var thrown = session.finish().whole().outcome().thrown();
+        var verdict = session.finish().whole();
+        var thrown = verdict.outcome().thrown();
         if (thrown.isPresent()) {
             throw thrown.get();
         }
         if (one.number() == 0) {
             runner().checkPlans(List.of(subject(test, one)));
         }
+        return verdict.incomplete().stream().map(Coverage::text).toList();
     }
 
     private static boolean isDisabled(Tally soFar) {
@@ -129,8 +136,24 @@ public final class SimulationHost implements TestHost {
 
     @Override
     public void close() {
-        if (runner != null) {
-            runner.close();
+        try {
+            if (options.errors(around::isSetOutside).isEmpty()
+                    && around.settings(options).mode() instanceof Mode.FixVerification) {
+                runner().checkProof(SimulationHost::isPlain);
+            }
+        } finally {
+            if (runner != null) {
+                runner.close();
+            }
         }
+    }
+
+    /** Returns whether the name of a subject is that of a class, or of methods that are no simulations. */
+    private static boolean isPlain(String subject) {
+        var name = BaselineEntry.method(subject);
+        int dot = name.lastIndexOf('.');
+        return ReflectionSupport.tryToLoadClass(name).toOptional().isPresent() || (dot > 0 && ReflectionSupport
+                .tryToLoadClass(name.substring(0, dot))
+                .toOptional().filter(type -> !Simulations.names(type).contains(name.substring(dot + 1))).isPresent());
     }
 }

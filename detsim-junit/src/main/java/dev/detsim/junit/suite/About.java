@@ -3,6 +3,7 @@ package dev.detsim.junit.suite;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestSource;
 import org.junit.platform.engine.support.descriptor.ClassSource;
@@ -20,6 +21,11 @@ import org.junit.platform.engine.support.descriptor.MethodSource;
  */
 record About(Names names, TestDescriptor.Type type, Optional<TestSource> source, Optional<String> skipped,
         boolean alone, List<Reported> reported) {
+    /** Returns a copy with more report entries. */
+    About reporting(Stream<Reported> more) {
+        return new About(names, type, source, skipped, alone, Stream.concat(reported.stream(), more).toList());
+    }
+
     /** Returns an equal source that holds no {@code Class}. A result file may not name a serializable class of the tests. */
     static TestSource byName(TestSource source) {
         return switch (source) {

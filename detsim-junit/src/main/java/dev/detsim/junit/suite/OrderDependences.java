@@ -1,5 +1,6 @@
 package dev.detsim.junit.suite;
 
+import dev.detsim.EscapeError;
 import dev.detsim.RunResult;
 import dev.detsim.runner.executor.Refusals;
 import dev.detsim.runner.phase.OrderPhase;
@@ -41,6 +42,8 @@ final class OrderDependences implements TestRuns {
     private final TestIndex index = new TestIndex();
     /** The tests that kept their threads busy until the time limit. Each of their runs takes long, so they get no other. */
     private final Set<String> endless = new HashSet<>();
+    /** The tests that made a refused call. It ends the run, and would separate the tests before it from those after it. */
+    private final Set<String> refused = new HashSet<>();
     private final Map<Dependence, List<String>> unreported = new LinkedHashMap<>();
     /** The failing runs by test ID and failure key. */
     private final Map<List<Object>, Failed> failingRuns = new LinkedHashMap<>();
@@ -82,6 +85,8 @@ final class OrderDependences implements TestRuns {
         var results = index.results(run, names);
         if (FailureKind.wasBusyUntilTimeLimit(run) && !results.isEmpty()) {
             endless.add(results.lastEntry().getKey());
+        } else if (run.failure().orElse(null) instanceof EscapeError && !results.isEmpty()) {
+            refused.add(results.lastEntry().getKey());
         }
         return results;
     }
@@ -97,7 +102,8 @@ final class OrderDependences implements TestRuns {
     }
 
     private RunResult probe(List<String> names, boolean findsLeaks, int seed, boolean isDisturbed) {
-        var subject = subject(names.stream().filter(name -> !endless.contains(name)).toList(), findsLeaks);
+        var subject = subject(
+                names.stream().filter(name -> !endless.contains(name) && !refused.contains(name)).toList(), findsLeaks);
         var probe = probes.run(subject, seed, isDisturbed);
         // All tests of a probe share one time limit, and a failure after a refusal may be its consequence.
         probe.run().tests().entrySet().stream().takeWhile(test -> test.getValue().failure()

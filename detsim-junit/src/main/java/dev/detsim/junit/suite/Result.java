@@ -1,7 +1,9 @@
 package dev.detsim.junit.suite;
 
+import dev.detsim.runner.launch.TestHost;
 import dev.detsim.runner.verdict.TestOutcome;
 import dev.detsim.runner.verdict.TestResult;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.TestExecutionResult;
@@ -14,7 +16,8 @@ record Result(TestExecutionResult result, About about) {
             case TestOutcome.Passed _, TestOutcome.Deferred _ -> TestExecutionResult.successful();
             case TestOutcome.Aborted(Throwable reason) -> TestExecutionResult.aborted(reason);
             case TestOutcome.Failed(Throwable error) -> TestExecutionResult.failed(error);
-        }, (About) verdict.about().orElseThrow());
+        }, ((About) verdict.about().orElseThrow()).reporting(verdict.incomplete().stream()
+                .map(check -> new About.Reported(verdict.id(), Map.of(TestHost.INCOMPLETE, check.text()), 0))));
     }
 
     static Result ofPlainRun(@Nullable Throwable thrown, About about) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -61,6 +62,11 @@ record SuiteClass(Framework framework, Class<?> type, List<String> tests, Map<St
     public Map<String, Optional<FailureKey>> runPlainly() {
         return new SuiteBody(this).runPlainly().entrySet().stream().filter(test -> !test.getValue().isAborted())
                 .collect(Collectors.toMap(Map.Entry::getKey, test -> test.getValue().thrown().map(FailureKey::of)));
+    }
+
+    @Override
+    public boolean hasOnly(Predicate<String> ids) {
+        return !tests.isEmpty() && tests.stream().allMatch(ids);
     }
 
     @Override

@@ -67,11 +67,12 @@ class InterruptFlagTest {
         }
 
         @Override
-        public void run(Case test, BooleanSupplier isCanceled) {
+        public List<String> run(Case test, BooleanSupplier isCanceled) {
             Thread.currentThread().interrupt();
             if (aborts) {
                 throw new TestAbortedException("canceled");
             }
+            return List.of();
         }
 
         @Override

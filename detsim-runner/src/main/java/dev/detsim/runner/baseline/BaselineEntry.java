@@ -25,7 +25,7 @@ public record BaselineEntry(String test, StatedFailure symptom, Optional<String>
     }
 
     /** Returns the name of a test without its parameters and its invocation. */
-    static String method(String test) {
+    public static String method(String test) {
         return test.replaceFirst("(?s)[(\\[].*", "");
     }
 

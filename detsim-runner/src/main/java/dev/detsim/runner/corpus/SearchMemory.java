@@ -25,7 +25,8 @@ import java.util.stream.Stream;
 public final class SearchMemory {
     /** The properties that tools set anew for each JVM, or that only select tests and output. */
     private static final Pattern VOLATILE =
-            Pattern.compile("(java\\.class|sun|surefire|org\\.gradle|idea)\\..*|detsim\\.(?!share).*|test");
+            Pattern.compile(
+                    "(java\\.class|sun|surefire|org\\.gradle|idea|dev\\.detsim)\\..*|detsim\\.(?!share).*|(it\\.)?test");
 
     private final Trial trial;
     private final Path planFile;

@@ -88,6 +88,11 @@ public record Triage(Subject selection, Baseline baseline, FailureIds ids) {
             if (racesFail && !raw.races().isEmpty() && failures.isEmpty()) {
                 var _ = excused(TestRecord.WHOLE, DataRaceError.of(raw.races()));
             }
+            if (!refused.isEmpty() && refused.keySet().stream().noneMatch(rules.selection::includes)
+                    && !subject.equals(rules.selection)
+                    && rules.selection.hasOnly(test -> tests.containsKey(test) && !ignored.contains(test))) {
+                refused.clear(); // The selected tests have ended without it.
+            }
             var failure =
                     Optional.ofNullable(failures.get(TestRecord.WHOLE)).or(() -> failures.values().stream().findFirst())
                             .or(() -> whole.filter(_ -> tests.isEmpty()));
@@ -102,7 +107,7 @@ public record Triage(Subject selection, Baseline baseline, FailureIds ids) {
 
         private boolean isOfTest(Throwable thrown) {
             return raw.tests().values().stream().flatMap(test -> test.failure().stream())
-                    .anyMatch(own -> FailureKey.areSame(own, thrown));
+                    .anyMatch(own -> own == thrown || FailureKey.areSame(own, thrown));
         }
 
         /** Returns the exception itself if it counts, and otherwise an abort with the reason. */

@@ -1,6 +1,7 @@
 package dev.detsim.runner.fix;
 
 import dev.detsim.core.plan.EditedText;
+import dev.detsim.runner.option.Knob;
 import dev.detsim.runner.report.ReportFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -47,6 +49,15 @@ public final class EarlierReport {
         }
     }
 
+    /** Returns empty for a missing or invalid report. A module without simulated tests has none, and any other has already failed for it. */
+    public static Optional<EarlierReport> tryRead(Path file, String module) {
+        try {
+            return Optional.of(new EarlierReport(file.toString(), module));
+        } catch (IllegalArgumentException | UncheckedIOException unusable) {
+            return Optional.empty();
+        }
+    }
+
     private List<Map<String, Object>> read() {
         EditedText.checkSize(Path.of(file), Path.of(file).toFile().length());
         try {
@@ -74,14 +85,15 @@ public final class EarlierReport {
                 .formatted(file, cause.getMessage()), cause);
     }
 
-    /** Returns how the subjects with matching names have failed. */
-    public List<Before> of(Predicate<String> subjects) {
+    /** Returns how some tests have failed. The predicate gets the names of a subject and of its failed test. */
+    public List<Before> of(BiPredicate<String, String> isWanted) {
         var found =
                 tests.stream().filter(test -> module.equals(test.get("module")) && "failed".equals(test.get("verdict")))
+                        .filter(test -> isWanted.test(String.valueOf(test.get("subject")),
+                                String.valueOf(test.get("test"))))
                         .collect(Collectors.groupingBy(test -> String.valueOf(test.get("subject")), LinkedHashMap::new,
                                 Collectors.toList()))
-                        .entrySet().stream().filter(entries -> subjects.test(entries.getKey()))
-                        .map(entries -> parse(entries.getValue())).toList();
+                        .values().stream().map(this::parse).toList();
         isUsed |= !found.isEmpty();
         return found;
     }
@@ -94,6 +106,21 @@ public final class EarlierReport {
                                 detsim: detsim.prove [%s]: no fix was verified here, because none of the tests that ran has a failing seed in that report; \
                                 it has failing seeds for %s"""
                                 .formatted(file, names(failing())));
+    }
+
+    /** Throws if nothing was verified because the failures are those of plain tests. Call it only if no plain test is simulated. */
+    public void checkNeedsNoPlainTests(Predicate<String> isPlain) {
+        var plain = failing().stream()
+                .filter(test -> module.equals(test.get("module")) && test.get("knobs") instanceof Map<?, ?> options
+                        && (options.containsKey(Knob.ALL.key()) || options.containsKey(Knob.HUNT.key()))
+                        && isPlain.test(String.valueOf(test.get("subject"))))
+                .toList();
+        if (!isUsed && !plain.isEmpty()) {
+            throw new IllegalArgumentException(
+                    ("detsim.prove [%s] has failures of plain JUnit tests, but this build simulates none: expected"
+                            + " detsim.all. Add -Ddetsim.all=true to verify the fix for %s")
+                            .formatted(file, names(plain)));
+        }
     }
 
     private List<Map<String, Object>> failing() {

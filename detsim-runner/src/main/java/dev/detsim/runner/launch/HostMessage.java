@@ -42,7 +42,8 @@ sealed interface HostMessage extends Serializable {
     }
 
     /** The answer to a request. */
-    record Done(List<TestHost.Case> cases, @Nullable RelayedThrowable failure) implements HostMessage {
+    record Done(List<TestHost.Case> cases, List<String> incomplete,
+            @Nullable RelayedThrowable failure) implements HostMessage {
     }
 
     /** Writes this message as a stream of its own, so that the stream keeps no reference to earlier messages. */

@@ -42,27 +42,28 @@ public final class HostServer implements Runnable {
 
     private HostMessage.Done answer(HostMessage request) {
         try {
-            return new HostMessage.Done(List.copyOf(handle(request)), null);
+            return handle(request);
         } catch (Throwable e) {
-            return new HostMessage.Done(List.of(), RelayedThrowable.of(e));
+            return new HostMessage.Done(List.of(), List.of(), RelayedThrowable.of(e));
         } finally {
             System.out.flush();
             System.err.flush();
         }
     }
 
-    private List<TestHost.Case> handle(HostMessage request) throws Throwable {
+    private HostMessage.Done handle(HostMessage request) throws Throwable {
         if (request instanceof HostMessage.Open open) {
             open.properties().forEach(System::setProperty);
             host = TestHost.create(open.hostClass(), open.parameters());
         } else if (request instanceof HostMessage.ListCases list) {
-            return Objects.requireNonNull(host).cases(list.test());
+            return new HostMessage.Done(List.copyOf(Objects.requireNonNull(host).cases(list.test())), List.of(), null);
         } else if (request instanceof HostMessage.Run run) {
-            Objects.requireNonNull(host).run(run.test(), () -> isCanceled);
+            return new HostMessage.Done(List.of(), Objects.requireNonNull(host).run(run.test(), () -> isCanceled),
+                    null);
         } else {
             Objects.requireNonNull(host).close();
         }
-        return List.of();
+        return new HostMessage.Done(List.of(), List.of(), null);
     }
 
     void send(HostMessage response) {

@@ -24,12 +24,12 @@ final class RemoteHost implements TestHost {
 
     @Override
     public List<Case> cases(String test) throws Throwable {
-        return call(connection(), new HostMessage.ListCases(test), () -> false);
+        return call(connection(), new HostMessage.ListCases(test), () -> false).cases();
     }
 
     @Override
-    public void run(Case test, BooleanSupplier isCanceled) throws Throwable {
-        call(connection(), new HostMessage.Run(test), isCanceled);
+    public List<String> run(Case test, BooleanSupplier isCanceled) throws Throwable {
+        return call(connection(), new HostMessage.Run(test), isCanceled).incomplete();
     }
 
     private Connection connection() throws Throwable {
@@ -46,13 +46,14 @@ final class RemoteHost implements TestHost {
         return connection;
     }
 
-    private static List<Case> call(Connection to, HostMessage request, BooleanSupplier isCanceled) throws Throwable {
+    private static HostMessage.Done call(Connection to, HostMessage request, BooleanSupplier isCanceled)
+            throws Throwable {
         var done = to.call(request, isCanceled);
         var failure = done.failure();
         if (failure != null) {
             throw failure.toThrowable();
         }
-        return done.cases();
+        return done;
     }
 
     @Override

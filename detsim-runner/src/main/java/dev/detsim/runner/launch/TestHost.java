@@ -9,6 +9,9 @@ import java.util.function.BooleanSupplier;
 
 /** Runs the simulations of one test run. It lives in this JVM or in another one, so tests are named by texts that only it understands. */
 public interface TestHost extends AutoCloseable {
+    /** The key of the JUnit report entry for an incomplete check. */
+    String INCOMPLETE = "incomplete check";
+
     /**
      * One sweep of a test.
      *
@@ -36,8 +39,8 @@ public interface TestHost extends AutoCloseable {
     /** Returns the cases of a parameterized test; none if they cannot be listed, in which case running the whole test shows why. */
     List<Case> cases(String test) throws Throwable;
 
-    /** Runs a sweep, and throws unless it passes. */
-    void run(Case test, BooleanSupplier isCanceled) throws Throwable;
+    /** Runs a sweep, and throws unless it passes. Returns a text for each incomplete check. */
+    List<String> run(Case test, BooleanSupplier isCanceled) throws Throwable;
 
     /** Ends the test run. */
     @Override

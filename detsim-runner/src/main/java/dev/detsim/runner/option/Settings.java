@@ -109,7 +109,8 @@ public record Settings(Mode mode, Overrides overrides, Execution execution, Outp
         for (var option : List.of(Knob.ENUMERATE, Knob.RACES, Knob.CHECK, Knob.STRICT, Knob.DELAYS, Knob.FAULT_RATE,
                 Knob.PROCESSORS,
                 Knob.TIME_LIMIT, Knob.WATCHDOG, Knob.DATE)) {
-            var text = option.keys().stream().flatMap(key -> Stream.ofNullable(earlier.get(key))).findFirst();
+            var text = option.keys().stream().flatMap(key -> Stream.ofNullable(earlier.get(key)))
+                    .filter(value -> !value.equals(Knobs.OFF)).findFirst();
             all = text.isPresent() && given.text(option).isEmpty() ? all.with(option, text.get()) : all;
         }
         if (!all.mistakes().isEmpty()) {

@@ -37,6 +37,11 @@ public final class ConditionsPhase implements Phase {
     }
 
     @Override
+    public boolean isRequested() {
+        return false;
+    }
+
+    @Override
     public Duration reserve(Duration share) {
         return Duration.ZERO;
     }

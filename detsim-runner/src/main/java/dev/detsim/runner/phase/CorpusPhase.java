@@ -48,7 +48,7 @@ public record CorpusPhase(Corpus corpus, Planner planner) implements Phase {
     }
 
     private PlanResult.Kind search(Runs runs, Path file) {
-        var plan = new SavedPlanRuns(runs, file);
+        var plan = new SavedPlanRuns(runs, file, planner);
         var memory = new SearchMemory(runs.trial(), file, plan.saved());
         var result = plan.search(memory::recall);
         if (!plan.isConditional()) {

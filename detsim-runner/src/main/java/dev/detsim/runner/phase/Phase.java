@@ -20,6 +20,11 @@ public interface Phase {
         return share;
     }
 
+    /** Returns whether the test or an option has asked for it. */
+    default boolean isRequested() {
+        return true;
+    }
+
     /** Returns whether it runs although an earlier phase has failed. */
     default boolean runsAfterFailure(TestRecord record) {
         return false;

@@ -60,7 +60,7 @@ public final class ProofPhase implements Phase, SeedPhase.Source {
         trial.subject().overlapping(PlanText.parse(plan).test()).ifPresent(subject -> {
             try (var own =
                     runs.of(planner.of(subject).trial(trial.settings().replaying(files.of(plan)), trial.around()))) {
-                new SavedPlanRuns(own, files.of(plan)).search(_ -> Optional.empty());
+                new SavedPlanRuns(own, files.of(plan), planner).search(_ -> Optional.empty());
             }
         });
     }
@@ -119,7 +119,11 @@ public final class ProofPhase implements Phase, SeedPhase.Source {
         } else if (isAborted) {
             return Optional.of("every seed that failed before is now aborted by an assumption");
         }
-        return newSeeds.filter(sweep -> sweep.earlyStop().isEmpty()).isEmpty()
-                ? Optional.of("its new seeds have not all run") : Optional.empty();
+        if (newSeeds.filter(sweep -> sweep.earlyStop().isEmpty()).isEmpty()) {
+            return Optional.of("its new seeds have not all run");
+        }
+        return record.incomplete().stream().findFirst()
+                .filter(_ -> record.failures() == 0 && earlier.getFirst().failed().isEmpty())
+                .map(open -> "the check [%s] is incomplete".formatted(open.check()));
     }
 }

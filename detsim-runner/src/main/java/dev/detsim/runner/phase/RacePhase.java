@@ -1,7 +1,6 @@
 package dev.detsim.runner.phase;
 
 import dev.detsim.core.plan.Printing;
-import dev.detsim.core.race.RaceRules;
 import dev.detsim.runner.executor.Runs;
 import dev.detsim.runner.jvm.Conditions;
 import dev.detsim.runner.jvm.ProcessDied;
@@ -21,7 +20,7 @@ import java.util.stream.LongStream;
 import org.opentest4j.AssertionFailedError;
 
 /** Repeats the first seeds in a JVM that detects data races. If races fail the test, it also fails when the detector cannot run. */
-public record RacePhase(SeedPhase seeds) implements Phase {
+public record RacePhase(SeedPhase seeds, boolean isRequested) implements Phase {
     /** Nearly all races show in any run, so only a sweep of at least this many seeds gets a second one. */
     private static final int MANY_SEEDS = 20;
     /** The CPU time of a seed from which the optimizing compiler pays off. */
@@ -42,24 +41,23 @@ public record RacePhase(SeedPhase seeds) implements Phase {
     @Override
     public Coverage run(Runs runs) {
         var sweep = seeds.swept().orElseThrow();
-        boolean isRequired = runs.trial().races().mode() == RaceRules.Mode.FAIL;
-        if (!isRequired && runs.isOver()) {
+        if (!isRequested && runs.isOver()) {
             return runs.coverage();
         }
-        var obstacle = runs.trial().subject().whyNotForkable().or(() -> search(runs, sweep, isRequired))
+        var obstacle = runs.trial().subject().whyNotForkable().or(() -> search(runs, sweep))
                 .map("data race detection did not run: "::concat);
-        obstacle.filter(_ -> isRequired).map(AssertionFailedError::new).ifPresent(runs.record()::fail);
+        obstacle.filter(_ -> isRequested).map(AssertionFailedError::new).ifPresent(runs.record()::fail);
         return obstacle.map(why -> runs.coverage(StopReason.NOT_RUN, why)).orElseGet(runs::coverage);
     }
 
     /** Returns what has kept the detector from running. */
-    private static Optional<String> search(Runs runs, SeedPhase.Swept sweep, boolean isRequired) {
+    private Optional<String> search(Runs runs, SeedPhase.Swept sweep) {
         var trial = sweep.trial();
         long nanosPerSeed = sweep.result().cost().cpuNanos() / Math.max(1, sweep.result().tally().seeds());
         try (var jvm =
                 runs.jvm(nanosPerSeed < LONG_SEED.toNanos() ? Conditions.SEES_RACES_SOON : Conditions.SEES_RACES)) {
             var obstacle = detect(runs, trial, jvm);
-            RaceNotice.of(trial.subject().spoken(), runs.record().races()).filter(_ -> !isRequired)
+            RaceNotice.of(trial.subject().spoken(), runs.record().races()).filter(_ -> !isRequested)
                     .ifPresent(trial::print);
             if (!runs.record().races().isEmpty() && !trial.isSingleSeed() && !runs.hasFailed()) {
                 new StaleReadSearch(runs, trial, jvm).run().ifPresent(trial::print);

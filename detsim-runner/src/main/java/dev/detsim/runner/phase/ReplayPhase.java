@@ -1,9 +1,14 @@
 package dev.detsim.runner.phase;
 
 import dev.detsim.core.plan.PlanSearch;
+import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
+import dev.detsim.core.plan.SavedPlan;
 import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.sweep.FailureKind;
+import dev.detsim.runner.trial.Planner;
 import dev.detsim.runner.trial.Trial;
+import dev.detsim.runner.trial.UndisturbedRun;
 import dev.detsim.runner.verdict.Check;
 import dev.detsim.runner.verdict.Coverage;
 import java.nio.file.Path;
@@ -12,9 +17,11 @@ import java.util.Optional;
 /** Searches for the failure of {@code detsim.plan}. If there is none, the {@link SeedPhase} shows the run that passes. */
 public final class ReplayPhase implements Phase, SeedPhase.Source {
     private final Path file;
+    private final Planner planner;
     private Optional<RunPlan> shown = Optional.empty();
 
-    public ReplayPhase(Path file) {
+    public ReplayPhase(Path file, Planner planner) {
+        this.planner = planner;
         this.file = file;
     }
 
@@ -26,9 +33,18 @@ public final class ReplayPhase implements Phase, SeedPhase.Source {
     @Override
     public Coverage run(Runs runs) {
         try (var own = runs.of(runs.trial())) {
-            var plan = new SavedPlanRuns(own, file);
+            var plan = new SavedPlanRuns(own, file, planner);
             if (plan.saved().mayHaveFailed()) {
-                shown = Optional.of(plan.search(first -> PlanSearch.asEdited(plan.saved(), first)).plan());
+                var result = plan.search(first -> PlanSearch.asEdited(plan.saved(), first));
+                // A fix can remove the place of a fault. In a plan that a user has written or edited, a missed place is an error.
+                boolean isOutdated = FailureKind.MISSED_PLACE.ended(result.run())
+                        && plan.saved().origin() == SavedPlan.Origin.UNCHANGED;
+                if (isOutdated) {
+                    runs.trial().warn(
+                            "the run that follows has none of the plan's faults and delays. To verify a fix, use detsim.prove");
+                }
+                shown = Optional
+                        .of(isOutdated ? UndisturbedRun.of(RunOptions.of(result.plan())).plan() : result.plan());
             }
         }
         return runs.coverage();

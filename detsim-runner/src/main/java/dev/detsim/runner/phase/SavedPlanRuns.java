@@ -1,14 +1,17 @@
 package dev.detsim.runner.phase;
 
+import dev.detsim.Delays;
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.PlanResult;
 import dev.detsim.core.plan.PlanSearch;
 import dev.detsim.core.plan.Printing;
 import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.plan.SavedPlan;
 import dev.detsim.runner.executor.Runs;
 import dev.detsim.runner.sweep.FailureKind;
 import dev.detsim.runner.trial.PlanFile;
+import dev.detsim.runner.trial.Planner;
 import dev.detsim.runner.verdict.Finding;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -20,10 +23,12 @@ final class SavedPlanRuns {
     private final Path file;
     private final RunOptions options;
     private final SavedPlan saved;
+    private final boolean forbidsDelays;
     private boolean hasExcused;
 
     /** The trial of {@code runs} replays the file. */
-    SavedPlanRuns(Runs runs, Path file) {
+    SavedPlanRuns(Runs runs, Path file, Planner planner) {
+        forbidsDelays = planner.delays(runs.trial().settings()) == Delays.NONE;
         this.runs = runs;
         this.file = file;
         var plan = runs.trial().plan();
@@ -37,7 +42,7 @@ final class SavedPlanRuns {
 
     /** Returns whether the result depends on the baseline, the selection of tests or the time, and not only on the code. */
     boolean isConditional() {
-        return hasExcused || runs.wasStopped();
+        return hasExcused || exceedsTheTest() || runs.wasStopped();
     }
 
     /** Runs the search, and prints its result. See {@link PlanSearch#run} for the shortcut. */
@@ -59,13 +64,26 @@ final class SavedPlanRuns {
         var failures = outcome.failures().values();
         hasExcused |= !outcome.known().isEmpty() || !outcome.refused().isEmpty()
                 || outcome.ignored().stream().anyMatch(test -> !outcome.run().of(test).passed());
+        boolean isStated =
+                saved.plan().failure().stream().allMatch(stated -> failures.stream().anyMatch(stated::matches));
+        if (outcome.hasFailed() && !isStated && exceedsTheTest() && hasNewDelays(variant.plan())) {
+            var threads = variant.plan().threads().heldUp(Delays.NONE).delayed(Optional.empty());
+            return run(variant.planned(variant.plan().scheduled(threads)));
+        }
         if (!FailureKind.MISSED_PLACE.ended(outcome.run()) || failures.size() > 1 || outcome.run().tainted()) {
-            boolean isStated =
-                    saved.plan().failure().stream().allMatch(stated -> failures.stream().anyMatch(stated::matches));
             runs.add(outcome, isStated ? 0 : 1, _ -> new Finding.Saved(file.toString(), variant.plan()));
             runs.context().log().publish(Integer.MAX_VALUE);
         }
         return outcome.run();
+    }
+
+    /** An older plan does not record that its test forbids delays. A variant's other failure then counts only if it needs none. */
+    private boolean exceedsTheTest() {
+        return forbidsDelays && saved.plan().threads().often() != Delays.NONE;
+    }
+
+    private boolean hasNewDelays(RunPlan variant) {
+        return !variant.equals(saved.plan()) && variant.threads().often() != Delays.NONE;
     }
 
     private void showProgress(String phrase) {

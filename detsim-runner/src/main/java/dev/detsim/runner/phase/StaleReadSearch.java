@@ -72,6 +72,6 @@ final class StaleReadSearch {
         var settings = trial.settings().withRaces(stale);
         var date = Optional.of(trial.plan().options(run.seed()).plan().date()).filter(_ -> run.recording().dated());
         return new FailureReport(trial.around().tool(), trial.fingerprint(), settings, trial.around().replays())
-                .command(new Failure(trial.subject(), run, Failure.Again.never(""), List.of(), date));
+                .commandWithAdvice(new Failure(trial.subject(), run, Failure.Again.never(""), List.of(), date));
     }
 }

@@ -1,5 +1,6 @@
 package dev.detsim.runner.report;
 
+import dev.detsim.Race;
 import dev.detsim.core.trace.Recording;
 import dev.detsim.runner.command.Shell;
 import dev.detsim.runner.jvm.Replays;
@@ -12,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -51,6 +53,20 @@ public final class FailureReport {
             error.setStackTrace(cause.getStackTrace());
         }
         return error;
+    }
+
+    /** Returns the report of a run that fails only because of its data races, and saves it if there is a directory for reports. */
+    public AssertionFailedError ofRaces(Failure failure, Collection<Race> races) {
+        var summary = RaceNotice.of(failure.test().spoken(), races).orElseThrow() + "\nreproduce: "
+                + commandWithAdvice(failure);
+        var text = summary + "\n" + String.join("\n", footer(failure));
+        var file = files(failure, Failure.Again.WHOLE).map(FailureFiles::report);
+        try {
+            return ReportError.of(summary, file.isEmpty() ? text
+                    : text + "\nFull report: " + Files.writeString(file.get(), Plain.text(text) + "\n"), null);
+        } catch (IOException notSaved) {
+            return ReportError.of(summary, text, null);
+        }
     }
 
     /** The report for machines. */

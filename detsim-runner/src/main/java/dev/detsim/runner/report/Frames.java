@@ -26,7 +26,8 @@ final class Frames {
         var root = Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(1 + ProgramFrames.MOST_CAUSES)
                 .toList()
                 .getLast();
-        if (!Arrays.equals(root.getStackTrace(), failure.getStackTrace())) {
+        if (!Arrays.equals(root.getStackTrace(), failure.getStackTrace())
+                || !failure.toString().contains(root.toString())) {
             lines.add("caused by " + Plain.line(root.toString().strip().lines().findFirst().orElse("")));
             lines.addAll(at(isOurs(root) ? Arrays.stream(root.getStackTrace()) : ProgramFrames.of(root), most));
         }

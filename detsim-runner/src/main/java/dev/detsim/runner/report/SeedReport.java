@@ -33,7 +33,7 @@ import java.util.Optional;
  * @param events     what happened
  * @param steps      the same in plain words
  * @param report     the report for people
- * @param classification the class of the failure, if experiments have found it
+ * @param classification the class of the failure, if it was analyzed
  * @param check      the check that found it
  * @param ids        the identifiers of its baseline entries
  * @param plan       the plan of the run, unless its seed and the options repeat it
@@ -128,7 +128,8 @@ public record SeedReport(long seed, String headline, String command, Optional<St
                 seconds(shown.nanos()), shown.steps(), Figures.hash(shown.hash()), failure.date().map(Object::toString),
                 again.reduction().map(Needs::of), failure.told().waiting(), failure.first().races(),
                 Event.of(story.events()), Steps.of(failure, story), Optional.of(Plain.text(report)),
-                failure.diagnosis().map(Diagnosis::text), Check.SEEDS, List.of(), Optional.empty());
+                Optional.of(failure.diagnosis().orElseGet(Diagnosis.Category.UNKNOWN::alone).text()), Check.SEEDS,
+                List.of(), Optional.empty());
     }
 
     /** One of which only the first run is known. */

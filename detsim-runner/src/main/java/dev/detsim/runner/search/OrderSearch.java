@@ -48,6 +48,8 @@ public final class OrderSearch {
     private final Set<List<String>> causes = new LinkedHashSet<>();
     private final Map<Dependence, List<String>> findings = new LinkedHashMap<>();
     private boolean isComplete = true;
+    /** Whether a test has ended a simulation before the last test of its order. */
+    private boolean wasSplit;
 
     /** Creates a search in the named tests. Those of a class must be adjacent. */
     public OrderSearch(List<String> names, TestRuns runs, Consumer<String> progress) {
@@ -66,6 +68,10 @@ public final class OrderSearch {
         var deadline = Deadline.after(time, clock);
         progress.accept("running " + Figures.count(names.size(), "test") + " in different orders");
         observe(names);
+        if (wasSplit) {
+            tried.clear(); // The runs now leave out the tests that cannot be simulated.
+            observe(names);
+        }
         observe(names.reversed());
         var unseen = names.stream().filter(test -> !passedAfter.containsKey(test) && !failedAfter.containsKey(test))
                 .toList();
@@ -172,6 +178,7 @@ public final class OrderSearch {
                 earlier.add(test);
             });
             left = results.isEmpty() ? List.of() : left.stream().filter(test -> !results.containsKey(test)).toList();
+            wasSplit |= !left.isEmpty();
         }
     }
 

@@ -10,9 +10,9 @@ import dev.detsim.runner.executor.Runs;
 import dev.detsim.runner.failure.FailurePipeline;
 import dev.detsim.runner.failure.InputShrinker;
 import dev.detsim.runner.failure.ReportedFailure;
+import dev.detsim.runner.launch.GradleWorker;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.report.Failure;
-import dev.detsim.runner.report.RaceNotice;
 import dev.detsim.runner.report.SeedReport;
 import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.sweep.DataRaceError;
@@ -37,7 +37,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.opentest4j.AssertionFailedError;
 
 /** Writes the reports on a subject's findings, and attaches them to its record. Whatever happens here, the findings still fail their tests. */
 final class Explanations {
@@ -48,6 +47,8 @@ final class Explanations {
     private final RunContext context;
     private final Budget budget;
     private final IdentityHashMap<Finding, Map<String, ReportedFailure>> reports = new IdentityHashMap<>();
+    /** The suffixes that keep the files of several reported plans with the same seed apart. */
+    private final IdentityHashMap<Finding, String> suffixes = new IdentityHashMap<>();
 
     Explanations(Setup setup, RunContext context, Budget budget) {
         this.setup = setup;
@@ -74,6 +75,7 @@ final class Explanations {
                         context.record().explain(test, explanation);
                     } else {
                         setup.trial().say("another failure:\n" + explanation.report());
+                        GradleWorker.show("detsim: another failure:\n" + explanation.report());
                     }
                 });
             }
@@ -92,6 +94,8 @@ final class Explanations {
 
     private Map<String, TestRecord.Explanation> explain(Finding finding, List<String> tests, List<String> first,
             List<Finding> all) {
+        long namesakes = suffixes.keySet().stream().filter(other -> other.run().seed() == finding.run().seed()).count();
+        suffixes.put(finding, namesakes == 0 ? "" : "-" + (namesakes + 1));
         var trial = trialOf(finding);
         if (finding.run().failure().orElse(null) instanceof DataRaceError) {
             return Map.of(TestRecord.WHOLE, unclassified(races(finding, trial)));
@@ -146,9 +150,8 @@ final class Explanations {
 
     private Throwable races(Finding finding, Trial trial) {
         finding.run().races().forEach(context.record()::add);
-        return new AssertionFailedError(
-                RaceNotice.of(trial.subject().spoken(), context.record().races()).orElseThrow() + "\nreproduce: "
-                        + trial.reportWriter().command(FailurePipeline.notReplayed(trial, finding.run())));
+        return trial.reportWriter().ofRaces(FailurePipeline.notReplayed(trial, finding.run()),
+                context.record().races());
     }
 
     private Throwable notReplayed(Finding finding, String test) {
@@ -173,7 +176,7 @@ final class Explanations {
 
     /** Returns the trial that repeats a finding. The reproduce command of a variant names the file, whose search finds that variant again. */
     private Trial trialOf(Finding finding) {
-        var base = setup.trial();
+        var base = setup.trial().withFileSuffix(suffixes.getOrDefault(finding, ""));
         var trial = finding.origin() instanceof Finding.Seed && finding.subject().equals(base.subject()) ? base
                 : setup.planner().of(finding.subject())
                         .trial(fileOf(finding).map(base.settings()::replaying).orElse(base.settings()), base.around());

@@ -46,7 +46,7 @@ record Phases(Setup setup, Optional<Corpus> corpus, SeedRules rules) {
             // A replay runs no search and no other plan.
             case Mode.SingleSeed _ -> replay(SeedPhase.Source.OWN).toList();
             case Mode.PlanReplay(Path file) -> {
-                var plan = new ReplayPhase(file);
+                var plan = new ReplayPhase(file, setup.planner());
                 yield Stream.concat(Stream.of(plan), replay(plan)).toList();
             }
         };
@@ -83,7 +83,7 @@ record Phases(Setup setup, Optional<Corpus> corpus, SeedRules rules) {
         boolean detectsRaces =
                 races == RaceRules.Mode.FAIL || (races == RaceRules.Mode.NOTICE && !trial().isSingleSeed());
         return Stream.concat(checked > 0 ? Stream.of(new DeterminismPhase(seeds, checked)) : Stream.empty(),
-                detectsRaces ? Stream.of(new RacePhase(seeds)) : Stream.empty());
+                detectsRaces ? Stream.of(new RacePhase(seeds, races == RaceRules.Mode.FAIL)) : Stream.empty());
     }
 
     private ShardedSweep sharded(Mode.Sharding sharding) {

@@ -10,6 +10,7 @@ import dev.detsim.runner.summary.ClosingTable;
 import dev.detsim.runner.summary.SummaryRow;
 import dev.detsim.runner.summary.SummaryRow.Section;
 import dev.detsim.runner.verdict.Check;
+import dev.detsim.runner.verdict.Coverage;
 import dev.detsim.runner.verdict.TestOutcome;
 import dev.detsim.runner.verdict.TestRecord;
 import dev.detsim.runner.verdict.TestResult;
@@ -66,9 +67,8 @@ public final class RunSummary {
                         share(verdict.failingRuns(verdict.check()), verdict.source(), verdict.check()),
                         verdict.diagnosis());
                 rows.putIfAbsent(row.section() + idOf(verdict.source(), verdict.id()), row);
-            } else if (verdict.outcome() instanceof TestOutcome.Passed) {
-                addIncomplete(verdict.source());
             }
+            verdict.incomplete().forEach(check -> addIncomplete(verdict.source(), check));
         }
         for (var run : runs) {
             run.record().races().forEach(race -> put(new SummaryRow(Section.RACE, race.memory(), 0,
@@ -81,15 +81,11 @@ public final class RunSummary {
         }
     }
 
-    /** A class that has failed needs another build anyway. */
-    private void addIncomplete(TestRecord record) {
-        record.checks().stream().filter(check -> check.isIncomplete() && record.failures() == 0)
-                .forEach(check -> {
-                    // One order search serves all classes.
-                    var name = check.check() == Check.TEST_ORDER ? "all plain tests" : record.subject().qualified();
-                    rows.putIfAbsent(Section.INCOMPLETE + name + check.check(),
-                            new SummaryRow(Section.INCOMPLETE, name, 0, check.text()));
-                });
+    /** One order search serves all classes. */
+    private void addIncomplete(TestRecord record, Coverage check) {
+        var name = check.check() == Check.TEST_ORDER ? "all plain tests" : record.subject().qualified();
+        rows.putIfAbsent(Section.INCOMPLETE + name + check.check(),
+                new SummaryRow(Section.INCOMPLETE, name, 0, check.text()));
     }
 
     private void addKnown(TestRecord record) {

@@ -1,9 +1,11 @@
 package dev.detsim.runner.session;
 
+import dev.detsim.runner.baseline.BaselineEntry;
 import dev.detsim.runner.baseline.FailureIds;
 import dev.detsim.runner.executor.Triage;
 import dev.detsim.runner.fix.Before;
 import dev.detsim.runner.option.Settings;
+import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.trial.CaseFiles;
 import dev.detsim.runner.trial.Planner;
 import dev.detsim.runner.trial.Surroundings;
@@ -19,7 +21,7 @@ record Setup(Planner planner, Trial trial, Triage triage, List<Before> earlier, 
     /** A fix is verified under the options that showed the bug, and the baseline cannot excuse that bug. */
     static Setup of(Planner planner, Settings given, Surroundings around, Inputs inputs) {
         var subject = planner.subject();
-        var earlier = inputs.earlier().map(report -> report.of(name -> subject.overlapping(name).isPresent()))
+        var earlier = inputs.earlier().map(report -> report.of((ran, test) -> concerns(subject, ran, test)))
                 .orElse(List.of());
         var settings = given;
         var baseline = inputs.baseline();
@@ -30,5 +32,13 @@ record Setup(Planner planner, Trial trial, Triage triage, List<Before> earlier, 
         var trial = planner.trial(settings, around);
         return new Setup(planner, trial, new Triage(subject, baseline, new FailureIds(subject.type())), earlier,
                 new CaseFiles(trial));
+    }
+
+    /** Returns whether a subject shares tests with one that {@code ran} before, unless the failed test is known to be another of its class. */
+    private static boolean concerns(Subject subject, String ran, String failed) {
+        var method = subject.type().getName() + BaselineEntry.method(failed).replaceFirst(".*\\.", ".");
+        return subject.overlapping(ran)
+                .filter(then -> then.overlapping(method).isEmpty() || subject.overlapping(method).isPresent())
+                .isPresent();
     }
 }

@@ -47,7 +47,13 @@ final class SubjectRun {
         trial.settings().output().fingerprint().flatMap(earlier -> trial.fingerprint().differenceFrom(earlier))
                 .ifPresent(difference -> trial.print("detsim: " + difference));
         Worlds.prefixOutput(trial.settings().output().nodes() == Settings.NodeOutput.PREFIXED);
-        phases.forEach(phase -> record.request(phase.check()));
+        for (var phase : phases) {
+            if (phase.isRequested()) {
+                record.request(phase.check());
+            } else {
+                record.requestByDefault(phase.check());
+            }
+        }
         for (int index = 0; index < phases.size(); index++) {
             var phase = phases.get(index);
             var skipped = whySkipped(phase, record.checks().subList(0, index));

@@ -141,6 +141,14 @@ public final class SubjectRunner implements AutoCloseable {
         };
     }
 
+    /** Throws if {@code detsim.prove} has verified nothing, because the subjects that failed are plain tests and are not simulated now. */
+    public void checkProof(Predicate<String> isPlain) {
+        if (!settings.plainTests().areSimulated() && settings.mode() instanceof Mode.FixVerification(Path report)) {
+            inputs.flatMap(Inputs::earlier).or(() -> EarlierReport.tryRead(report, TestReports.module()))
+                    .ifPresent(earlier -> earlier.checkNeedsNoPlainTests(isPlain));
+        }
+    }
+
     /** Prints a line where progress and summaries go. */
     public void print(String line) {
         around.console().err().println(line);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The test that a sweep runs once for each seed. It is a record, and travels to other JVMs by its components. */
 public interface Subject {
@@ -41,6 +42,11 @@ public interface Subject {
     /** Returns whether an ID belongs to one of its selected tests, or to a container of one. */
     default boolean includes(String test) {
         return true;
+    }
+
+    /** Returns whether it is a selection of tests whose IDs all match. */
+    default boolean hasOnly(Predicate<String> ids) {
+        return false;
     }
 
     /** Returns the name under which all outputs list a test. A container or the subject itself has no name of its own in a plain class. */

@@ -1,6 +1,5 @@
 package dev.detsim.runner.trial;
 
-import dev.detsim.runner.sweep.FileNames;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,11 +14,11 @@ public final class CaseFiles {
         this.trial = trial;
     }
 
-    /** Returns the file with this plan. Its name depends on the plan, so that a later build cannot change what a printed command runs. */
+    /** Returns the file with this plan. */
     public Path of(String plan) {
         return files.computeIfAbsent(plan, _ -> {
             var file = trial.around().replays().path(trial.subject(), trial.plan().seeds().at(0))
-                    .map(stem -> stem + "-case-" + FileNames.hash(plan) + ".plan")
+                    .map(stem -> stem + "-case-" + (files.size() + 1) + ".plan")
                     .orElseGet(() -> new PlanFile().name());
             PlanFile.write(file, plan);
             return Path.of(file);

@@ -1,5 +1,6 @@
 package dev.detsim.runner.trial;
 
+import dev.detsim.Delays;
 import dev.detsim.SimBody;
 import dev.detsim.core.plan.EditedText;
 import dev.detsim.core.plan.InputOrder;
@@ -82,11 +83,16 @@ public record Planner(Subject subject, SimBody body, Defaults defaults, Instant 
         }
     }
 
+    /** Returns how often the test allows injected delays. */
+    public Delays delays(Settings settings) {
+        return settings.overrides().delays().orElse(defaults.delays());
+    }
+
     private SweepPlan sweep(Settings settings, RaceRules races) {
         var overrides = settings.overrides();
         var options = RunOptions.of(RunPlan.of(0).with(planSettings(settings))).named(subject.qualified())
                 .limited(overrides.timeLimit().orElse(defaults.timeLimit()))
-                .heldUp(overrides.delays().orElse(defaults.delays()));
+                .heldUp(delays(settings));
         var processors = processors(settings);
         var sized =
                 processors.isEmpty() ? options : options.planned(options.plan().onProcessors(processors.getAsInt()));

@@ -131,4 +131,13 @@ public record Trial(Subject subject, SimBody body, SweepPlan plan, RaceRules rac
         var period = settings.output().progress();
         return period.isPositive() ? Deadline.after(period, around.clocks()::nanos) : Deadline.NONE;
     }
+
+    /** Returns a copy whose reports and replay scripts have longer names. */
+    public Trial withFileSuffix(String suffix) {
+        var other = new Surroundings(around.runner(), around.jvms(), around.clocks(), around.console(),
+                around.environment(), around.system(),
+                around.start(), around.replays().withSuffix(suffix));
+        return suffix.isEmpty() ? this
+                : new Trial(subject, body, plan, races, settings, other, property, searches, isShrunk);
+    }
 }

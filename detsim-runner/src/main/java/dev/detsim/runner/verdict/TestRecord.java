@@ -9,6 +9,7 @@ import dev.detsim.runner.sweep.Subject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -29,6 +30,7 @@ public final class TestRecord {
     private final Subject subject;
     private final boolean isShard;
     private final Set<Check> requested = new LinkedHashSet<>();
+    private final Set<Check> routine = EnumSet.noneOf(Check.class);
     private final Map<Check, Coverage> coverage = new EnumMap<>(Check.class);
     private final Map<Check, Long> runs = new EnumMap<>(Check.class);
     private final Map<String, Evidence> evidence = new LinkedHashMap<>();
@@ -52,6 +54,12 @@ public final class TestRecord {
     /** Notes a check that was asked for. No test passes until its coverage is added. */
     public synchronized void request(Check check) {
         requested.add(check);
+    }
+
+    /** Notes a check that every test gets without asking. */
+    public synchronized void requestByDefault(Check check) {
+        request(check);
+        routine.add(check);
     }
 
     /** Notes the end of a check. */
@@ -114,6 +122,12 @@ public final class TestRecord {
                 .map(check -> coverage.getOrDefault(check,
                         new Coverage(check, StopReason.CANCELED, runs(check), Optional.empty())))
                 .toList();
+    }
+
+    /** Returns the incomplete checks. After a failure, those that nobody has asked for are not worth a mention. */
+    public synchronized List<Coverage> incomplete() {
+        return checks().stream()
+                .filter(each -> each.isIncomplete() && (failures() == 0 || !routine.contains(each.check()))).toList();
     }
 
     /** Returns the number of runs of a check so far. */

@@ -40,6 +40,11 @@ public record TestResult(Verdict whole, Map<String, Verdict> tests, List<Refusal
                     .orElse(!source.subject().isOrdinary());
         }
 
+        /** Returns the checks that a passing test lacks. */
+        public List<Coverage> incomplete() {
+            return isTest() && outcome instanceof TestOutcome.Passed ? source.incomplete() : List.of();
+        }
+
         /** Returns the class of its failure. */
         public Diagnosis diagnosis() {
             return source.explanation(id).map(TestRecord.Explanation::diagnosis)

@@ -18,12 +18,14 @@ class EarlierReportTest {
     @Test
     void aReportThatSomebodyKeptSaysWhatHadFailed() {
         var report = new EarlierReport(KEPT.toString(), ".");
-        assertThat(report.of("com.example.bank.LostUpdate.bothDepositsCount"::equals)).singleElement()
+        assertThat(report.of((subject, _) -> subject.equals("com.example.bank.LostUpdate.bothDepositsCount")))
+                .singleElement()
                 .extracting(Before::seeds, Before::failed).containsExactly(new Before.SeedCounts(13, 100, 100, 3),
                         Map.of(2L, Optional.empty(), 11L, Optional.empty(), 12L, Optional.empty()));
-        assertThat(report.of("com.example.bank.Other.test"::equals)).isEmpty();
+        assertThat(report.of((subject, _) -> subject.equals("com.example.bank.Other.test"))).isEmpty();
         assertThat(
-                new EarlierReport(KEPT.toString(), "shop").of("com.example.bank.LostUpdate.bothDepositsCount"::equals))
+                new EarlierReport(KEPT.toString(), "shop")
+                        .of((subject, _) -> subject.equals("com.example.bank.LostUpdate.bothDepositsCount")))
                 .isEmpty();
     }
 
@@ -34,7 +36,7 @@ class EarlierReportTest {
                 .hasMessageContaining("detsim.prove [" + missing + "]: expected a report written by detsim.report");
         var broken = Files.writeString(directory.resolve("broken.json"),
                 "{\"detsim\": \"1\", \"tests\": [{\"module\": \".\", \"subject\": \"T\", \"seeds\": {}, \"failures\": []}]}");
-        assertThatThrownBy(() -> new EarlierReport(broken.toString(), ".").of("T"::equals))
+        assertThatThrownBy(() -> new EarlierReport(broken.toString(), ".").of((_, _) -> true))
                 .hasMessageContaining("it has [null] where a number is required");
     }
 }

@@ -14,7 +14,7 @@ import org.opentest4j.TestAbortedException;
 class RelayedThrowableTest {
     private static Throwable relayed(Throwable thrown) throws IOException {
         var bytes = new ByteArrayOutputStream();
-        new HostMessage.Done(List.of(), RelayedThrowable.of(thrown)).writeTo(bytes);
+        new HostMessage.Done(List.of(), List.of(), RelayedThrowable.of(thrown)).writeTo(bytes);
         var done = (HostMessage.Done) HostMessage.readFrom(new ByteArrayInputStream(bytes.toByteArray())).orElseThrow();
         return Objects.requireNonNull(done.failure()).toThrowable();
     }

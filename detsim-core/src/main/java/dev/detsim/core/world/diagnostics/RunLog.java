@@ -17,6 +17,7 @@ import dev.detsim.core.vm.StackFinder;
 import dev.detsim.core.vm.Threads;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
@@ -133,7 +134,7 @@ public final class RunLog {
     public String position() {
         SimThread thread = threads.running();
         String caller = thread == null ? "" : thread.process.host().name() + "/" + thread.name();
-        return "%d step=%d %s %.6f".formatted(seed, clock.steps(), caller, clock.now() / 1e9);
+        return String.format(Locale.ROOT, "%d step=%d %s %.6f", seed, clock.steps(), caller, clock.now() / 1e9);
     }
 
     /** Returns the events that were kept, with the outline of the trace. */

@@ -40,10 +40,11 @@ class StrictPlanTest {
     }
 
     @Test
-    void aPlanOfASingleMethodIsNamedWhenTheWholeClassRuns() throws IOException {
+    void aPlanOfASingleMethodRunsWithTheWholeClass() throws IOException {
         Path plan = Files.writeString(corpus.resolve("method.txt"),
                 "format 2\ntest " + LosesAnException.class.getName() + ".passesOnAPlainJvm\n");
 
-        assertThat(Run.printed(() -> sweep(false))).contains("skipped the plan " + plan, "detsim.perMethod");
+        assertThat(Run.printed(() -> sweep(false))).contains("the plan " + plan + " passes",
+                "ran 1 plan from the corpus");
     }
 }

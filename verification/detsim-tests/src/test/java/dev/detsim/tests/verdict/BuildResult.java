@@ -81,7 +81,11 @@ record BuildResult(Path directory, int status, String console, List<String> juni
 
     /** Describes each way in which JUnit, the closing table or the JSON report differs from the truth. */
     List<String> disagreements(String test, Verdict truth) {
-        var verdicts = entries(test).stream()
+        // The report has one entry for a class that runs without simulation as a whole.
+        var listed = truth != NOT_SIMULATED || !entries(test).isEmpty() ? entries(test).stream()
+                : report.objects("tests").stream()
+                        .filter(entry -> junitLines(test).anyMatch(line -> line.startsWith(entry.text("test") + ".")));
+        var verdicts = listed
                 .map(entry -> entry.text("verdict") + (entry.text("unfinished").isEmpty() ? "" : " (unfinished)"))
                 .toList();
         boolean isListed = report.array("failed").stream().anyMatch(name -> matches(name.toString(), test));
