@@ -23,6 +23,7 @@ final class MessagePattern {
     /** A number with the digits and separators of any locale. The seed chooses the locale of a node. */
     private static final Pattern LOCAL_NUMBER =
             Pattern.compile("\\p{Cf}?\u2212?\\p{Nd}++(?:[\u066b\u066c\u00a0\u202f\u2019]\\p{Nd}++)*+");
+    private static final Pattern SINGLE_QUOTED = Pattern.compile("(?<!\\w)'[^']*+'(?!\\w)");
     private static final Pattern LIST = Pattern.compile("#(?:,? #)++");
     private static final Pattern PLURAL = Pattern.compile("(# \\p{L}+)s\\b");
 
@@ -75,7 +76,8 @@ final class MessagePattern {
 
     /** Returns the first words of a message without its values. They are equal for two runs of the same bug. */
     static String of(String message) {
-        String words = withoutValues(LOCAL_NUMBER.matcher(firstLine(message)).replaceAll("0"));
+        String words = withoutValues(
+                LOCAL_NUMBER.matcher(SINGLE_QUOTED.matcher(firstLine(message)).replaceAll("0")).replaceAll("0"));
         return words.substring(0, Math.min(words.length(), PATTERN_LENGTH));
     }
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,8 @@ final class ClassRun {
     private final Framework framework;
     private @Nullable TestResult result;
     private boolean isReal;
+    /** The IDs whose results the engine has asked for. */
+    private final Set<String> told = ConcurrentHashMap.newKeySet();
     private final Map<String, Result> results = new LinkedHashMap<>();
 
     ClassRun(Suites suites, Framework framework) {
@@ -47,7 +50,10 @@ final class ClassRun {
         failed.record(judged);
         isReal = !judged.hasFailed() && judged.refusals().stream().anyMatch(refusal -> refusal.part().isEmpty());
         if (!isReal) {
-            judged.tests().forEach((id, verdict) -> results.put(id, Result.of(verdict)));
+            judged.tests().forEach((id, verdict) -> {
+                addContainersOf(UniqueId.parse(id), top, judged);
+                results.put(id, Result.of(verdict));
+            });
         }
         var plain = new LinkedHashSet<String>();
         for (var refusal : judged.refusals()) {
@@ -60,6 +66,17 @@ final class ClassRun {
         }
         if (!isReal && !plain.isEmpty()) {
             runPlainly(selection.selecting(List.copyOf(plain)));
+        }
+    }
+
+    /** A dynamic container has no verdict if one of its tests has ended every run, but the engine needs it to report that test. */
+    private void addContainersOf(UniqueId test, TestDescriptor top, TestResult judged) {
+        var parent = test.removeLastSegment();
+        if (framework == Framework.JUPITER && parent.hasPrefix(top.getUniqueId())
+                && !judged.tests().containsKey(parent.toString())
+                && top.findByUniqueId(parent).isEmpty()) {
+            addContainersOf(parent, top, judged);
+            results.putIfAbsent(parent.toString(), Result.ofUnfinishedContainer(parent.getLastSegment().getValue()));
         }
     }
 
@@ -87,6 +104,15 @@ final class ClassRun {
             suites.runRest(session, selection.selecting(left), classes);
             tried = left;
             left = missed(session.soFar(), selection);
+        }
+        var tests = session.soFar().tests();
+        for (String method : selection.tests().stream()
+                .filter(id -> !tests.containsKey(id) && framework != Framework.VINTAGE).toList()) {
+            tests.values().stream().filter(test -> test.id().startsWith(method + "/") && test.evidence().isSwept())
+                    .reduce((_, last) -> last)
+                    .filter(last -> last.outcome() instanceof TestOutcome.Aborted)
+                    .ifPresent(last -> session.addGap(last.source(),
+                            last.name() + " ends every run before any later invocation of its method"));
         }
     }
 
@@ -135,6 +161,7 @@ final class ClassRun {
 
     /** The verdict on a test or container; empty if no world came so far. */
     Optional<Result> verdict(UniqueId id) {
+        told.add(LastingId.of(id));
         return Optional.ofNullable(results.get(LastingId.of(id)));
     }
 
@@ -152,10 +179,13 @@ final class ClassRun {
         return isReal;
     }
 
-    /** What failed the class outside its tests. */
+    /** Returns what failed the class outside its tests, or else a failure for which the engine has had no node so far. */
     Optional<Throwable> failure() {
         return Optional.ofNullable(result).map(judged -> judged.whole().outcome()).filter(TestOutcome::isFailed)
-                .flatMap(TestOutcome::thrown);
+                .flatMap(TestOutcome::thrown)
+                .or(() -> results.entrySet().stream()
+                        .filter(test -> test.getValue().isFailed() && !told.contains(test.getKey())).findFirst()
+                        .flatMap(test -> test.getValue().thrown()));
     }
 
     /** Returns whether a test, or anything in a container, has failed. Such a node must not be skipped. */

@@ -3,9 +3,11 @@ package dev.detsim.junit.suite;
 import dev.detsim.runner.launch.TestHost;
 import dev.detsim.runner.verdict.TestOutcome;
 import dev.detsim.runner.verdict.TestResult;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestExecutionResult;
 import org.opentest4j.TestAbortedException;
 
@@ -25,6 +27,12 @@ record Result(TestExecutionResult result, About about) {
                 : thrown instanceof TestAbortedException ? TestExecutionResult.aborted(thrown)
                         : TestExecutionResult.failed(thrown),
                 about);
+    }
+
+    static Result ofUnfinishedContainer(String name) {
+        return new Result(TestExecutionResult.successful(),
+                new About(new About.Names(name, name), TestDescriptor.Type.CONTAINER, Optional.empty(),
+                        Optional.empty(), false, List.of()));
     }
 
     boolean isFailed() {

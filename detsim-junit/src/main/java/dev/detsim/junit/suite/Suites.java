@@ -155,7 +155,9 @@ public final class Suites implements SuiteEntry.Found {
             var runner = new SubjectRunner(ReplayMain.surroundings(settings()), settings, !hasSimulations);
             means = new Means(runner, settings.mode() instanceof Mode.FlakySearch(Duration budget)
                     ? Optional
-                            .of(new Hunt(Collections.min(List.of(budget, settings.execution().budget().orElse(budget))),
+                            .of(new Hunt(
+                                    Collections.min(List.of(budget, settings.execution().budget()
+                                            .map(whole -> whole.dividedBy(hasSimulations ? 2 : 1)).orElse(budget))),
                                     runner, this::selections))
                     : Optional.empty());
         }

@@ -5,12 +5,14 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMetho
 
 import dev.detsim.Race;
 import dev.detsim.Race.Access;
+import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.race.RaceRules.Mode;
 import dev.detsim.runner.jvm.Conditions;
 import dev.detsim.tests.junit.Samples;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -73,6 +75,25 @@ class RaceSearchTest {
         var said = bench.err() + events.failed().stream()
                 .map(event -> event.getRequiredPayload(TestExecutionResult.class)).toList();
         assertThat(said).containsOnlyOnce("data race detection did not run: no memory is left");
+    }
+
+    /** The detector's JVM lacks the state of the test's JVM, so a failure there counts only if it repeats here. */
+    @ParameterizedTest
+    @CsvSource({"notice, false, 0", "notice, true, 1", "fail, false, 1"})
+    void aSeedThatFailsInTheDetectorsJvmRunsAgain(String races, boolean failsHereToo, int failed) {
+        bench.parameters.put("detsim.races", races);
+        bench.jvms = new FakeProcesses(bench) {
+            @Override
+            Optional<Throwable> failure(RunOptions options) {
+                return Optional.of(new AssertionError("not configured"));
+            }
+        };
+        bench.runner = (options, body) -> failsHereToo && !bench.jvms.lookedForRaces.isEmpty()
+                ? bench.worlds.run(options, body).failedBy(new AssertionError("second run"))
+                : bench.worlds.run(options, body);
+        bench.run(selectMethod(Samples.Outcomes.class, "passes", "dev.detsim.Sim")).testEvents()
+                .assertStatistics(all -> all.failed(failed));
+        assertThat(bench.err().contains("fails only in the detector's JVM")).isEqualTo(failed == 0);
     }
 
     private Events run() {

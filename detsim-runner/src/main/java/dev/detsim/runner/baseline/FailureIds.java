@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Computes the identifiers of baseline entries. An identifier is a hash of an exception and its causes: their classes, their messages
+ * Computes the identifiers of baseline entries. An identifier is a hash of the test's ID, and of an exception and its causes: their classes, their messages
  * without values, and the code of their lines. Users keep identifiers, so the hashed text must not change. This class is thread-safe.
  */
 public final class FailureIds {
@@ -33,14 +33,15 @@ public final class FailureIds {
     }
 
     /** Returns the entries that together excuse a failure: one for the exception, and one for each exception that it suppresses. */
-    public synchronized List<BaselineEntry> entries(String test, Throwable thrown) {
+    public synchronized List<BaselineEntry> entries(String test, String id, Throwable thrown) {
         var parts = new ArrayList<>(List.of(thrown));
         for (int index = 0; index < parts.size(); index++) {
             FailureKey.chain(parts.get(index)).flatMap(each -> Stream.of(each.getSuppressed()))
                     .filter(each -> !StatedFailure.isAssumption(each) && !parts.contains(each)).forEach(parts::add);
         }
         return parts.stream().map(part -> new BaselineEntry(BaselineEntry.printable(test), StatedFailure.of(part),
-                Optional.of(FileNames.hash(FailureKey.chain(part).map(this::describe).toList().toString())))).toList();
+                Optional.of(FileNames.hash(id + FailureKey.chain(part).map(this::describe).toList().toString()))))
+                .toList();
     }
 
     private String describe(Throwable thrown) {
@@ -52,6 +53,11 @@ public final class FailureIds {
         if (FailureKind.of(thrown) == FailureKind.LEAKED_THREADS) {
             return LeakedThreadsError.threadsOf(thrown).map(name -> name.replaceAll("\\d+", "")).distinct().sorted()
                     .toList().toString();
+        }
+        // TestNG's soft assertions list their failures in one message, and suppress none.
+        if (Stream.of(thrown.getStackTrace())
+                .anyMatch(frame -> frame.getClassName().equals("org.testng.asserts.SoftAssert"))) {
+            return thrown.toString().lines().map(AssertionError::new).map(StatedFailure::patternOf).toList().toString();
         }
         return StatedFailure.patternOf(thrown) + (thrown instanceof DataRaceError race ? race.identity() : "");
     }

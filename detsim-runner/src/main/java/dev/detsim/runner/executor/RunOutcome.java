@@ -13,9 +13,10 @@ import java.util.Set;
  * @param known    the failures that the baseline excuses
  * @param refused  the reasons why tests cannot be simulated, by test ID
  * @param ignored  the IDs of the tests about which the run shows nothing
+ * @param hasForgiven whether the run had a failure that does not count
  */
 public record RunOutcome(Kind kind, RunResult run, Map<String, Throwable> failures, Set<KnownFailure> known,
-        Map<String, String> refused, Set<String> ignored) {
+        Map<String, String> refused, Set<String> ignored, boolean hasForgiven) {
     /** The classes of runs. A run of several tests has the first one that applies. */
     public enum Kind {
         /** Something failed, a thread could not be stopped, or the JVM died. */

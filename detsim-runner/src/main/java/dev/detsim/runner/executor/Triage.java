@@ -13,6 +13,7 @@ import dev.detsim.runner.sweep.DataRaceError;
 import dev.detsim.runner.sweep.FailureKey;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.sweep.Sweep;
+import dev.detsim.runner.verdict.Finding;
 import dev.detsim.runner.verdict.KnownFailure;
 import dev.detsim.runner.verdict.TestRecord;
 import java.util.HashSet;
@@ -46,11 +47,13 @@ public record Triage(Subject selection, Baseline baseline, FailureIds ids) {
         return new Run(this, subject, run, canPass).outcome(options.races().mode() == RaceRules.Mode.FAIL);
     }
 
-    /** Returns the entries that the baseline lacks to excuse a failure of a run; none if no entry can excuse it. */
-    public List<BaselineEntry> missingEntries(String test, Throwable thrown, RunResult run) {
-        return !canBeExcused(run) ? List.of()
-                : ids.entries(test, thrown).stream().filter(part -> baseline.excusing(test, thrown, part).isEmpty())
-                        .toList();
+    /** Returns the entries that the baseline lacks to excuse a test's failure; none if no entry can excuse it. */
+    public List<BaselineEntry> missingEntries(Finding finding, String test) {
+        var name = finding.nameOf(test);
+        var thrown = finding.failureOf(test);
+        return !canBeExcused(finding.run()) ? List.of()
+                : ids.entries(name, test, thrown).stream()
+                        .filter(part -> baseline.excusing(name, thrown, part).isEmpty()).toList();
     }
 
     /** More runs like these would end their JVMs, wait for the watchdog or leave threads behind. */
@@ -68,6 +71,7 @@ public record Triage(Subject selection, Baseline baseline, FailureIds ids) {
         private final Set<KnownFailure> known = new LinkedHashSet<>();
         private final Map<String, String> refused = new LinkedHashMap<>();
         private final Set<String> ignored = new HashSet<>();
+        private boolean hasForgiven;
 
         Run(Triage rules, Subject subject, RunResult raw, Predicate<String> canPass) {
             this.rules = rules;
@@ -102,7 +106,7 @@ public record Triage(Subject selection, Baseline baseline, FailureIds ids) {
             var run = new RunResult(raw.seed(), failure, raw.steps(), raw.nanos(), raw.hash(), raw.recording(),
                     raw.counters(),
                     raw.leftovers(), raw.races(), tests, raw.missingServers());
-            return new RunOutcome(kind(), run, failures, known, refused, ignored);
+            return new RunOutcome(kind(), run, failures, known, refused, ignored, hasForgiven || !known.isEmpty());
         }
 
         private boolean isOfTest(Throwable thrown) {
@@ -117,6 +121,7 @@ public record Triage(Subject selection, Baseline baseline, FailureIds ids) {
             }
             Refusals.reason(subject, thrown).filter(_ -> !isWhileFailing(id, thrown))
                     .ifPresent(reason -> refused.put(refusedTest(id), reason));
+            hasForgiven |= !refused.isEmpty() || ignored.contains(id);
             if (!refused.isEmpty()) {
                 ignored.add(id);
                 return new TestAbortedException(refused.values().iterator().next());
@@ -140,7 +145,7 @@ public record Triage(Subject selection, Baseline baseline, FailureIds ids) {
         private Throwable excused(String id, Throwable thrown) {
             String name = name(id);
             boolean isKnown = canBeExcused(raw) && !rules.baseline.entriesFor(name).isEmpty();
-            for (var part : isKnown ? rules.ids.entries(name, thrown) : List.<BaselineEntry>of()) {
+            for (var part : isKnown ? rules.ids.entries(name, id, thrown) : List.<BaselineEntry>of()) {
                 var entries = rules.baseline.excusing(name, thrown, part);
                 entries.forEach(entry -> known
                         .add(new KnownFailure(entry.toString(), id, part.id().orElseThrow(), entry.id().isEmpty())));

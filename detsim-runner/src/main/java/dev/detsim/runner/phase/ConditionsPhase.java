@@ -10,6 +10,7 @@ import dev.detsim.runner.verdict.Check;
 import dev.detsim.runner.verdict.Coverage;
 import dev.detsim.runner.verdict.TestRecord;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Optional;
 import org.opentest4j.AssertionFailedError;
 
@@ -52,9 +53,11 @@ public final class ConditionsPhase implements Phase {
         var tally = sweep.result().tally();
         var type = runs.trial().subject().type();
         tally.addCountedElsewhere(runs.context().counted());
+        var omissions = new ArrayList<String>();
         property.filter(_ -> !tally.counters().containsKey(CounterNames.DISABLED))
-                .flatMap(judge -> judge.failure(runs.trial()::warn))
+                .flatMap(judge -> judge.failure(omissions::add))
                 .ifPresent(runs.record()::fail);
+        omissions.forEach(runs.trial()::warn);
         if (sweep.result().testedNothing()) {
             return runs.coverage();
         }
@@ -62,6 +65,9 @@ public final class ConditionsPhase implements Phase {
         IneffectiveFaults.message(tally).or(() -> neverTrue.filter(_ -> !lacksSearch(runs.record())))
                 .map(AssertionFailedError::new)
                 .ifPresent(runs.record()::fail);
+        if (!omissions.isEmpty() && !runs.hasFailed()) {
+            return runs.coverage(StopReason.NOT_RUN, "some inputs or limits of the property were left out");
+        }
         boolean isOpen =
                 neverTrue.isPresent() || NeverHeld.needsMoreSeeds(tally, type, sweep.trial().plan().seeds().count());
         return isOpen && !runs.hasFailed()

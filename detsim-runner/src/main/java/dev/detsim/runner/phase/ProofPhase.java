@@ -1,5 +1,7 @@
 package dev.detsim.runner.phase;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.runner.executor.Runs;
 import dev.detsim.runner.executor.SeedRules;
@@ -8,6 +10,7 @@ import dev.detsim.runner.fix.Proof;
 import dev.detsim.runner.sweep.Seeds;
 import dev.detsim.runner.sweep.StopReason;
 import dev.detsim.runner.sweep.SweepResult;
+import dev.detsim.runner.sweep.Tally;
 import dev.detsim.runner.trial.CaseFiles;
 import dev.detsim.runner.trial.Planner;
 import dev.detsim.runner.trial.Trial;
@@ -18,6 +21,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Repeats the seeds and plans that failed before a fix. They may pass only because the changed code takes another course, so it also
@@ -29,6 +33,8 @@ public final class ProofPhase implements Phase, SeedPhase.Source {
     private final Trial trial;
     private final CaseFiles files;
     private boolean isAborted;
+    /** Whether a test of a plain class no longer completes any of the seeds that failed it. */
+    private boolean hasAbortedTest;
     private boolean hasConcluded;
     private Optional<SweepResult> newSeeds = Optional.empty();
 
@@ -76,6 +82,13 @@ public final class ProofPhase implements Phase, SeedPhase.Source {
         try (var own = runs.of(then.with(plan))) {
             var old = own.sweep(SeedRules.NONE);
             isAborted |= old.testedNothing();
+            var failed = before.symptoms().stream().map(Before.Symptom::test).collect(Collectors.toSet());
+            hasAbortedTest |= old.tally().tests().entrySet().stream().filter(test -> Tally.isAborted(test.getValue()))
+                    .anyMatch(test -> {
+                        var name = then.subject().qualified(test.getKey(),
+                                requireNonNull(test.getValue().tests().get(test.getKey())).about());
+                        return name.map(failed::contains).orElseGet(() -> old.tally().tests().size() == 1);
+                    });
             if (!old.passed()) {
                 hasConcluded = true;
                 trial.print(Proof.failsStill(trial.subject().spoken(), before, old));
@@ -116,7 +129,7 @@ public final class ProofPhase implements Phase, SeedPhase.Source {
                 .filter(each -> each.status() == StopReason.FAILED && each.check() != Check.SEEDS).findFirst();
         if (failed.isPresent()) {
             return Optional.of("the check [%s] has found a failure".formatted(failed.get().check()));
-        } else if (isAborted) {
+        } else if (isAborted || hasAbortedTest) {
             return Optional.of("every seed that failed before is now aborted by an assumption");
         }
         if (newSeeds.filter(sweep -> sweep.earlyStop().isEmpty()).isEmpty()) {

@@ -5,12 +5,14 @@ import dev.detsim.runner.executor.Runs;
 import dev.detsim.runner.jvm.Conditions;
 import dev.detsim.runner.jvm.ProcessDied;
 import dev.detsim.runner.jvm.SeedProcess;
+import dev.detsim.runner.report.Failure;
 import dev.detsim.runner.report.RaceNotice;
+import dev.detsim.runner.sweep.DataRaceError;
 import dev.detsim.runner.sweep.StopReason;
-import dev.detsim.runner.sweep.Sweep;
 import dev.detsim.runner.trial.Trial;
 import dev.detsim.runner.verdict.Check;
 import dev.detsim.runner.verdict.Coverage;
+import dev.detsim.runner.verdict.Finding;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -59,7 +61,7 @@ public record RacePhase(SeedPhase seeds, boolean isRequested) implements Phase {
             var obstacle = detect(runs, trial, jvm);
             RaceNotice.of(trial.subject().spoken(), runs.record().races()).filter(_ -> !isRequested)
                     .ifPresent(trial::print);
-            if (!runs.record().races().isEmpty() && !trial.isSingleSeed() && !runs.hasFailed()) {
+            if (obstacle.isEmpty() && !runs.record().races().isEmpty() && !trial.isSingleSeed() && !runs.hasFailed()) {
                 new StaleReadSearch(runs, trial, jvm).run().ifPresent(trial::print);
             }
             return obstacle;
@@ -77,9 +79,13 @@ public record RacePhase(SeedPhase seeds, boolean isRequested) implements Phase {
             var options = trial.plan().options(seed).shown(Printing.NOTHING).racing(trial.races());
             var run = jvm.run(trial.subject(), options);
             run.races().forEach(runs.record()::add);
-            if (Sweep.isStuck(run)) {
-                return Optional
-                        .of("seed %d was too slow for detsim.watchdog with the detector's overhead".formatted(seed));
+            var outcome = runs.classify(options, run);
+            if (outcome.hasFailed() && !(outcome.run().failure().orElse(null) instanceof DataRaceError)) {
+                // The test has not asked for this JVM, which is slower and lacks the state of the usual one.
+                var usual = trial.plan().options(seed).shown(Printing.NOTHING);
+                return runs.run(usual, 0, _ -> new Finding.Seed(usual.plan())).hasFailed() ? Optional.empty()
+                        : Optional.of("seed %d fails only in the detector's JVM: %s".formatted(seed,
+                                Failure.headline(outcome.run())));
             }
             runs.addSeed(options, run);
         }

@@ -62,8 +62,7 @@ final class SavedPlanRuns {
     private RunResult run(RunOptions variant) {
         var outcome = runs.tryOut(variant);
         var failures = outcome.failures().values();
-        hasExcused |= !outcome.known().isEmpty() || !outcome.refused().isEmpty()
-                || outcome.ignored().stream().anyMatch(test -> !outcome.run().of(test).passed());
+        hasExcused |= outcome.hasForgiven();
         boolean isStated =
                 saved.plan().failure().stream().allMatch(stated -> failures.stream().anyMatch(stated::matches));
         if (outcome.hasFailed() && !isStated && exceedsTheTest() && hasNewDelays(variant.plan())) {

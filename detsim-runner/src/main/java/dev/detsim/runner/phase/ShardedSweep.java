@@ -1,5 +1,6 @@
 package dev.detsim.runner.phase;
 
+import dev.detsim.RunResult;
 import dev.detsim.runner.baseline.Baseline;
 import dev.detsim.runner.executor.Runs;
 import dev.detsim.runner.executor.SeedRules;
@@ -20,6 +21,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.stream.Collectors;
 
 /** The shards of one trial, which store their results in a common directory. As a source, it gives the merge step those results. */
 public record ShardedSweep(Trial trial, int count, Path directory,
@@ -62,7 +64,19 @@ public record ShardedSweep(Trial trial, int count, Path directory,
     @Override
     public SweepResult sweep(Runs runs, SeedRules rules) {
         try (var merged = read()) {
-            return trial.settings().execution().stopAt().isPresent() ? runs.sweep(rules) : runs.sweep(rules, merged);
+            var sweep =
+                    trial.settings().execution().stopAt().isPresent() ? runs.sweep(rules) : runs.sweep(rules, merged);
+            // A refusal or a disabled test ends the sweep, but other shards have run their seeds.
+            if (sweep.earlyStop().isPresent()) {
+                var counted = sweep.failures().stream().map(RunResult::seed).collect(Collectors.toSet());
+                merged.forEachFailure(run -> {
+                    var options = runs.trial().plan().options(run.seed());
+                    if (!counted.contains(run.seed()) && runs.classify(options, run).hasFailed()) {
+                        runs.addSeed(options, run);
+                    }
+                });
+            }
+            return sweep;
         }
     }
 

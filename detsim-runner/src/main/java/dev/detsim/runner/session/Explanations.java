@@ -141,7 +141,7 @@ final class Explanations {
                             .formatted(finding.run().seed(), refused.call()));
         }
         if (!setup.triage().baseline().entriesFor(finding.nameOf(test)).isEmpty()) {
-            setup.triage().missingEntries(finding.nameOf(test), thrown, finding.run()).stream()
+            setup.triage().missingEntries(finding, test).stream()
                     .filter(entry -> !entry.symptom().matches(thrown))
                     .forEach(entry -> setup.trial()
                             .say("a suppressed exception is not in the baseline: " + entry.symptom()));
@@ -209,7 +209,7 @@ final class Explanations {
                 || report.map(Failure::first).filter(Explanations::hasSample).isPresent()
                 || (report.isPresent()
                         && trial.plan().each().plan().settings().get(PlanSettings.Option.MEMORY).isPresent());
-        var ids = setup.triage().ids().entries(test, finding.failureOf(test)).stream()
+        var ids = setup.triage().ids().entries(finding.nameOf(test), test, finding.failureOf(test)).stream()
                 .flatMap(entry -> entry.id().stream()).toList();
         return data.foundBy(finding.check(), ids, needsPlan ? Optional.of(planOf(finding, test)) : Optional.empty());
     }

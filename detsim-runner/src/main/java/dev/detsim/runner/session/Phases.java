@@ -28,10 +28,7 @@ import java.util.stream.Stream;
 record Phases(Setup setup, Optional<Corpus> corpus, SeedRules rules) {
     List<Phase> of(Mode mode) {
         return switch (mode) {
-            case Mode.Sweep _ -> all(savedPlans(), FaultPhase.Source.OWN, SeedPhase.Source.OWN);
-            // The search spends its time on new failures.
-            case Mode.FlakySearch _ -> all(trial().subject().isOrdinary() ? Stream.empty() : savedPlans(),
-                    FaultPhase.Source.OWN, SeedPhase.Source.OWN);
+            case Mode.Sweep _, Mode.FlakySearch _ -> all(savedPlans(), FaultPhase.Source.OWN, SeedPhase.Source.OWN);
             case Mode.FixVerification _ when setup.earlier().isEmpty() -> of(new Mode.Sweep());
             case Mode.FixVerification _ -> {
                 var proof = new ProofPhase(setup.earlier(), setup.planner(), trial(), setup.cases());

@@ -84,7 +84,7 @@ public final class RunSummary {
     /** One order search serves all classes. */
     private void addIncomplete(TestRecord record, Coverage check) {
         var name = check.check() == Check.TEST_ORDER ? "all plain tests" : record.subject().qualified();
-        rows.putIfAbsent(Section.INCOMPLETE + name + check.check(),
+        rows.putIfAbsent(Section.INCOMPLETE + name + check.text(),
                 new SummaryRow(Section.INCOMPLETE, name, 0, check.text()));
     }
 
@@ -113,9 +113,9 @@ public final class RunSummary {
     /** Lists the entries that the baseline lacks, and those that a sweep could have matched. */
     private void addEntries(TestRecord record, Triage triage) {
         var counts = new HashMap<String, Integer>();
-        record.findings().forEach(finding -> finding.failures().forEach((test, thrown) -> {
+        record.findings().forEach(finding -> finding.failures().keySet().forEach(test -> {
             if (counts.merge(test, 1, Integer::sum) <= MOST_FINDINGS) {
-                triage.missingEntries(finding.nameOf(test), thrown, finding.run()).forEach(entry -> rows
+                triage.missingEntries(finding, test).forEach(entry -> rows
                         .putIfAbsent(Section.NEW_ENTRY + entry.test() + entry.id(),
                                 new SummaryRow(Section.NEW_ENTRY, entry.toString(), 0, "")));
             }

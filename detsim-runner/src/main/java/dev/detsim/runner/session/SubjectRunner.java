@@ -135,7 +135,7 @@ public final class SubjectRunner implements AutoCloseable {
     /** Returns empty in the modes that do not run the corpus. */
     private Optional<UnusedPlans> unusedPlans() {
         return switch (settings.mode()) {
-            case Mode.Sweep _, Mode.Merge _, Mode.FixVerification _ ->
+            case Mode.Sweep _, Mode.Merge _, Mode.FixVerification _, Mode.FlakySearch _ ->
                 corpus.map(plans -> new UnusedPlans(plans, this::print));
             default -> Optional.empty();
         };

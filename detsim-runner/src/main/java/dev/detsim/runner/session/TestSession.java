@@ -11,6 +11,7 @@ import dev.detsim.runner.sweep.StopReason;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.sweep.Tally;
 import dev.detsim.runner.trial.Defaults;
+import dev.detsim.runner.verdict.Check;
 import dev.detsim.runner.verdict.Coverage;
 import dev.detsim.runner.verdict.Judge;
 import dev.detsim.runner.verdict.Refusal;
@@ -78,7 +79,7 @@ public final class TestSession {
                 deadline);
         long first = runs.getLast().setup().trial().plan().seeds().at(0);
         Judge.judge(List.of(records.getLast()), _ -> true).listed().stream()
-                .flatMap(test -> test.findings().stream().limit(1))
+                .flatMap(test -> test.findings().stream().filter(finding -> finding.check() == Check.SEEDS).limit(1))
                 .mapToLong(finding -> finding.run().seed() - first + 1).max()
                 .ifPresent(seeds -> BuildMemory.put(key, Long.toString(seeds)));
         return records.getLast();
@@ -95,6 +96,12 @@ public final class TestSession {
         var record = open(part);
         record.add(new Refusal(reason, Optional.of(part)));
         announceRefusal(record);
+    }
+
+    /** Notes that the seeds of a record have left out some tests, which cannot run on their own. */
+    public void addGap(TestRecord record, String reason) {
+        record.addGap(new Coverage(Check.SEEDS, StopReason.NOT_RUN, 0, Optional.of(reason)));
+        runner.print("detsim: warning: " + reason);
     }
 
     /** Ends the session of a test that cannot be run. */

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -79,6 +80,11 @@ public final class MergedUnits implements SeedRunner, RealClocks, AutoCloseable 
                             + " the same code and options").formatted(shard, other.name(), name));
         });
         return attempts;
+    }
+
+    /** Passes each stored run that has not passed to an action, in the order of the shards. */
+    public void forEachFailure(Consumer<RunResult> action) {
+        files.values().forEach(file -> file.forEachFailure(action));
     }
 
     /** When the worlds of seeds began, where that is not what this JVM would assume. */

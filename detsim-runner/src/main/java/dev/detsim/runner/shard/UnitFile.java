@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
@@ -49,6 +50,14 @@ record UnitFile(Path path, SweepName name, Map<Long, Instant> dates, Ending endi
         return new IllegalArgumentException(
                 "detsim.results: [%s]: %s; delete the file and run its shard again".formatted(path, cause.getMessage()),
                 cause);
+    }
+
+    /** Passes each run that has not passed to an action. */
+    void forEachFailure(Consumer<RunResult> action) {
+        try (var all = runs()) {
+            Stream.generate(all::next).takeWhile(Optional::isPresent).map(Optional::get)
+                    .filter(run -> !run.passed() || run.tainted()).forEach(action);
+        }
     }
 
     /** Opens the file to read its runs. */

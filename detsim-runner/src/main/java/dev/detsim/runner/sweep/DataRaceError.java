@@ -1,8 +1,10 @@
 package dev.detsim.runner.sweep;
 
 import dev.detsim.Race;
+import dev.detsim.core.plan.StatedFailure;
 import dev.detsim.core.race.Races;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The failure of a run that has data races, although {@code detsim.races} is {@code fail}. */
 public final class DataRaceError extends AssertionError {
@@ -12,7 +14,10 @@ public final class DataRaceError extends AssertionError {
 
     private DataRaceError(Race race) {
         super("a data race on " + race.memory());
-        identity = Races.key(race).replaceAll("\\d+", "");
+        identity = Races.isOfField(race) ? StatedFailure.withoutGeneratedParts(race.memory())
+                : race.memory().replaceAll("\\d+", "") + Stream.of(race.first(), race.second())
+                        .map(access -> StatedFailure.withoutGeneratedParts(access.place().replaceFirst("\\(.*", "")))
+                        .sorted().toList();
         setStackTrace(new StackTraceElement[0]);
     }
 

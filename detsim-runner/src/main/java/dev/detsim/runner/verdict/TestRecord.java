@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The record of one subject: the checks that were asked for, those that ran, and every failure. Facts can only be added. The record decides
@@ -32,6 +33,7 @@ public final class TestRecord {
     private final Set<Check> requested = new LinkedHashSet<>();
     private final Set<Check> routine = EnumSet.noneOf(Check.class);
     private final Map<Check, Coverage> coverage = new EnumMap<>(Check.class);
+    private final List<Coverage> gaps = new ArrayList<>();
     private final Map<Check, Long> runs = new EnumMap<>(Check.class);
     private final Map<String, Evidence> evidence = new LinkedHashMap<>();
     private final List<Finding> findings = new ArrayList<>();
@@ -66,6 +68,11 @@ public final class TestRecord {
     public synchronized void add(Coverage ended) {
         requested.add(ended.check());
         coverage.putIfAbsent(ended.check(), ended);
+    }
+
+    /** Notes tests that a check has left out, although it has ended normally. */
+    public synchronized void addGap(Coverage gap) {
+        gaps.add(gap);
     }
 
     /** Counts a run of a check. */
@@ -116,12 +123,12 @@ public final class TestRecord {
         return isShard;
     }
 
-    /** Returns the coverage of each requested check. A check that has not ended counts as canceled. */
+    /** Returns the coverage of each requested check, followed by the gaps. A check that has not ended counts as canceled. */
     public synchronized List<Coverage> checks() {
-        return requested.stream()
+        return Stream.concat(requested.stream()
                 .map(check -> coverage.getOrDefault(check,
-                        new Coverage(check, StopReason.CANCELED, runs(check), Optional.empty())))
-                .toList();
+                        new Coverage(check, StopReason.CANCELED, runs(check), Optional.empty()))),
+                gaps.stream()).toList();
     }
 
     /** Returns the incomplete checks. After a failure, those that nobody has asked for are not worth a mention. */
@@ -149,6 +156,10 @@ public final class TestRecord {
     /** Returns the number of findings and errors. */
     public synchronized int failures() {
         return findings.size() + errors.size();
+    }
+
+    synchronized List<Coverage> gaps() {
+        return List.copyOf(gaps);
     }
 
     synchronized List<Throwable> errors() {

@@ -40,9 +40,9 @@ public record TestResult(Verdict whole, Map<String, Verdict> tests, List<Refusal
                     .orElse(!source.subject().isOrdinary());
         }
 
-        /** Returns the checks that a passing test lacks. */
+        /** Returns the checks that a passing test lacks. Any other test lists only the gaps of its sweep. */
         public List<Coverage> incomplete() {
-            return isTest() && outcome instanceof TestOutcome.Passed ? source.incomplete() : List.of();
+            return !isTest() ? List.of() : outcome instanceof TestOutcome.Passed ? source.incomplete() : source.gaps();
         }
 
         /** Returns the class of its failure. */

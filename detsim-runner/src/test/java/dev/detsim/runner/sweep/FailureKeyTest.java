@@ -18,6 +18,8 @@ class FailureKeyTest {
     @Test
     void wordsAndRootCausesTellFailuresApart() {
         assertThat(key("money was lost")).isNotEqualTo(key("two leaders"));
+        assertThat(key("lost key 'ab'")).isEqualTo(key("lost key 'cd'"));
+        assertThat(key("can't read, won't retry")).isNotEqualTo(key("can't write, won't retry"));
         assertThat(Stream.of(new IllegalStateException(), new NullPointerException())
                 .map(cause -> FailureKey
                         .of(new AssertionError("request failed", new ExecutionException("task", cause)))))

@@ -2,6 +2,7 @@ package dev.detsim.runner.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.Race;
 import dev.detsim.RunResult;
 import dev.detsim.SimBody;
 import dev.detsim.core.plan.RunPlan;
@@ -199,6 +200,63 @@ class JudgeTest {
         var ordered = new TestRecord(new PlainClass(Set.of("a"), Optional.of("after b")), false);
         ordered.add(finding(Check.TEST_ORDER, 0, "a", bug));
         assertThat(judge(record, ordered).listed().getFirst().source()).isSameAs(ordered);
+    }
+
+    @Test
+    void aRefusedClassKeepsItsFailedTestsAndTheirContainers() {
+        var record = new TestRecord(CLASS, false);
+        Stream.of("a", "b", "class").forEach(test -> pass(record, test, 0));
+        record.add(finding(Check.SEEDS, 0, "a", bug));
+        record.add(new Refusal("a process", Optional.empty()));
+        assertThat(judge(record).tests()).containsOnlyKeys("a", "class");
+    }
+
+    @Test
+    void aPassListsItsIncompleteChecks() {
+        var record = new TestRecord(CLASS, false);
+        Stream.of("a", "class").forEach(test -> pass(record, test, 0));
+        abort(record, "b");
+        record.add(ended(Check.CORPUS, StopReason.COMPLETE));
+        record.add(ended(Check.SEEDS, StopReason.OUT_OF_TIME));
+        record.add(ended(Check.FAULTS, StopReason.OUT_OF_TIME));
+        record.requestByDefault(Check.RACES);
+        assertThat(outcomes(record)).contains("a Aborted");
+        record.add(ended(Check.RACES, StopReason.NOT_RUN));
+        assertThat(judge(record).tests().values()).flatMap(TestResult.Verdict::incomplete).map(Coverage::text)
+                .containsExactly("faults: out of time after 1 run", "races: not run");
+        record.fail(bug);
+        assertThat(record.incomplete()).map(Coverage::check).containsExactly(Check.FAULTS);
+        record.addGap(ended(Check.SEEDS, StopReason.NOT_RUN));
+        assertThat(judge(record).tests().values()).flatMap(TestResult.Verdict::incomplete).map(Coverage::check)
+                .containsExactly(Check.FAULTS, Check.SEEDS, Check.SEEDS);
+    }
+
+    @Test
+    void theRecordKeepsKnownFailuresRacesAndCounts() {
+        var record = new TestRecord(SIMULATION, false);
+        var known = new KnownFailure("entry", WHOLE, "id", false);
+        var write = new Race.Access("main", "Hits.hit(Hits.java:7)", true);
+        for (int seed = 0; seed < 2; seed++) {
+            record.countRun(Check.SEEDS);
+            record.add(Check.SEEDS, known, 1);
+            record.add(new Race(seed, "Hits.count", write, write));
+        }
+        assertThat(record.runs(Check.SEEDS)).isEqualTo(2);
+        assertThat(record.known(Check.SEEDS)).isEqualTo(Map.of(known, 2L));
+        assertThat(record.races()).map(Race::seed).containsExactly(0L);
+    }
+
+    @Test
+    void aTestIsDescribedAsItsFirstPassingSeedSawIt() {
+        var record = new TestRecord(CLASS, false);
+        abort(record, "a");
+        record.add("a", Evidence.NONE);
+        assertThat(judge(record).listed().getFirst().evidence()).extracting(Evidence::about, Evidence::isSwept)
+                .containsExactly(about("a", 0), true);
+        pass(record, "a", 3);
+        assertThat(judge(record).listed().getFirst())
+                .extracting(TestResult.Verdict::about, TestResult.Verdict::check, test -> test.outcome().thrown())
+                .containsExactly(about("a", 3), Check.SEEDS, Optional.empty());
     }
 
     private static Coverage ended(Check check, StopReason status) {

@@ -1,5 +1,9 @@
 package dev.detsim.core.world.diagnostics;
 
+import dev.detsim.DeadlockError;
+import dev.detsim.InvariantViolation;
+import dev.detsim.TimeLimitError;
+import dev.detsim.UncaughtError;
 import dev.detsim.core.plan.StatedFailure;
 import dev.detsim.core.time.Clock;
 import dev.detsim.core.trace.CounterNames;
@@ -48,7 +52,17 @@ public final class Outcome {
     public void fail(Throwable thrown) {
         if (failure == null && end == null) {
             failure = thrown;
+            keepTestFailure(thrown);
             blockedThreads = momentOf(thrown).map(Moment::waiting).orElseGet(() -> waiting.at(thrown));
+        }
+    }
+
+    /** If the simulation ends the teardown of a failed test, both failures count. JUnit does the same for an exception there. */
+    private void keepTestFailure(Throwable ending) {
+        if (ending instanceof DeadlockError || ending instanceof TimeLimitError || ending instanceof UncaughtError
+                || ending instanceof InvariantViolation) {
+            testFailure().filter(own -> own != ending && ending.getSuppressed().length == 0)
+                    .ifPresent(ending::addSuppressed);
         }
     }
 

@@ -92,8 +92,8 @@ public final class Lifecycle {
 
     private void end() {
         invariants.checkAtEnd();
-        progress.missedPlace().ifPresent(outcome::fail);
         processes.checkDeadlocks();
+        progress.missedPlace().ifPresent(outcome::fail); // It comes last, because a corpus does not count it as a failure.
         outcome.end();
         onEnd.run();
         nodes.killAll();

@@ -1,0 +1,160 @@
+package dev.detsim.tests.verdict;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import java.nio.file.Path;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DynamicContainer;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A hang, a fallback or a shared name does not hide a failure of a plain test. */
+class HiddenFailuresTest {
+    @TempDir
+    Path home;
+
+    static class HangsInAContainer {
+        @TestFactory
+        Stream<DynamicContainer> nested() {
+            return Stream.of(dynamicContainer("outer",
+                    Stream.of(dynamicContainer("inner", Stream.of(dynamicTest("hangs", new Semaphore(0)::acquire))))));
+        }
+    }
+
+    static class HangsInItsTeardown {
+        @AfterEach
+        void stop() throws InterruptedException {
+            new Semaphore(0).acquire();
+        }
+
+        @Test
+        void works() {
+            assertFalse(Triggers.isEdited());
+        }
+    }
+
+    static class HangsInTheFirstRow {
+        @ParameterizedTest
+        @ValueSource(ints = {0, 1})
+        void rows(int permits) throws InterruptedException {
+            new Semaphore(permits).acquire();
+        }
+    }
+
+    abstract static class Contract {
+        abstract boolean isBroken();
+
+        @Nested
+        class Empty {
+            @Test
+            void works() {
+                assertFalse(isBroken());
+            }
+        }
+    }
+
+    static class Broken extends Contract {
+        @Override
+        boolean isBroken() {
+            return true;
+        }
+    }
+
+    static class BreaksLater extends Contract {
+        @Override
+        boolean isBroken() {
+            return Triggers.isEdited();
+        }
+    }
+
+    static class RefusedThenFails {
+        @Test
+        void works() throws Exception {
+            assertFalse(Triggers.seed() == 0 ? Triggers.startProcess() != 0 : Triggers.seed() == 1);
+        }
+    }
+
+    static class SkippedLater {
+        @Test
+        void works() {
+            assumeFalse(Triggers.isEdited());
+            assertFalse(Triggers.seed() == 1);
+        }
+    }
+
+    static class NumberedFields {
+        int slot1;
+        int slot2;
+
+        @Test
+        void races() throws InterruptedException {
+            Triggers.inTwoThreads(Triggers.isEdited() ? () -> slot2++ : () -> slot1++);
+        }
+    }
+
+    @Test
+    void aHangInADynamicContainerFailsItsTest() throws Exception {
+        assertThat(plain(HangsInAContainer.class).run().expectStatus(1).junit()).singleElement().asString()
+                .contains(".nested").endsWith("FAILED");
+    }
+
+    @Test
+    void aKnownHangOfTheTeardownHidesNoFailureOfTheTest() throws Exception {
+        failsOnlyAfterTheEdit(plain(HangsInItsTeardown.class));
+    }
+
+    @Test
+    void anEntryForAnInheritedTestExcusesOneSubclass() throws Exception {
+        failsOnlyAfterTheEdit(plain(Broken.class, BreaksLater.class));
+    }
+
+    @Test
+    @Tag("slow")
+    void anEntryForARaceExcusesOneField() throws Exception {
+        failsOnlyAfterTheEdit(plain(NumberedFields.class).with("races=fail", "seeds=1"));
+    }
+
+    @Test
+    void theRowsAfterAKnownHangAreListedAsNotRun() throws Exception {
+        assertThat(plain(HangsInTheFirstRow.class).acceptingFailures().run().expectStatus(0)
+                .section(BuildResult.INCOMPLETE))
+                .singleElement().asString().contains("later invocation");
+    }
+
+    @Test
+    void aRefusalInOneShardHidesNoFailureInAnother() throws Exception {
+        var build = plain(RefusedThenFails.class).with("shards=2", "results=" + home.resolve("results"));
+        build.with("shard=0").run().expectStatus(0);
+        build.with("shard=1").run().expectStatus(0);
+        build.with("shard=merge").run().expect("works", Verdict.FAILED);
+    }
+
+    @Test
+    void aSkippedTestVerifiesNoFix() throws Exception {
+        var build = plain(SkippedLater.class);
+        assertThat(
+                build.with("prove=" + build.run().reportFile()).runEdited().expect("works", Verdict.ABORTED).console())
+                .contains("the fix is not verified").doesNotContain("now pass");
+    }
+
+    private static void failsOnlyAfterTheEdit(Build build) throws Exception {
+        var accepted = build.acceptingFailures();
+        accepted.run().expectStatus(0);
+        accepted.runEdited().expectStatus(1);
+    }
+
+    private Build plain(Class<?>... types) {
+        return Build.of(home, Stream.of(types).map(Class::getName).toList()).with("all=true", "seeds=2");
+    }
+}
