@@ -132,7 +132,9 @@ class BugLifecycleTest {
         softly.assertThat(reports).as("the reports in %s", search.log()).doesNotHaveDuplicates();
         search.results().keySet().forEach(test -> softly.assertThat(reports).as("the report of %s", test)
                 .anyMatch(line -> line.contains("." + test)));
-        softly.assertThat(search.output()).contains("shop.db=VALUE");
+        softly.assertThat(
+                Pattern.compile("reproduce: .*\n(.*)").matcher(search.output()).results().map(match -> match.group(1)))
+                .as("the line after each command").isNotEmpty().allMatch(line -> line.contains("shop.db=VALUE"));
         // The private file of JVM options is what lets the fast replay run without the build tool.
         softly.assertThat(project.run(
                 "grep -rl --exclude='*.options' " + BuildTool.PASSWORD + " search.log before.json corpus */detsim"))
