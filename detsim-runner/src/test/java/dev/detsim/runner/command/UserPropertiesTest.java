@@ -39,7 +39,7 @@ class UserPropertiesTest {
         "mail=me@example.com", "empty=",
         "url=jdbc:postgresql://db:5432/shop?ssl=true", "type=com.example.ConcurrentLinkedOrderQueue",
         "session.timeout=5",
-        "maven.repo.local=/home/runner/work/shop/target/user-repository", "dir=/tmp/junit-1234567890123456789/data",
+        "maven.repo.local=/srv/builds/shop/target/user-repository", "dir=/srv/junit-1234567890123456789/data",
         "detsim.jdk=/opt/jdk"})
     void otherValuesAreKept(String property) {
         assertThat(of(property).printable()).containsExactly("-D" + property);

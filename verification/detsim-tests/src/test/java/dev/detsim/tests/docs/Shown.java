@@ -1,5 +1,8 @@
 package dev.detsim.tests.docs;
 
+import dev.detsim.runner.command.Shell;
+import dev.detsim.runner.report.LaunchTool;
+
 /** Output that documents show. Numbers are compared as such, whatever they are: they follow each change of the scheduler. */
 public final class Shown {
     private Shown() {
@@ -7,12 +10,20 @@ public final class Shown {
 
     /** The text with a sign for each number, hash and fingerprint. This is a build of several modules, whose commands have an option more. */
     public static String withoutNumbers(String text) {
-        return text.replaceAll("(?m)^(# environment fingerprint|Fingerprint:) .*$", "fingerprint")
+        return withoutPropertiesOfThisBuild(text)
+                .replaceAll("(?m)^(# environment fingerprint|Fingerprint:) .*$", "fingerprint")
                 .replaceAll("(?<= by detsim )\\S+", "")
                 .replaceAll("(?m)^(Fast replay|Node output|Full report|Trace viewer): .*/detsim/", "$1: ")
                 .replaceAll("(Twin plans: |-Ddetsim.plan=)\\S*/detsim/", "$1")
                 .replace(" \"-Dsurefire.failIfNoSpecifiedTests=false\"", "")
                 .replaceAll("(hash |checksum )[0-9a-f]+", "$1#")
                 .replaceAll(" *[0-9][0-9,.]*", " #");
+    }
+
+    /** A reproduce command repeats the properties with which these tests were started, such as {@code -Dgroups=slow}. */
+    private static String withoutPropertiesOfThisBuild(String text) {
+        var properties = LaunchTool.of(System.getProperties(), System.getenv()).properties();
+        return properties.printable().map(Shell::word).reduce(text, (rest, word) -> rest.replace(" " + word, ""))
+                .replace(properties.advice().map("\n  "::concat).orElse(""), "");
     }
 }
