@@ -51,7 +51,7 @@ class PlanSettingsTest {
             format 1;format 2                 | line 1 already sets [format]
             option                            | expected option NAME VALUE, where NAME is races, memory, share,
             option seeds 3                    | expected option NAME VALUE
-            option races fail                 | expected option races with the value stale
+            option races notice               | expected option races with the value stale
             option memory                     | expected option memory with the value classes and packages
             option share a.;option share b.   | line 1 already sets [option share]
             """)

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -146,6 +147,14 @@ class HiddenFailuresTest {
         assertThat(
                 build.with("prove=" + build.run().reportFile()).runEdited().expect("works", Verdict.ABORTED).console())
                 .contains("the fix is not verified").doesNotContain("now pass");
+    }
+
+    /** Users keep these lines, so neither they nor the failing lines of the samples may change. */
+    @Test
+    void identifiersStayTheSameInEveryRelease() throws Exception {
+        assertThat(plain(Broken.class, HangsInTheFirstRow.class).withBaseline(List.of()).run().newEntries())
+                .map(entry -> entry.substring(entry.lastIndexOf(' ') + 1))
+                .containsExactly("1cb03e27b2c4", "123e1a4fa91a");
     }
 
     private static void failsOnlyAfterTheEdit(Build build) throws Exception {

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** After a search has found a bug, the corpus and {@code detsim.prove} fail until the bug is fixed. */
-class BugLifecycleTest {
+class SavedFailureTest {
     @TempDir
     Path home;
 
