@@ -185,7 +185,7 @@ final class ThreadSummary {
         Stream<SimThread> culprits = !inCycle.isEmpty() ? inCycle.stream()
                 : entries.keySet().stream()
                         .filter(thread -> rank(thread) != Rank.IDLE && entryOf(thread).awaited.isEmpty());
-        return culprits.map(thread -> entryOf(thread).frames).sorted(Comparator.comparing(List::toString))
+        return culprits.map(this::waitingFrames).sorted(Comparator.comparing(List::toString))
                 .flatMap(List::stream).distinct().toList();
     }
 
@@ -195,9 +195,19 @@ final class ThreadSummary {
                 last -> last.flatMap(Entry::awaited).map(entries::get)).limit(MAX_THREADS).flatMap(Optional::stream)
                 .toList();
         return Stream.concat(chain.stream().limit(1).flatMap(entry -> entry.frames.stream()),
-                chain.stream().skip(1).flatMap(entry -> entry.frames.stream()).map(
-                        frame -> new StackTraceElement(frame.getClassName(), frame.getMethodName(), frame.getFileName(),
-                                -1)))
+                chain.stream().skip(1).flatMap(entry -> entry.frames.stream()).map(ThreadSummary::withoutLine))
                 .toList();
+    }
+
+    /** At a monitor, the interpreter reports another line than compiled code does. Such a thread therefore starts with a frame without a line. */
+    private List<StackTraceElement> waitingFrames(SimThread thread) {
+        List<StackTraceElement> frames = entryOf(thread).frames;
+        boolean isBlocked = Objects.requireNonNull(locks.snapshots().get(thread)).state() == Thread.State.BLOCKED;
+        return Stream.concat(frames.stream().limit(isBlocked ? 1 : 0).map(ThreadSummary::withoutLine), frames.stream())
+                .toList();
+    }
+
+    private static StackTraceElement withoutLine(StackTraceElement frame) {
+        return new StackTraceElement(frame.getClassName(), frame.getMethodName(), frame.getFileName(), -1);
     }
 }

@@ -14,6 +14,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** jqwik properties that take a {@code Sim}, in real worlds. */
 class PropertyTest {
@@ -91,13 +93,14 @@ class PropertyTest {
 
     /** Every input fails, so a shrinker that takes any assertion for the first one ends at 0. */
     @Tag("slow")
-    @Test
-    void eachFailureKeepsItsOwnBugAndInput(@TempDir Path directory) throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"hasTwoBugs", "checksTwoThings"})
+    void eachFailureKeepsItsOwnBugAndInput(String property, @TempDir Path directory) throws IOException {
         var file = directory.resolve("report.json");
         platform.options.putAll(
                 Map.of("detsim.explain", "60s", "detsim.failures", "all", "detsim.report", file.toString()));
 
-        assertThat(run("hasTwoBugs").error()).contains("the large bug", "Input: arg0 = 100", "Replay: verified");
+        assertThat(run(property).error()).contains("the large bug", "Input: arg0 = 100", "Replay: verified");
         assertThat(Files.readString(file)).contains("the small bug").doesNotContain("DOES NOT REPRODUCE");
         assertThat(Pattern.compile("Replay: verified").matcher(Files.readString(file)).results()).hasSize(2);
     }

@@ -64,6 +64,18 @@ public class PropertySamples {
         throw new AssertionError("the small bug");
     }
 
+    @Property(tries = 12, edgeCases = EdgeCasesMode.NONE)
+    void checksTwoThings(@ForAll @IntRange(max = 400) int number, Sim sim) {
+        check(number < 100, "the large bug");
+        check(number >= 100, "the small bug");
+    }
+
+    private static void check(boolean holds, String message) {
+        if (!holds) {
+            throw new AssertionError(message);
+        }
+    }
+
     @Property
     @Simulation(seeds = 1)
     boolean returnsFalse(@ForAll int number) {

@@ -45,7 +45,9 @@ public final class FailureIds {
     }
 
     private String describe(Throwable thrown) {
-        return StatedFailure.typeOf(thrown) + message(thrown) + frames(thrown).map(lines::identify).distinct().toList();
+        var code = FailureKind.of(thrown).isHang() ? ProgramFrames.of(thrown).map(lines::identifyWait).sorted()
+                : frames(thrown).map(lines::identify);
+        return StatedFailure.typeOf(thrown) + message(thrown) + code.distinct().toList();
     }
 
     /** Leaked threads and data races have no stack trace that tells them apart. */
@@ -65,9 +67,6 @@ public final class FailureIds {
     /** Leaves out the libraries between the test and the innermost frames, so that an upgrade rarely changes an identifier. */
     private Stream<StackTraceElement> frames(Throwable thrown) {
         var frames = ProgramFrames.of(thrown).toList();
-        if (FailureKind.of(thrown).isHang()) {
-            return frames.stream();
-        }
         return Stream.concat(frames.stream().takeWhile(frame -> !isOfTest(frame)).limit(INNERMOST_FRAMES),
                 frames.stream().filter(this::isOfTest));
     }

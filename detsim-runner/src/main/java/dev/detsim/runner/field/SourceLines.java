@@ -3,7 +3,9 @@ package dev.detsim.runner.field;
 import dev.detsim.core.plan.StatedFailure;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassModel;
+import java.lang.classfile.CodeModel;
 import java.lang.classfile.Instruction;
+import java.lang.classfile.Opcode;
 import java.lang.classfile.attribute.CodeAttribute;
 import java.lang.classfile.instruction.ConstantInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
@@ -35,6 +37,36 @@ public final class SourceLines {
         return known.computeIfAbsent(frame, _ -> classes.find(frame.getClassName()).map(type -> identify(type, frame))
                 .orElseGet(() -> frame.getLineNumber() > 0
                         ? name(frame.getClassName(), frame.getMethodName()) + ":" + frame.getLineNumber() : ""));
+    }
+
+    /**
+     * Identifies the line at which a thread waits. At a monitor, the interpreter reports the first line inside the {@code synchronized} block,
+     * and compiled code the line of the statement. Both count as the latter.
+     */
+    public String identifyWait(StackTraceElement frame) {
+        var statements = new HashMap<Integer, Integer>();
+        classes.find(frame.getClassName()).stream().flatMap(type -> type.methods().stream())
+                .filter(method -> method.methodName().equalsString(frame.getMethodName()))
+                .flatMap(method -> method.code().stream())
+                .forEach(code -> collectMonitors(code, statements));
+        return identify(new StackTraceElement(frame.getClassName(), frame.getMethodName(), frame.getFileName(),
+                statements.getOrDefault(frame.getLineNumber(), frame.getLineNumber())));
+    }
+
+    /** Maps the first line of each block to the line of its statement; for directly nested blocks, to that of the outermost. */
+    private static void collectMonitors(CodeModel code, Map<Integer, Integer> statements) {
+        int line = 0;
+        boolean hasEntered = false;
+        for (var element : code) {
+            if (element instanceof LineNumber number) {
+                if (hasEntered) {
+                    statements.put(number.line(), statements.getOrDefault(line, line));
+                }
+                line = number.line();
+            } else if (element instanceof Instruction instruction) {
+                hasEntered = instruction.opcode() == Opcode.MONITORENTER;
+            }
+        }
     }
 
     private static String identify(ClassModel type, StackTraceElement frame) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PlantedBugTest {
     private static final Pattern REPORT = Pattern.compile("""
             seed (\\d+) failed: (.*)
-            (?:  .*\\n)*reproduce: .* "-Ddetsim\\.seed=\\1" "-Ddetsim\\.date=.*"
+            (?:  .*\\n)*reproduce: .* "-Ddetsim\\.seed=\\1" "-Ddetsim\\.date=.*".*
             (?:.*\\n)*Replay: verified .* \\(step ([\\d,]+), virtual time .*, trace hash ([0-9a-f]{16})\\)
             (?s).*""");
     private static final String PROMISE =

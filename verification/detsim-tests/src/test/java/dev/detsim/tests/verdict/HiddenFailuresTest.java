@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicContainer;
@@ -102,6 +103,42 @@ class HiddenFailuresTest {
         void races() throws InterruptedException {
             Triggers.inTwoThreads(Triggers.isEdited() ? () -> slot2++ : () -> slot1++);
         }
+    }
+
+    static class LockOrder {
+        final Object monitor = new Object();
+        final ReentrantLock lock = new ReentrantLock();
+        int count;
+
+        @Test
+        @SuppressWarnings("LockNotBeforeTry")
+        void deadlocks() throws InterruptedException {
+            lock.lock();
+            Thread.ofPlatform().start(() -> {
+                synchronized (monitor) {
+                    lock.lock();
+                }
+            });
+            Thread.sleep(1000);
+            if (Triggers.isEdited()) {
+                synchronized (monitor) {
+                    count--;
+                }
+            }
+            synchronized (monitor) {
+                count++;
+            }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void anEntryForADeadlockAtAMonitorAlsoMatchesCompiledCode() throws Exception {
+        var accepted = plain(LockOrder.class).with("delays=none").acceptingFailures();
+        var compiled = List.of("-Xbatch", "-XX:TieredStopAtLevel=1",
+                "-XX:CompileCommand=CompileThresholdScaling,*LockOrder::*,0.01");
+        accepted.with("seeds=30").runInChildJvm(compiled).expectStatus(0);
+        accepted.runEdited().expectStatus(1);
     }
 
     @Test
