@@ -121,7 +121,7 @@ final class OrderDependences implements TestRuns {
             var affected = index.names(test -> TestIndex.areRelated(id, test));
             order.stream().filter(affected::contains).findFirst()
                     .ifPresent(name -> failingRuns.merge(List.of(id, FailureKey.of(probe.run())),
-                            new Failed(name, order.subList(0, order.indexOf(name)), probe),
+                            new Failed(name, List.copyOf(order.subList(0, order.indexOf(name))), probe),
                             BinaryOperator.minBy(Comparator.comparingInt(run -> run.before().size()))));
         }
     }

@@ -13,13 +13,15 @@ import org.opentest4j.TestAbortedException;
 
 /** How a test or container ended, in JUnit's terms: the verdict of the simulation, or the result of a plain run. */
 record Result(TestExecutionResult result, About about) {
+    /** A class that has failed skips its later checks, which is not worth a report entry for each of its other tests. */
     static Result of(TestResult.Verdict verdict) {
         return new Result(switch (verdict.outcome()) {
             case TestOutcome.Passed _, TestOutcome.Deferred _ -> TestExecutionResult.successful();
             case TestOutcome.Aborted(Throwable reason) -> TestExecutionResult.aborted(reason);
             case TestOutcome.Failed(Throwable error) -> TestExecutionResult.failed(error);
-        }, ((About) verdict.about().orElseThrow()).reporting(verdict.incomplete().stream()
-                .map(check -> new About.Reported(verdict.id(), Map.of(TestHost.INCOMPLETE, check.text()), 0))));
+        }, ((About) verdict.about().orElseThrow())
+                .reporting(verdict.incomplete().stream().filter(_ -> verdict.source().failures() == 0)
+                        .map(check -> new About.Reported(verdict.id(), Map.of(TestHost.INCOMPLETE, check.text()), 0))));
     }
 
     static Result ofPlainRun(@Nullable Throwable thrown, About about) {

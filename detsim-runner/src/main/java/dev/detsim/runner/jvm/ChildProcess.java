@@ -114,6 +114,8 @@ final class ChildProcess implements SeedProcess {
         }
         try {
             line.send(message);
+        } catch (ObjectStreamException e) {
+            throw new IllegalStateException("cannot send a run to a forked JVM: " + e, e);
         } catch (IOException closed) {
             // The process has ended, which whoever waits for an answer finds out.
         }

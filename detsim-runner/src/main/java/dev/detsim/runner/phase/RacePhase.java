@@ -61,8 +61,9 @@ public record RacePhase(SeedPhase seeds, boolean isRequested) implements Phase {
             var obstacle = detect(runs, trial, jvm);
             RaceNotice.of(trial.subject().spoken(), runs.record().races()).filter(_ -> !isRequested)
                     .ifPresent(trial::print);
-            if (obstacle.isEmpty() && !runs.record().races().isEmpty() && !trial.isSingleSeed() && !runs.hasFailed()) {
-                new StaleReadSearch(runs, trial, jvm).run().ifPresent(trial::print);
+            if (obstacle.isEmpty() && !runs.record().races().isEmpty() && !trial.isSingleSeed()) {
+                new StaleReadSearch(runs, trial, jvm).run()
+                        .ifPresent(isRequested && runs.hasFailed() ? runs.record()::addEffectOfRaces : trial::print);
             }
             return obstacle;
         } catch (ProcessDied | RuntimeException noJvm) {

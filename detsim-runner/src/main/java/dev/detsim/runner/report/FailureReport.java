@@ -56,10 +56,10 @@ public final class FailureReport {
     }
 
     /** Returns the report of a run that fails only because of its data races, and saves it if there is a directory for reports. */
-    public AssertionFailedError ofRaces(Failure failure, Collection<Race> races) {
+    public AssertionFailedError ofRaces(Failure failure, Collection<Race> races, Optional<String> effect) {
         var summary = RaceNotice.of(failure.test().spoken(), races).orElseThrow() + "\nreproduce: "
                 + commandWithAdvice(failure);
-        var text = summary + "\n" + String.join("\n", footer(failure));
+        var text = summary + effect.map("\n"::concat).orElse("") + "\n" + String.join("\n", footer(failure));
         var file = files(failure, Failure.Again.WHOLE).map(FailureFiles::report);
         try {
             return ReportError.of(summary, file.isEmpty() ? text

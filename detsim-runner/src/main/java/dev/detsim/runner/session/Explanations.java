@@ -151,7 +151,7 @@ final class Explanations {
     private Throwable races(Finding finding, Trial trial) {
         finding.run().races().forEach(context.record()::add);
         return trial.reportWriter().ofRaces(FailurePipeline.notReplayed(trial, finding.run()),
-                context.record().races());
+                context.record().races(), context.record().effectOfRaces());
     }
 
     private Throwable notReplayed(Finding finding, String test) {

@@ -41,6 +41,7 @@ public final class TestRecord {
     private final Map<String, Explanation> explanations = new HashMap<>();
     private final Map<Check, Map<KnownFailure, Long>> known = new EnumMap<>(Check.class);
     private final Map<String, Race> races = new TreeMap<>();
+    private Optional<String> effectOfRaces = Optional.empty();
     private Optional<Refusal> refusal = Optional.empty();
 
     /** The report of a test's first failure, as the exception that a test framework shows, and the class of that failure. */
@@ -98,6 +99,11 @@ public final class TestRecord {
     /** Adds a data race, unless another seed has shown it. */
     public synchronized void add(Race race) {
         races.putIfAbsent(Races.key(race), race);
+    }
+
+    /** Adds the lines that say whether stale reads can fail the test, for the report on its races. */
+    public synchronized void addEffectOfRaces(String lines) {
+        effectOfRaces = effectOfRaces.or(() -> Optional.of(lines));
     }
 
     /** Notes that tests cannot be simulated. The first reason counts. */
@@ -177,6 +183,10 @@ public final class TestRecord {
 
     public synchronized List<Race> races() {
         return List.copyOf(races.values());
+    }
+
+    public synchronized Optional<String> effectOfRaces() {
+        return effectOfRaces;
     }
 
     public synchronized Optional<Refusal> refusal() {

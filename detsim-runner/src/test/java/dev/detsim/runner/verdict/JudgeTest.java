@@ -241,6 +241,8 @@ class JudgeTest {
             record.add(Check.SEEDS, known, 1);
             record.add(new Race(seed, "Hits.count", write, write));
         }
+        record.addEffectOfRaces("harmless");
+        assertThat(record.effectOfRaces()).contains("harmless");
         assertThat(record.runs(Check.SEEDS)).isEqualTo(2);
         assertThat(record.known(Check.SEEDS)).isEqualTo(Map.of(known, 2L));
         assertThat(record.races()).map(Race::seed).containsExactly(0L);
