@@ -3,13 +3,17 @@ package dev.detsim.tests.kept;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
+import dev.detsim.runner.trial.Build;
 import dev.detsim.tests.kept.FixableBugs.Version;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -31,8 +35,11 @@ class KeptResultsTest {
 
     /** A JSON report of a method of {@link FixableBugs}, and a part of the message with which it failed. */
     record Report(String name, String method, String failure) {
-        TestExecutionSummary prove(Version version) {
-            return rerun(version, Map.of("detsim.prove", file("db64ceaf/" + name)));
+        /** The report was written in the root of a project, and applies only to the tests of that module. */
+        TestExecutionSummary prove(Version version, Path directory) throws IOException {
+            var text = Files.readString(FILES.resolve("db64ceaf/" + name))
+                    .replace("\"module\": \".\"", "\"module\": \"" + Build.module(Path.of("").toAbsolutePath()) + "\"");
+            return rerun(version, Map.of("detsim.prove", Files.writeString(directory.resolve(name), text).toString()));
         }
 
         TestExecutionSummary rerun(Version version, Map<String, String> options) {
@@ -52,14 +59,14 @@ class KeptResultsTest {
 
     @ParameterizedTest
     @MethodSource("reports")
-    void proveRejectsTheUnfixedProgram(Report report) {
-        assertFails(report.prove(Version.UNFIXED), report.failure());
+    void proveRejectsTheUnfixedProgram(Report report, @TempDir Path directory) throws IOException {
+        assertFails(report.prove(Version.UNFIXED, directory), report.failure());
     }
 
     @ParameterizedTest
     @MethodSource("reports")
-    void proveAcceptsTheFixedProgram(Report report) {
-        assertPasses(report.prove(Version.FIXED));
+    void proveAcceptsTheFixedProgram(Report report, @TempDir Path directory) throws IOException {
+        assertPasses(report.prove(Version.FIXED, directory));
     }
 
     /** Otherwise, a verification that only ran seeds would reject the unfixed program too. */
