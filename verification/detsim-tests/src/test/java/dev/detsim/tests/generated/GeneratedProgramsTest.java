@@ -1,0 +1,116 @@
+package dev.detsim.tests.generated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.detsim.tests.generated.model.Freedom;
+import dev.detsim.tests.generated.model.Generator;
+import dev.detsim.tests.generated.model.Interpreter;
+import dev.detsim.tests.generated.model.Program;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Compares seeds and the schedule search with an interpreter. {@code -Dgenerated.programs} sets the number of programs, and
+ * {@code -Dgenerated.first} the number of the first one.
+ */
+@Tag("slow")
+class GeneratedProgramsTest {
+    private static final Pattern COMPLETED_BOUND = Pattern.compile("(?:all|the) [\\d,]+ schedules? with (?:no|at most (\\d+)) preemptions? pass");
+    /** The words with which the output of a search names each gap. */
+    private static final Map<Freedom, String> GAPS = Map.of(Freedom.TIMEOUT, "timers:", Freedom.SPURIOUS_WAKEUP, "spurious wakeups",
+            Freedom.MONITOR_ORDER, "for one monitor", Freedom.SPIN, "spin loop");
+
+    private final List<String> defects = new ArrayList<>();
+    private final Map<String, Integer> counts = new TreeMap<>();
+
+    private static List<Program> programs(int byDefault) {
+        int first = Integer.getInteger("generated.first", 0);
+        return IntStream.range(first, first + Integer.getInteger("generated.programs", byDefault)).mapToObj(Generator::program).toList();
+    }
+
+    @AfterEach
+    void noProgramShowsADefect() {
+        System.out.println(counts);
+        assertThat(defects).isEmpty();
+    }
+
+    @Test
+    void runsReachOnlyPossibleOutcomesAndASearchReachesAllThatItClaims(@TempDir Path directory) throws Exception {
+        CompiledProgram.forEach(programs(140), directory, compiled -> {
+            var search = compiled.search(Integer.getInteger("generated.schedules", 200));
+            var reached = compiled.sweep(20);
+            reached.addAll(search.outcomes());
+            checkPossible(compiled.program(), reached);
+            checkClaim(compiled.program(), search);
+        });
+    }
+
+    private void checkClaim(Program program, CompiledProgram.Search search) {
+        var claim = COMPLETED_BOUND.matcher(search.output());
+        if (!claim.find()) {
+            assertThat(search.output()).contains("no bound on preemptions was completed");
+            count("searches without a claim");
+            return;
+        }
+        boolean isComplete = search.output().contains("no schedule has more");
+        int bound = isComplete ? Integer.MAX_VALUE : Integer.parseInt(Objects.requireNonNullElse(claim.group(1), "0"));
+        count(isComplete ? "complete searches" : "searches to bound " + bound);
+        var varied = GAPS.keySet().stream().filter(gap -> !search.output().contains(GAPS.get(gap))).collect(Collectors.toSet());
+        var missed = Interpreter.outcomes(program, varied);
+        missed.entrySet().removeIf(outcome -> outcome.getValue() > bound || search.outcomes().contains(outcome.getKey()));
+        report(program, "the search to bound " + bound + " misses", missed.entrySet());
+    }
+
+    @Test
+    void aThousandSeedsReachTheOutcomesWithFewPreemptions(@TempDir Path directory) throws Exception {
+        CompiledProgram.forEach(programs(28), directory, compiled -> {
+            var reached = compiled.sweep(1000);
+            checkPossible(compiled.program(), reached);
+            var byOrder = Interpreter.outcomes(compiled.program(), Set.of(Freedom.SPIN));
+            Interpreter.outcomes(compiled.program(), GAPS.keySet()).forEach((outcome, preemptions) -> {
+                var result = reached.contains(outcome) ? "reached" : "missed";
+                count(result + (preemptions > 2 ? ", more preemptions" : byOrder.getOrDefault(outcome, 3) <= 2 ? ", by order" : ", by other freedoms"));
+                if (preemptions <= 2 && !reached.contains(outcome)) {
+                    System.out.printf("%s: no seed reaches %s %s%n", compiled.program().name(), outcome, byOrder.get(outcome));
+                }
+            });
+        });
+        assertThat(counts.getOrDefault("missed, by order", 0) * 99).isLessThan(counts.getOrDefault("reached, by order", 0));
+    }
+
+    @Test
+    void aKilledThreadReleasesItsLocks(@TempDir Path directory) throws Exception {
+        CompiledProgram.forEach(programs(280).stream().filter(Program::hasLock).toList(), directory,
+                compiled -> report(compiled.program(), "the lock stays held in the seeds", IntStream.range(0, 30).filter(compiled::keepsLockAfterKill).boxed().toList()));
+    }
+
+    private void checkPossible(Program program, Set<String> reached) {
+        var possible = Interpreter.outcomes(program, EnumSet.allOf(Freedom.class));
+        report(program, "runs reach the impossible outcomes", reached.stream().filter(outcome -> !possible.containsKey(outcome)).toList());
+    }
+
+    private void report(Program program, String problem, Collection<?> cases) {
+        if (!cases.isEmpty()) {
+            defects.add("%s: %s %s".formatted(program.name(), problem, cases));
+            System.out.println(defects.getLast() + "\n" + program.source());
+        }
+    }
+
+    private void count(String name) {
+        counts.merge(name, 1, Integer::sum);
+    }
+}
