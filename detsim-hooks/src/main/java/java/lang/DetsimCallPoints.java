@@ -27,6 +27,29 @@ public final class DetsimCallPoints {
         }
     }
 
+    /** Called before a lock is released. A thread that is killed here continues, because no handler would release the lock for it. */
+    @ForceInline
+    public static void release(int site) {
+        if (DetsimMode.active != 0) {
+            accessWithoutDying(site);
+        }
+    }
+
+    /** Passes a point at which a kill takes effect only later. */
+    @DontInline
+    static void accessWithoutDying(int site) {
+        DetsimContinuation thread = running();
+        if (thread != null && !thread.dead) {
+            try {
+                DetsimAccessPoints.access(site);
+            } catch (Error e) {
+                if (!thread.dead) {
+                    throw e;
+                }
+            }
+        }
+    }
+
     /** Called before a call through a JDK type that is not thread-safe. */
     @ForceInline
     public static void plainCall(Object target, int site) {

@@ -20,7 +20,7 @@ final class DetsimForeignLocks {
             "exclusiveOwnerThread");
     /** Locks whose state is 0 when they are free. */
     static final Class<?> LOCK = DetsimMembers.type("java.util.concurrent.locks.ReentrantLock$Sync");
-    private static final Class<?> READ_WRITE_LOCK =
+    static final Class<?> READ_WRITE_LOCK =
             DetsimMembers.type("java.util.concurrent.locks.ReentrantReadWriteLock$Sync");
     /** The part of a read-write lock's state that counts writers. */
     private static final int EXCLUSIVE = 0xFFFF;

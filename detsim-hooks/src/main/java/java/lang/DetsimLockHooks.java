@@ -79,6 +79,7 @@ public final class DetsimLockHooks {
                 carrier.awaitsLock = true;
                 DetsimPatience.pause(spins);
             }
+            me.view.locks.add(lock);
             return true;
         } finally {
             carrier.awaitsLock = false;
@@ -148,6 +149,16 @@ public final class DetsimLockHooks {
             }
         }
         return true;
+    }
+
+    /** Head of {@code setExclusiveOwnerThread}. */
+    public static void ownerChanges(Object synchronizer, @Nullable Thread owner) {
+        DetsimContinuation me = running();
+        if (me != null && owner != null) {
+            me.view.locks.add(synchronizer);
+        } else if (me != null) {
+            me.view.locks.remove(synchronizer);
+        }
     }
 
     /** Result of {@code release}. */

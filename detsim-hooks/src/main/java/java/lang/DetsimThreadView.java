@@ -18,6 +18,8 @@ final class DetsimThreadView {
     DetsimHolderTable statics;
     /** The holders of that process, as many as there were when the thread last asked for one that it did not find. */
     Object[] holders;
+    /** The locks that the thread holds. */
+    final DetsimOwnedLocks locks = new DetsimOwnedLocks();
 
     /** The view of a thread that was just made. */
     DetsimThreadView(Thread thread, DetsimHolderTable statics) {

@@ -52,6 +52,7 @@ public final class DetsimThreads {
 
     /** Ends a facade: it is no longer alive, and threads that join it go on. */
     public static void end(DetsimContinuation c) {
+        DetsimCompletionHooks.threadEnds(c);
         Thread facade = c.facade();
         ThreadContainer container = facade.threadContainer();
         if (container != null) {

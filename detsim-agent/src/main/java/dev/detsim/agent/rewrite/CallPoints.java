@@ -95,6 +95,10 @@ public final class CallPoints {
         if (kind == Kind.ALWAYS || kind == Kind.FREQUENT) {
             before(call,
                     kind == Kind.ALWAYS || scope == Scope.ALL_SEEDS ? accessHook("access") : hook("frequent", "(I)V"));
+        } else if (kind == Kind.RELEASE) {
+            before(call, hook("release", "(I)V"));
+        } else if (kind == Kind.RARE && scope != Scope.NO_SEEDS) {
+            before(call, accessHook(scope == Scope.ALL_SEEDS ? "access" : "plain"));
         } else if (kind == Kind.OBJECT && !isStatic) {
             onReceiver(call, scope.call);
         } else if (kind == Kind.PLAIN && scope != Scope.NO_SEEDS) {

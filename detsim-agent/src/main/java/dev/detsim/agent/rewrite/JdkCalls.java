@@ -17,7 +17,7 @@ public final class JdkCalls {
 
     /** When a call is a scheduling point. The file explains each kind. */
     public enum Kind {
-        ALWAYS, FREQUENT, PLAIN, OBJECT, NEVER
+        ALWAYS, FREQUENT, RELEASE, RARE, PLAIN, OBJECT, NEVER
     }
 
     /** One line of the file. It applies to all methods if {@code methods} is empty. */

@@ -13,9 +13,9 @@ public final class ObjectKinds {
     /** Returns one of the kinds of {@code DetsimObjectKinds} for the objects of a class. */
     public static int of(Class<?> type) {
         return switch (kindOf(type)) {
-            case ALWAYS -> DetsimObjectKinds.THREAD_SAFE;
+            case ALWAYS, RELEASE -> DetsimObjectKinds.THREAD_SAFE;
             case FREQUENT -> DetsimObjectKinds.FREQUENT;
-            case PLAIN -> DetsimObjectKinds.PLAIN;
+            case PLAIN, RARE -> DetsimObjectKinds.PLAIN;
             case OBJECT, NEVER -> DetsimObjectKinds.NONE;
         };
     }

@@ -1,5 +1,6 @@
 package dev.detsim.agent.statics;
 
+import dev.detsim.agent.rewrite.JdkCalls;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -13,6 +14,7 @@ import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
+import org.objectweb.asm.tree.VarInsnNode;
 
 /**
  * Makes killed threads skip exception handlers, since the code of a killed process does not go on. Handlers that
@@ -37,16 +39,38 @@ final class Handlers {
         return changed;
     }
 
-    /** Looks at the code from the handler to where it ends or jumps away, and at the subroutines that it calls. */
+    /** Returns whether a handler, or a subroutine that it calls, releases a lock or a monitor that it has not entered itself. */
     private static boolean unlocks(LabelNode handler) {
-        for (AbstractInsnNode i = handler; i != null && !leaves(i); i = i.getNext()) {
-            if (i.getOpcode() == Opcodes.MONITOREXIT
-                    || i instanceof MethodInsnNode call && call.name.equals("unlock") && call.desc.equals("()V")
+        AbstractInsnNode rethrow = rethrowOf(handler);
+        boolean entersMonitor = false;
+        for (AbstractInsnNode i = handler; i != null && (rethrow != null || !leaves(i)); i = i.getNext()) {
+            rethrow = i == rethrow ? null : rethrow;
+            entersMonitor |= i.getOpcode() == Opcodes.MONITORENTER;
+            if (i.getOpcode() == Opcodes.MONITOREXIT && !entersMonitor || i instanceof MethodInsnNode call && isUnlock(call)
                     || i.getOpcode() == Opcodes.JSR && unlocks(((JumpInsnNode) i).label)) {
                 return true;
             }
         }
         return false;
+    }
+
+    private static boolean isUnlock(MethodInsnNode call) {
+        return call.name.equals("unlock") && call.desc.equals("()V") || JdkCalls.PRODUCT.ofCall(call.owner, call.name) == JdkCalls.Kind.RELEASE;
+    }
+
+    /**
+     * Returns the end of a {@code finally} block, which loads the saved exception. Returns null for a block that never gets there, such
+     * as one that returns.
+     */
+    private static @Nullable AbstractInsnNode rethrowOf(LabelNode handler) {
+        if (firstInstruction(handler) instanceof VarInsnNode saved && saved.getOpcode() == Opcodes.ASTORE) {
+            for (AbstractInsnNode i = saved.getNext(); i != null; i = i.getNext()) {
+                if (i instanceof VarInsnNode use && use.var == saved.var) {
+                    return use.getOpcode() == Opcodes.ALOAD ? use : null;
+                }
+            }
+        }
+        return null;
     }
 
     private static boolean leaves(AbstractInsnNode i) {

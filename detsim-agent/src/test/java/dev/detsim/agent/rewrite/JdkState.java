@@ -54,7 +54,7 @@ final class JdkState {
     }
 
     private static boolean covers(Kind kind) {
-        return kind == Kind.ALWAYS || kind == Kind.FREQUENT;
+        return kind == Kind.ALWAYS || kind == Kind.FREQUENT || kind == Kind.RELEASE;
     }
 
     private Stream<ClassNode> withHiddenSuperclasses(ClassNode type) {

@@ -18,7 +18,7 @@ final class DelayReader {
     private static final Pattern LINE = Pattern.compile("delay (?<anchor>.+) for (?:(?<nanos>\\d{1,18})ns"
             + "(?<all> with its process)?|(?<next>" + THREAD + "))");
     private static final Pattern POSITION = Pattern.compile("(?<node>\\S+) at (?<site>" + INSTRUCTION
-            + "|start|yield|unpark|notify|unlock|network|disk|collection)(?: after (?<after>" + INSTRUCTION
+            + "|start|yield|unpark|notify|unlock|network|disk|collection|completion)(?: after (?<after>" + INSTRUCTION
             + "|nothing))?"
             + VISIT);
     private static final Pattern HINT = Pattern.compile("(?:(?<thread>" + THREAD + ") )?at (?<point>\\d{1,18})"

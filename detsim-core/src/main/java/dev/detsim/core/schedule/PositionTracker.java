@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 public final class PositionTracker {
     private static final int[] KINDS = Stream.of(Point.values()).map(Site::of).mapToInt(Site::id).toArray();
     private static final int COLLECTION = Site.COLLECTION.id();
+    private static final int COMPLETION = Site.COMPLETION.id();
 
     private final NodeVisits node;
     private final IntUnaryOperator formerIds;
@@ -34,7 +35,7 @@ public final class PositionTracker {
     /** Counts a visit to the point before an instruction, and returns whether the plan lists a delay for it. */
     public boolean atAccess(int id) {
         visit(id & ~1);
-        instruction = site == COLLECTION ? previous : site; // that point is inside the JDK, so it is no instruction
+        instruction = site == COLLECTION || site == COMPLETION ? previous : site; // points inside the JDK are no instructions
         if (node.hasSiteNumbers()) {
             int former = formerIds.applyAsInt(site);
             visitNumbered(former);

@@ -18,6 +18,8 @@ public record Site(String operation, int index, String method) {
     public static final Site NOTHING = new Site("nothing");
     /** The middle of a JDK method that changes an object without synchronization. */
     public static final Site COLLECTION = new Site("collection");
+    /** The end of a task or thread, before other threads can see it. */
+    public static final Site COMPLETION = new Site("completion");
     private static final String UNNAMED = "unnamed ";
     private static final Pattern IN_METHOD = Pattern.compile("(.+) #(\\d+) in (\\S+)");
     private static final Pattern NOT_IN_NAME = Pattern.compile("(\\$\\d+)+(?=[$.])|\\(.*");

@@ -9,11 +9,20 @@ import java.util.List;
  * @param powerFailures all power failures, in order
  * @param branches      the scheduling choices after the last one that was prescribed
  * @param isTruncated   whether the run had more scheduling choices than a survey lists
+ * @param gaps          the kinds of choice that are missing from {@code branches}
  */
 public record Survey(List<Target> targets, List<PowerFailure> powerFailures, List<Branch> branches,
-        boolean isTruncated) {
+        boolean isTruncated, List<Gap> gaps) {
     /** The survey of a run that belongs to no search. */
-    public static final Survey NONE = new Survey(List.of(), List.of(), List.of(), false);
+    public static final Survey NONE = new Survey(List.of(), List.of(), List.of(), false, List.of());
+
+    /** A kind of scheduling choice that a run has met, but has not listed. */
+    public enum Gap {
+        /** The JVM has chosen between several threads that waited for one monitor. */
+        MONITOR_ORDER,
+        /** A thread has spun more often than the search varies. */
+        SPIN_LOOP
+    }
 
     /**
      * A node during one call of {@code Sim.faults}.

@@ -77,6 +77,11 @@ public final class MonitorOwner {
                 && U.getLong(monitor, 0) == (monitorOf(blocked) | INFLATED);
     }
 
+    /** Returns the address of the monitor that a thread waits to enter or to be notified on, or 0. */
+    public static long awaitedBy(SimThread t) {
+        return isQueued(t.vehicle()) ? monitorOf(t.vehicle()) : 0;
+    }
+
     private static long monitorOf(Thread blocked) {
         return U.getLong(U.getLong(blocked, WAITER_OF_THREAD) + MONITOR_OF_WAITER);
     }

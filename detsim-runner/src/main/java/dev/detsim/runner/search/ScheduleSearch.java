@@ -25,6 +25,8 @@ import dev.detsim.runner.verdict.Finding;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,21 +37,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ScheduleSearch {
     private static final SwitchRates ALL_POINTS = new SwitchRates(0, 0, 0, true, true);
-    private static final String NOT_VARIED =
-            """
-                      this is no proof, because the search did not vary:
-                        code without scheduling points, such as the inside of TreeMap or LinkedList; the data race detector covers it
-                        random data, and the number of processors
-                        timers: no preemption lasts until a sleep or a timeout ends
-                        spurious wakeups, the waiter that notify wakes, and stale reads
-                        faults, and the order of packets\
-                    """;
+    private static final List<String> NEVER_VARIED = List.of(
+            "code without scheduling points, such as the inside of TreeMap or LinkedList; the data race detector covers it",
+            "the steps inside a call to java.util.concurrent, and whether Thread.getState sees BLOCKED",
+            "random data, and the number of processors", "timers: no preemption lasts until a sleep or a timeout ends",
+            "spurious wakeups, and stale reads", "faults, and the order of packets");
 
     private static final String NO_BOUND = "no bound on preemptions was completed";
 
     private final Runs runs;
     private final RunOptions base;
     private final Deadline deadline;
+    private final Set<Survey.Gap> gaps = new ConcurrentSkipListSet<>();
     /** Whether any schedule has come past its assumptions. */
     private volatile boolean hasTested;
 
@@ -88,7 +87,7 @@ public final class ScheduleSearch {
             }
             proved = Optional.of(round.text());
             if (!round.isBounded) {
-                return withoutFailure(proved.get() + "; no schedule has more", true);
+                return withoutFailure(proved.get() + (gaps.isEmpty() ? "; no schedule has more" : "; the search can vary no more"), true);
             }
         }
     }
@@ -103,9 +102,17 @@ public final class ScheduleSearch {
             return new Result(List.of(), Optional.empty(), runs.wasStopped() ? runs.coverage()
                     : runs.coverage(StopReason.NOT_RUN, "an assumption fails in each schedule of the first seed"));
         }
-        return new Result(Stream.concat(Stream.of(line + " (within the limits below)"), NOT_VARIED.lines()).toList(),
+        var limits = Stream.concat(gaps.stream().map(ScheduleSearch::describe), NEVER_VARIED.stream()).map("    "::concat);
+        return new Result(Stream.concat(Stream.of(line + " (within the limits below)", "  this is no proof, because the search did not vary:"), limits).toList(),
                 Optional.empty(),
                 hasBound || runs.wasStopped() ? runs.coverage() : runs.coverage(StopReason.OUT_OF_TIME, NO_BOUND));
+    }
+
+    private static String describe(Survey.Gap gap) {
+        return "in this test: " + switch (gap) {
+            case MONITOR_ORDER -> "the order of several threads that wait for one monitor, as after notify or notifyAll";
+            case SPIN_LOOP -> "the switches in a spin loop, or in a long computation, after a thread's first three yields";
+        };
     }
 
     private boolean isOver() {
@@ -195,6 +202,7 @@ public final class ScheduleSearch {
                 return List.of();
             }
             var survey = outcome.run().recording().evidence().survey();
+            gaps.addAll(survey.gaps());
             if (survey.isTruncated()) {
                 isIncomplete = true;
             }

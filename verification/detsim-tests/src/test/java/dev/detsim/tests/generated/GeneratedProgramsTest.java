@@ -66,7 +66,7 @@ class GeneratedProgramsTest {
             count("searches without a claim");
             return;
         }
-        boolean isComplete = search.output().contains("no schedule has more");
+        boolean isComplete = search.output().contains("no schedule has more") || search.output().contains("can vary no more");
         int bound = isComplete ? Integer.MAX_VALUE : Integer.parseInt(Objects.requireNonNullElse(claim.group(1), "0"));
         count(isComplete ? "complete searches" : "searches to bound " + bound);
         var varied = GAPS.keySet().stream().filter(gap -> !search.output().contains(GAPS.get(gap))).collect(Collectors.toSet());
