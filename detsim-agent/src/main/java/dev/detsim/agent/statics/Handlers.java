@@ -46,7 +46,8 @@ final class Handlers {
         for (AbstractInsnNode i = handler; i != null && (rethrow != null || !leaves(i)); i = i.getNext()) {
             rethrow = i == rethrow ? null : rethrow;
             entersMonitor |= i.getOpcode() == Opcodes.MONITORENTER;
-            if (i.getOpcode() == Opcodes.MONITOREXIT && !entersMonitor || i instanceof MethodInsnNode call && isUnlock(call)
+            if (i.getOpcode() == Opcodes.MONITOREXIT && !entersMonitor
+                    || i instanceof MethodInsnNode call && isUnlock(call)
                     || i.getOpcode() == Opcodes.JSR && unlocks(((JumpInsnNode) i).label)) {
                 return true;
             }
@@ -55,7 +56,8 @@ final class Handlers {
     }
 
     private static boolean isUnlock(MethodInsnNode call) {
-        return call.name.equals("unlock") && call.desc.equals("()V") || JdkCalls.PRODUCT.ofCall(call.owner, call.name) == JdkCalls.Kind.RELEASE;
+        return call.name.equals("unlock") && call.desc.equals("()V")
+                || JdkCalls.PRODUCT.ofCall(call.owner, call.name) == JdkCalls.Kind.RELEASE;
     }
 
     /**

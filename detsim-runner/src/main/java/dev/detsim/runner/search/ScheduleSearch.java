@@ -87,7 +87,9 @@ public final class ScheduleSearch {
             }
             proved = Optional.of(round.text());
             if (!round.isBounded) {
-                return withoutFailure(proved.get() + (gaps.isEmpty() ? "; no schedule has more" : "; the search can vary no more"), true);
+                return withoutFailure(
+                        proved.get() + (gaps.isEmpty() ? "; no schedule has more" : "; the search can vary no more"),
+                        true);
             }
         }
     }
@@ -102,16 +104,21 @@ public final class ScheduleSearch {
             return new Result(List.of(), Optional.empty(), runs.wasStopped() ? runs.coverage()
                     : runs.coverage(StopReason.NOT_RUN, "an assumption fails in each schedule of the first seed"));
         }
-        var limits = Stream.concat(gaps.stream().map(ScheduleSearch::describe), NEVER_VARIED.stream()).map("    "::concat);
-        return new Result(Stream.concat(Stream.of(line + " (within the limits below)", "  this is no proof, because the search did not vary:"), limits).toList(),
+        var limits =
+                Stream.concat(gaps.stream().map(ScheduleSearch::describe), NEVER_VARIED.stream()).map("    "::concat);
+        return new Result(
+                Stream.concat(Stream.of(line + " (within the limits below)",
+                        "  this is no proof, because the search did not vary:"), limits).toList(),
                 Optional.empty(),
                 hasBound || runs.wasStopped() ? runs.coverage() : runs.coverage(StopReason.OUT_OF_TIME, NO_BOUND));
     }
 
     private static String describe(Survey.Gap gap) {
         return "in this test: " + switch (gap) {
-            case MONITOR_ORDER -> "the order of several threads that wait for one monitor, as after notify or notifyAll";
-            case SPIN_LOOP -> "the switches in a spin loop, or in a long computation, after a thread's first three yields";
+            case MONITOR_ORDER ->
+                "the order of several threads that wait for one monitor, as after notify or notifyAll";
+            case SPIN_LOOP ->
+                "the switches in a spin loop, or in a long computation, after a thread's first three yields";
         };
     }
 

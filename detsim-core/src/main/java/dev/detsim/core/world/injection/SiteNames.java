@@ -34,7 +34,8 @@ final class SiteNames {
     Site get(int id) {
         want(id);
         if (wanted.contains(id)) {
-            Stream.concat(Stream.of(Site.NOTHING, Site.COLLECTION, Site.COMPLETION), Stream.of(Point.values()).map(Site::of))
+            Stream.concat(Stream.of(Site.NOTHING, Site.COLLECTION, Site.COMPLETION),
+                    Stream.of(Point.values()).map(Site::of))
                     .forEach(this::keepIfWanted);
             DetsimClasses.siteNames.stream().takeWhile(_ -> !wanted.isEmpty())
                     .forEach(table -> decode(table, (site, _) -> keepIfWanted(site)));

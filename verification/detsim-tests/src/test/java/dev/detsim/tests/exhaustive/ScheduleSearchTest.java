@@ -113,4 +113,26 @@ class ScheduleSearchTest {
         assertThat(Outcome.of(ThreadPrograms.class, "hasTooManySchedules", "enumerate", "schedules:1ms").passed())
                 .contains("no bound on preemptions was completed", "before the time was used up");
     }
+
+    @ParameterizedTest
+    @CsvSource({"strandsAnItem, 1 preemption", "spinsTooBriefly, 0 preemptions"})
+    void findsABugAtAReleaseOrYieldAndItsPlanReplays(String program, String bound) {
+        var found = Outcome.of(WindowPrograms.class, program);
+        assertThat(found.failed()).contains("a schedule with " + bound + " fails");
+        assertThat(Outcome.of(WindowPrograms.class, program, "plan", found.plan()).failed()).contains("the bug")
+                .doesNotContain("diverged");
+    }
+
+    @Test
+    void seedsFindABugAtARelease() {
+        assertThat(Outcome.of(WindowPrograms.class, "strandsAnItem", "enumerate", "off", "seeds", "200").failed())
+                .contains("the bug");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"spinsUntilReady, spin loop", "hasTwoWaiters, for one monitor"})
+    void aPassNamesOnlyTheGapsThatItHasMet(String program, String gap) {
+        assertThat(Outcome.of(WindowPrograms.class, program).passed()).containsOnlyOnce("in this test: ").contains(gap)
+                .doesNotContain("no schedule has more");
+    }
 }

@@ -14,6 +14,7 @@ import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.trial.Defaults;
 import dev.detsim.runner.trial.Surroundings;
 import dev.detsim.tests.generated.model.Program;
+import dev.detsim.tests.kernel.Idle;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -22,7 +23,6 @@ import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,6 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -70,16 +69,20 @@ record CompiledProgram(Program program, Class<?> type) {
     }
 
     /** Compiles and checks programs in batches. */
-    static void forEach(List<Program> programs, Path directory, Consumer<CompiledProgram> check) throws IOException, ClassNotFoundException {
+    static void forEach(List<Program> programs, Path directory, Consumer<CompiledProgram> check)
+            throws IOException, ClassNotFoundException {
         for (int from = 0; from < programs.size(); from += BATCH) {
             var batch = programs.subList(from, Math.min(from + BATCH, programs.size()));
             var classes = Files.createTempDirectory(directory, "classes");
             var arguments = new ArrayList<>(List.of("-proc:none", "-XDstringConcat=inline", "-cp", classes.toString()));
             for (var program : batch) {
-                arguments.add(Files.writeString(classes.resolve(program.name() + ".java"), program.source()).toString());
+                arguments
+                        .add(Files.writeString(classes.resolve(program.name() + ".java"), program.source()).toString());
             }
-            assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new))).isZero();
-            try (var loader = new URLClassLoader(new URL[] {classes.toUri().toURL()}, CompiledProgram.class.getClassLoader())) {
+            assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)))
+                    .isZero();
+            try (var loader =
+                    new URLClassLoader(new URL[] {classes.toUri().toURL()}, CompiledProgram.class.getClassLoader())) {
                 for (var program : batch) {
                     check.accept(new CompiledProgram(program, loader.loadClass(program.name())));
                 }
@@ -110,9 +113,11 @@ record CompiledProgram(Program program, Class<?> type) {
         var around = new Surroundings((run, _) -> {
             clock.runs().incrementAndGet();
             return run(run, body(run.exploration().isPresent() ? outcomes : new TreeSet<>()));
-        }, real.jvms(), clock, new Surroundings.Console(console, console), Map.of(), options, real.start(), real.replays());
+        }, real.jvms(), clock, new Surroundings.Console(console, console), Map.of(), options, real.start(),
+                real.replays());
         try (var runner = new SubjectRunner(around, around.settings(around.options()))) {
-            runner.run(new TestSubject(type, Optional.of("run"), body(outcomes)), Defaults.ofPlainTest(1, 1, RaceRules.OFF), _ -> false);
+            runner.run(new TestSubject(type, Optional.of("run"), body(outcomes)),
+                    Defaults.ofPlainTest(1, 1, RaceRules.OFF), _ -> false);
         }
         return new Search(text.toString(StandardCharsets.UTF_8), outcomes);
     }
@@ -125,7 +130,7 @@ record CompiledProgram(Program program, Class<?> type) {
             var node = sim.node("victim").main(() -> {
                 instance.complete(create());
                 instance.get().run();
-                Thread.sleep(Duration.ofMinutes(1));
+                Idle.forAMinute();
             });
             node.start();
             var lock = (BooleanSupplier) instance.get();
@@ -150,7 +155,7 @@ record CompiledProgram(Program program, Class<?> type) {
         return _ -> {
             var instance = create();
             instance.run();
-            TimeUnit.MINUTES.sleep(1);
+            Idle.forAMinute();
             outcomes.add((String) ((Supplier<?>) instance).get());
         };
     }

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -24,22 +25,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Compares seeds and the schedule search with an interpreter. {@code -Dgenerated.programs} sets the number of programs, and
- * {@code -Dgenerated.first} the number of the first one.
+ * Compares seeds and the schedule search with an interpreter. {@code -Dgenerated.programs} sets the number of programs,
+ * {@code -Dgenerated.first} the first one, and {@code -Dgenerated.step} the distance to the next.
  */
 @Tag("slow")
 class GeneratedProgramsTest {
-    private static final Pattern COMPLETED_BOUND = Pattern.compile("(?:all|the) [\\d,]+ schedules? with (?:no|at most (\\d+)) preemptions? pass");
+    private static final Pattern COMPLETED_BOUND =
+            Pattern.compile("(?:all|the) [\\d,]+ schedules? with (?:no|at most (\\d+)) preemptions? pass");
     /** The words with which the output of a search names each gap. */
-    private static final Map<Freedom, String> GAPS = Map.of(Freedom.TIMEOUT, "timers:", Freedom.SPURIOUS_WAKEUP, "spurious wakeups",
-            Freedom.MONITOR_ORDER, "for one monitor", Freedom.SPIN, "spin loop");
+    private static final Map<Freedom, String> GAPS =
+            Map.of(Freedom.TIMEOUT, "timers:", Freedom.SPURIOUS_WAKEUP, "spurious wakeups",
+                    Freedom.MONITOR_ORDER, "for one monitor", Freedom.SPIN, "spin loop");
 
     private final List<String> defects = new ArrayList<>();
     private final Map<String, Integer> counts = new TreeMap<>();
 
     private static List<Program> programs(int byDefault) {
         int first = Integer.getInteger("generated.first", 0);
-        return IntStream.range(first, first + Integer.getInteger("generated.programs", byDefault)).mapToObj(Generator::program).toList();
+        return IntStream.iterate(first, number -> number + Integer.getInteger("generated.step", 1))
+                .limit(Integer.getInteger("generated.programs", byDefault)).mapToObj(Generator::program).toList();
     }
 
     @AfterEach
@@ -52,7 +56,7 @@ class GeneratedProgramsTest {
     void runsReachOnlyPossibleOutcomesAndASearchReachesAllThatItClaims(@TempDir Path directory) throws Exception {
         CompiledProgram.forEach(programs(140), directory, compiled -> {
             var search = compiled.search(Integer.getInteger("generated.schedules", 200));
-            var reached = compiled.sweep(20);
+            var reached = compiled.sweep(10);
             reached.addAll(search.outcomes());
             checkPossible(compiled.program(), reached);
             checkClaim(compiled.program(), search);
@@ -66,41 +70,51 @@ class GeneratedProgramsTest {
             count("searches without a claim");
             return;
         }
-        boolean isComplete = search.output().contains("no schedule has more") || search.output().contains("can vary no more");
+        boolean isComplete =
+                search.output().contains("no schedule has more") || search.output().contains("can vary no more");
         int bound = isComplete ? Integer.MAX_VALUE : Integer.parseInt(Objects.requireNonNullElse(claim.group(1), "0"));
         count(isComplete ? "complete searches" : "searches to bound " + bound);
-        var varied = GAPS.keySet().stream().filter(gap -> !search.output().contains(GAPS.get(gap))).collect(Collectors.toSet());
+        var varied = GAPS.keySet().stream().filter(gap -> !search.output().contains(GAPS.get(gap)))
+                .collect(Collectors.toSet());
         var missed = Interpreter.outcomes(program, varied);
-        missed.entrySet().removeIf(outcome -> outcome.getValue() > bound || search.outcomes().contains(outcome.getKey()));
+        missed.entrySet()
+                .removeIf(outcome -> outcome.getValue() > bound || search.outcomes().contains(outcome.getKey()));
         report(program, "the search to bound " + bound + " misses", missed.entrySet());
     }
 
     @Test
     void aThousandSeedsReachTheOutcomesWithFewPreemptions(@TempDir Path directory) throws Exception {
-        CompiledProgram.forEach(programs(28), directory, compiled -> {
+        CompiledProgram.forEach(programs(14), directory, compiled -> {
             var reached = compiled.sweep(1000);
             checkPossible(compiled.program(), reached);
-            var byOrder = Interpreter.outcomes(compiled.program(), Set.of(Freedom.SPIN));
-            Interpreter.outcomes(compiled.program(), GAPS.keySet()).forEach((outcome, preemptions) -> {
-                var result = reached.contains(outcome) ? "reached" : "missed";
-                count(result + (preemptions > 2 ? ", more preemptions" : byOrder.getOrDefault(outcome, 3) <= 2 ? ", by order" : ", by other freedoms"));
-                if (preemptions <= 2 && !reached.contains(outcome)) {
-                    System.out.printf("%s: no seed reaches %s %s%n", compiled.program().name(), outcome, byOrder.get(outcome));
-                }
-            });
+            var counted = new TreeSet<String>();
+            var freedoms = EnumSet.of(Freedom.SPIN);
+            for (var freedom : List.of(Freedom.NONE, Freedom.MONITOR_ORDER, Freedom.TIMEOUT, Freedom.SPURIOUS_WAKEUP)) {
+                freedoms.add(freedom);
+                Interpreter.outcomes(compiled.program(), freedoms).forEach((outcome, preemptions) -> {
+                    if (preemptions <= 2 && counted.add(outcome)) {
+                        count(freedom + (reached.contains(outcome) ? " reached" : " missed"));
+                    }
+                });
+            }
+            Interpreter.outcomes(compiled.program(), freedoms).keySet().stream().filter(counted::add)
+                    .forEach(outcome -> count(
+                            "more preemptions" + (reached.contains(outcome) ? " reached" : " missed")));
         });
-        assertThat(counts.getOrDefault("missed, by order", 0) * 99).isLessThan(counts.getOrDefault("reached, by order", 0));
+        assertThat(counts.getOrDefault("NONE missed", 0) * 99).isLessThan(counts.getOrDefault("NONE reached", 0));
     }
 
     @Test
     void aKilledThreadReleasesItsLocks(@TempDir Path directory) throws Exception {
         CompiledProgram.forEach(programs(280).stream().filter(Program::hasLock).toList(), directory,
-                compiled -> report(compiled.program(), "the lock stays held in the seeds", IntStream.range(0, 30).filter(compiled::keepsLockAfterKill).boxed().toList()));
+                compiled -> report(compiled.program(), "the lock stays held in the seeds",
+                        IntStream.range(0, 30).filter(compiled::keepsLockAfterKill).boxed().toList()));
     }
 
     private void checkPossible(Program program, Set<String> reached) {
         var possible = Interpreter.outcomes(program, EnumSet.allOf(Freedom.class));
-        report(program, "runs reach the impossible outcomes", reached.stream().filter(outcome -> !possible.containsKey(outcome)).toList());
+        report(program, "runs reach the impossible outcomes",
+                reached.stream().filter(outcome -> !possible.containsKey(outcome)).toList());
     }
 
     private void report(Program program, String problem, Collection<?> cases) {

@@ -29,7 +29,8 @@ record Code(String source, List<Step> steps) {
 
     /** Returns a statement that may block or throw. Its result is 1, unless it assigns another one. */
     static Code call(String statement, Step... steps) {
-        return new Code("try { r = 1; %s; } catch (Exception e) { r = code(e); } log.add(r); ".formatted(statement), List.of(steps));
+        return new Code("try { r = 1; %s; } catch (Exception e) { r = code(e); } log.add(r); ".formatted(statement),
+                List.of(steps));
     }
 
     Code then(Code next) {

@@ -9,10 +9,12 @@ import java.util.function.Function;
 
 /** Generates a program from a number: two or three threads that use two volatile fields, an atomic variable and one synchronizer. */
 public final class Generator {
-    private static final List<Function<Generator, Synchronizer>> SYNCHRONIZERS = List.of(Locks::reentrant, Locks::readWrite, Locks::stamped,
-            Waits::monitor, Waits::condition, Waits::parking, Coordinators::semaphore, Coordinators::latch, Coordinators::barrier,
-            Coordinators::phaser, Handoffs::blockingQueue, Handoffs::synchronousQueue, Handoffs::future,
-            g -> new Synchronizer("", g::threadOperation));
+    private static final List<Function<Generator, Synchronizer>> SYNCHRONIZERS =
+            List.of(Locks::reentrant, Locks::readWrite, Locks::stamped,
+                    Waits::monitor, Waits::condition, Waits::parking, Coordinators::semaphore, Coordinators::latch,
+                    Coordinators::barrier,
+                    Coordinators::phaser, Handoffs::blockingQueue, Handoffs::synchronousQueue, Handoffs::future,
+                    g -> new Synchronizer("", g::threadOperation));
 
     private final SplittableRandom random;
     private final int threads;
@@ -72,12 +74,14 @@ public final class Generator {
                 Step.always(s -> s.set(slot, s.getAndSet(Slot.SAVED, 0) + 1))));
         return oneOf(read, read, write, write, increment, oneOf(
                 Code.number("atomic.incrementAndGet()", s -> s.add(Slot.ATOMIC, 1).get(Slot.ATOMIC)),
-                Code.test("atomic.compareAndSet(0, 1)", s -> !s.is(Slot.ATOMIC) && s.getAndSet(Slot.ATOMIC, 1) == 0).onSuccess(write)));
+                Code.test("atomic.compareAndSet(0, 1)", s -> !s.is(Slot.ATOMIC) && s.getAndSet(Slot.ATOMIC, 1) == 0)
+                        .onSuccess(write)));
     }
 
     private Code interrupt() {
         int other = otherThread();
-        return Code.statement("t" + other + ".interrupt()", s -> s.of(other).set(Slot.INTERRUPTED, 1).set(Slot.PERMIT, 1));
+        return Code.statement("t" + other + ".interrupt()",
+                s -> s.of(other).set(Slot.INTERRUPTED, 1).set(Slot.PERMIT, 1));
     }
 
     private Code observation() {
@@ -98,11 +102,13 @@ public final class Generator {
 
     private Code threadOperation() {
         int other = otherThread();
-        var spin = Step.when(s -> s.is(Slot.X), s -> s.returns(1)).or(Freedom.SPIN, s -> !s.is(Slot.X), s -> s.returns(0));
+        var spin =
+                Step.when(s -> s.is(Slot.X), s -> s.returns(1)).or(Freedom.SPIN, s -> !s.is(Slot.X), s -> s.returns(0));
         return oneOf(observation(), access().then(observation()),
                 Acquisition.ofEvent(s -> !isAlive(s.of(other)), _ -> 1).interruptible("t" + other + ".join()"),
                 Acquisition.ofEvent(_ -> false, _ -> 1).timed("Thread.sleep(1); r = 0"),
-                Code.call("for (int i = 0; i < %d && x == 0; i++) Thread.%s(); r = x == 0 ? 0 : 1".formatted(oneOf(1, 2, 10),
+                Code.call("for (int i = 0; i < %d && x == 0; i++) Thread.%s(); r = x == 0 ? 0 : 1".formatted(
+                        oneOf(1, 2, 10),
                         oneOf("yield", "onSpinWait")), spin));
     }
 }

@@ -31,7 +31,9 @@ public final class Interpreter {
             }
             var threads = IntStream.rangeClosed(1, program.threads()).mapToObj(visit.state()::of).toList();
             long live = threads.stream()
-                    .filter(thread -> thread.enabled().stream().anyMatch(rule -> rule.needs() != Freedom.SPURIOUS_WAKEUP)).count();
+                    .filter(thread -> thread.enabled().stream()
+                            .anyMatch(rule -> rule.needs() != Freedom.SPURIOUS_WAKEUP))
+                    .count();
             if (live == 0) {
                 outcomes.putIfAbsent(visit.state().outcome(), visit.preemptions());
             }

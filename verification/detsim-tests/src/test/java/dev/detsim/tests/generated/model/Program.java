@@ -55,7 +55,8 @@ public final class Program {
         var declarations = new StringBuilder();
         var outcome = new StringJoiner(" + ");
         for (int i = 1; i <= threads(); i++) {
-            declarations.append(THREAD.formatted(i, isVirtual ? "ofVirtual()" : "ofPlatform().daemon()", threads.get(i - 1).source()));
+            declarations.append(THREAD.formatted(i, isVirtual ? "ofVirtual()" : "ofPlatform().daemon()",
+                    threads.get(i - 1).source()));
             outcome.add("text(t%d, log%d)".formatted(i, i));
         }
         return CLASS.formatted(name, synchronizer.fields(), declarations, outcome, synchronizer.isLocked());

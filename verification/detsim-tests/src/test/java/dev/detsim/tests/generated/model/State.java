@@ -49,11 +49,13 @@ final class State {
     /** Returns the rules that the thread can execute now. */
     List<Step.Rule> enabled() {
         return !is(Slot.STARTED) || is(Slot.ENDED) ? List.of()
-                : code.get(thread - 1).get(get(Slot.PC)).rules().stream().filter(rule -> rule.guard().test(this)).toList();
+                : code.get(thread - 1).get(get(Slot.PC)).rules().stream().filter(rule -> rule.guard().test(this))
+                        .toList();
     }
 
     boolean isRunnable() {
-        return enabled().stream().anyMatch(rule -> rule.needs() != Freedom.TIMEOUT && rule.needs() != Freedom.SPURIOUS_WAKEUP);
+        return enabled().stream()
+                .anyMatch(rule -> rule.needs() != Freedom.TIMEOUT && rule.needs() != Freedom.SPURIOUS_WAKEUP);
     }
 
     @SuppressWarnings("EnumOrdinal")
@@ -137,7 +139,8 @@ final class State {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof State state && thread == state.thread && Arrays.equals(values, state.values) && Arrays.equals(logs, state.logs);
+        return other instanceof State state && thread == state.thread && Arrays.equals(values, state.values)
+                && Arrays.equals(logs, state.logs);
     }
 
     @Override

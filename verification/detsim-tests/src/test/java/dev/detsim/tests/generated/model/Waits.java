@@ -17,19 +17,23 @@ final class Waits {
             } else {
                 s.set(Slot.OWNER, s.thread).skip(1);
             }
-        }), entering(_ -> { })));
+        }), entering(_ -> {})));
         var exit = Code.statement("", s -> s.set(Slot.OWNER, 0));
         // A thread that is both notified and interrupted may return or throw (JLS 17.2.4).
-        var reenter = entering(Waits::finish).or(Freedom.UNSPECIFIED, s -> !s.is(Slot.OWNER) && s.is(Slot.INTERRUPTED), s -> own(s).throwsInterrupted());
+        var reenter = entering(Waits::finish).or(Freedom.UNSPECIFIED, s -> !s.is(Slot.OWNER) && s.is(Slot.INTERRUPTED),
+                s -> own(s).throwsInterrupted());
         return new Synchronizer("final Object monitor = new Object();", () -> {
             var notify = Step.when(s -> s.size(Slot.WAITERS) < 2 && !hasInterruptedWaiter(s), s -> signalAll(s, 0));
             for (int i = 1; i <= 3; i++) {
                 int waiter = i;
-                notify = notify.or(Freedom.MONITOR_ORDER, s -> s.of(waiter).isIn(Slot.WAITERS) && !hasInterruptedWaiter(s), s -> wake(s.of(waiter), 0))
+                notify = notify
+                        .or(Freedom.MONITOR_ORDER, s -> s.of(waiter).isIn(Slot.WAITERS) && !hasInterruptedWaiter(s),
+                                s -> wake(s.of(waiter), 0))
                         .or(Freedom.UNSPECIFIED, s -> s.of(waiter).isIn(Slot.WAITERS), s -> wake(s.of(waiter), 0));
             }
             var wait = g.oneOf(await("monitor.wait()", false, 0, reenter), await("monitor.wait(1)", true, 0, reenter));
-            var action = g.oneOf(Code.EMPTY, wait, wait, new Code("monitor.notify(); ", List.of(notify)), signal("monitor.notifyAll()", s -> signalAll(s, 0)));
+            var action = g.oneOf(Code.EMPTY, wait, wait, new Code("monitor.notify(); ", List.of(notify)),
+                    signal("monitor.notifyAll()", s -> signalAll(s, 0)));
             return enter.then(withAccess(g, action)).then(exit).within("synchronized (monitor) { %s} ");
         });
     }
@@ -40,13 +44,18 @@ final class Waits {
     }
 
     static Synchronizer condition(Generator g) {
-        var reacquire = Step.when(s -> !s.is(Slot.OWNER) && s.head(Slot.ENTRANTS) == s.thread, s -> finish(own(s).set(Slot.COUNT, 1)));
-        return new Synchronizer(Locks.declaration(false) + " final Condition condition = lock.newCondition();", "lock.isLocked()", () -> {
-            var action = g.oneOf(await("condition.await()", false, 1, reacquire), await("condition.await(1, MILLISECONDS)", true, 1, reacquire),
-                    signal("condition.signal()", s -> signalFirst(s, 1)), signal("condition.signalAll()", s -> signalAll(s, 1)),
-                    Code.test("lock.hasWaiters(condition)", s -> s.is(Slot.WAITERS)));
-            return Locks.acquire(g, "lock", Locks.exclusive(false)).onSuccess(Locks.guarded(g, withAccess(g, action), Locks.unlock()));
-        });
+        var reacquire = Step.when(s -> !s.is(Slot.OWNER) && s.head(Slot.ENTRANTS) == s.thread,
+                s -> finish(own(s).set(Slot.COUNT, 1)));
+        return new Synchronizer(Locks.declaration(false) + " final Condition condition = lock.newCondition();",
+                "lock.isLocked()", () -> {
+                    var action = g.oneOf(await("condition.await()", false, 1, reacquire),
+                            await("condition.await(1, MILLISECONDS)", true, 1, reacquire),
+                            signal("condition.signal()", s -> signalFirst(s, 1)),
+                            signal("condition.signalAll()", s -> signalAll(s, 1)),
+                            Code.test("lock.hasWaiters(condition)", s -> s.is(Slot.WAITERS)));
+                    return Locks.acquire(g, "lock", Locks.exclusive(false))
+                            .onSuccess(Locks.guarded(g, withAccess(g, action), Locks.unlock()));
+                });
     }
 
     private static Code withAccess(Generator g, Code action) {
@@ -54,17 +63,20 @@ final class Waits {
     }
 
     private static Code signal(String statement, Consumer<State> effect) {
-        return new Code(statement + "; ", List.of(Step.when(s -> !hasInterruptedWaiter(s), effect).or(Freedom.UNSPECIFIED, _ -> true, effect)));
+        return new Code(statement + "; ",
+                List.of(Step.when(s -> !hasInterruptedWaiter(s), effect).or(Freedom.UNSPECIFIED, _ -> true, effect)));
     }
 
     private static boolean hasInterruptedWaiter(State s) {
-        return IntStream.rangeClosed(1, 3).mapToObj(s::of).anyMatch(other -> other.isIn(Slot.WAITERS) && other.is(Slot.INTERRUPTED));
+        return IntStream.rangeClosed(1, 3).mapToObj(s::of)
+                .anyMatch(other -> other.isIn(Slot.WAITERS) && other.is(Slot.INTERRUPTED));
     }
 
     /** Returns a wait. {@code waiting} is the value of {@link Slot#WAITING} while the thread reacquires the lock. */
     private static Code await(String statement, boolean isTimed, int waiting, Step reacquire) {
         var release = Step.when(s -> s.is(Slot.INTERRUPTED), s -> s.throwsInterrupted().skip(2))
-                .or(Freedom.NONE, s -> !s.is(Slot.INTERRUPTED), s -> s.set(Slot.OWNER, 0).set(Slot.COUNT, 0).set(Slot.WAITING, 1).enqueue(Slot.WAITERS))
+                .or(Freedom.NONE, s -> !s.is(Slot.INTERRUPTED),
+                        s -> s.set(Slot.OWNER, 0).set(Slot.COUNT, 0).set(Slot.WAITING, 1).enqueue(Slot.WAITERS))
                 .or(Freedom.SPURIOUS_WAKEUP, s -> !isTimed && !s.is(Slot.INTERRUPTED), s -> s.returns(1).skip(2));
         // A thread that leaves the wait set by itself may overtake the queue.
         Consumer<State> leaves = s -> {
@@ -76,7 +88,9 @@ final class Waits {
             }
         };
         return Code.call(statement, release,
-                Step.when(s -> s.is(Slot.INTERRUPTED), leaves).or(isTimed ? Freedom.TIMEOUT : Freedom.SPURIOUS_WAKEUP, _ -> true, leaves), reacquire);
+                Step.when(s -> s.is(Slot.INTERRUPTED), leaves).or(isTimed ? Freedom.TIMEOUT : Freedom.SPURIOUS_WAKEUP,
+                        _ -> true, leaves),
+                reacquire);
     }
 
     private static State own(State s) {
@@ -111,13 +125,14 @@ final class Waits {
         Predicate<State> mayReturn = s -> s.is(Slot.PERMIT) || s.is(Slot.INTERRUPTED);
         Consumer<State> returns = s -> s.set(Slot.PERMIT, 0).returns(1);
         var park = Code.call("LockSupport.park()",
-                Step.when(mayReturn, returns.andThen(s -> s.skip(1))).or(Freedom.NONE, mayReturn.negate(), s -> s.set(Slot.WAITING, 1)),
+                Step.when(mayReturn, returns.andThen(s -> s.skip(1))).or(Freedom.NONE, mayReturn.negate(),
+                        s -> s.set(Slot.WAITING, 1)),
                 Step.when(mayReturn, returns).or(Freedom.SPURIOUS_WAKEUP, _ -> true, s -> s.returns(1)));
         return new Synchronizer("", () -> {
             int other = g.otherThread();
             Consumer<State> grants = s -> s.of(other).set(Slot.PERMIT, 1);
             Predicate<State> isStarted = s -> s.of(other).is(Slot.STARTED);
-            var unpark = Step.when(isStarted, grants).or(Freedom.UNSPECIFIED, isStarted.negate(), _ -> { });
+            var unpark = Step.when(isStarted, grants).or(Freedom.UNSPECIFIED, isStarted.negate(), _ -> {});
             return g.oneOf(park, new Code("LockSupport.unpark(t" + other + "); ", List.of(unpark)));
         });
     }
