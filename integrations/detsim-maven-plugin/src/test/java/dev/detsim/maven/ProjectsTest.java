@@ -66,7 +66,10 @@ class ProjectsTest {
 
     private static String run(Path project, List<String> command) throws IOException, InterruptedException {
         var output = Files.createTempFile(folder, "maven", ".txt");
-        new ProcessBuilder(command).directory(project.toFile()).redirectErrorStream(true)
+        var builder = new ProcessBuilder(command);
+        // Maven ends before C2 would pay off. The JVMs of the tests keep their defaults.
+        builder.environment().merge("MAVEN_OPTS", " -XX:TieredStopAtLevel=1", String::concat);
+        builder.directory(project.toFile()).redirectErrorStream(true)
                 .redirectOutput(output.toFile()).start().waitFor();
         return Files.readString(output);
     }
