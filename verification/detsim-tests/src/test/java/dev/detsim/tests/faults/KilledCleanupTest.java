@@ -2,11 +2,11 @@ package dev.detsim.tests.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.Node;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.run.Worlds;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.Node;
 import org.junit.jupiter.api.Test;
 
 /** A kill releases locks, but runs no other cleanup that could hide a bug. */

@@ -243,7 +243,7 @@ class KilledThreadsTest {
             for (int i = 0; i < 5; i++) {
                 new Thread(() -> {
                     try {
-                        LockSupport.parkNanos(10_000_000);
+                        LockSupport.parkNanos(10_000_000_000L);
                         throw new IllegalStateException("too late to matter");
                     } finally {
                         seen.incrementAndGet();

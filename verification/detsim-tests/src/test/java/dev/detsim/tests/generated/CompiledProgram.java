@@ -38,6 +38,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.tools.ToolProvider;
+import org.assertj.core.api.SoftAssertions;
 
 /** A generated program whose class the agent has rewritten, like a class of a user's project. */
 record CompiledProgram(Program program, Class<?> type) {
@@ -71,7 +72,8 @@ record CompiledProgram(Program program, Class<?> type) {
     /** Compiles and checks programs in batches. */
     static void forEach(List<Program> programs, Path directory, Consumer<CompiledProgram> check)
             throws IOException, ClassNotFoundException {
-        for (int from = 0; from < programs.size(); from += BATCH) {
+        var softly = new SoftAssertions();
+ for (int from = 0; from < programs.size(); from += BATCH) {
             var batch = programs.subList(from, Math.min(from + BATCH, programs.size()));
             var classes = Files.createTempDirectory(directory, "classes");
             var arguments = new ArrayList<>(List.of("-proc:none", "-XDstringConcat=inline", "-cp", classes.toString()));
@@ -84,12 +86,14 @@ record CompiledProgram(Program program, Class<?> type) {
             try (var loader =
                     new URLClassLoader(new URL[] {classes.toUri().toURL()}, CompiledProgram.class.getClassLoader())) {
                 for (var program : batch) {
-                    check.accept(new CompiledProgram(program, loader.loadClass(program.name())));
+                    var compiled = new CompiledProgram(program, loader.loadClass(program.name()));
+ softly.check(() -> check.accept(compiled));
                 }
             }
             System.out.printf("checked %d of %d programs%n", from + batch.size(), programs.size());
-        }
-    }
+}
+softly.assertAll();
+}
 
     /** Returns the outcomes of the first seeds, with the default settings. */
     Set<String> sweep(int seeds) {

@@ -72,7 +72,7 @@ class PositionsTest {
                 "write plain #1" + touch + ": 1", "call AtomicInteger.get #2" + touch + ": 1",
                 "call AtomicInteger.get #3" + touch + ": 1", "call List.addAll #1" + touch + ": 1",
                 "collection after call List.add #1" + touch + ": 1",
-                "unlock after call List.add #1" + touch + ": 1",
+                "unlock after call ReentrantLock.unlock #1" + touch + ": 1",
                 "call AtomicInteger.get #1 in " + DESKS + "$Everything.<clinit>(): 1",
                 "initialize #1 in " + DESKS + "$Base.<clinit>(): 1");
     }

@@ -49,9 +49,10 @@ final class Handoffs {
         var run = Code.test("!isClaimed.getAndSet(true)", s -> s.getAndSet(Slot.OWNER, 1) == 0)
                 .onSuccess(new Code("start(); ",
                         List.of(Step.always(s -> s.set(Slot.X, 4)), Step.always(s -> s.set(Slot.COUNT, result)))));
+        // Only one thread waits for a ForkJoinTask, because the JDK's behavior with several waiters differs from the model.
+        var get = Acquisition.ofEvent(s -> s.is(Slot.COUNT), s -> s.get(Slot.COUNT)).interruptible("r = future.get()");
         return new Synchronizer("final AtomicBoolean isClaimed = new AtomicBoolean(); " + fields.replace("%s", task),
                 () -> g.oneOf(run, run, g.access().then(Code.test("future.isDone()", s -> s.is(Slot.COUNT))),
-                        Acquisition.ofEvent(s -> s.is(Slot.COUNT), s -> s.get(Slot.COUNT))
-                                .interruptible("r = future.get()")));
+                        fields.contains("ForkJoinTask") && g.thread() > 1 ? run : get));
     }
 }
