@@ -1,0 +1,136 @@
+package dev.detsim.tests.workload;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.detsim.RunResult;
+import dev.detsim.Simulator;
+import dev.detsim.check.Delivery;
+import dev.detsim.check.Isolation;
+import dev.detsim.check.Ordering;
+import dev.detsim.workload.ListAppendWorkload;
+import dev.detsim.workload.QueueWorkload;
+import dev.detsim.workload.Workload;
+import java.util.ConcurrentModificationException;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Runs each workload against each {@link Behavior}. Odd seeds also kill and pause the server. The long form is {@code -Dcatalogue.seeds=50}. */
+@Tag("slow")
+class CatalogueTest {
+    private static final int PASSING_SEEDS = Integer.getInteger("catalogue.seeds", 1);
+    private static final int MOST_SEEDS_TO_FAIL = 20;
+    /** {@code F} violates the guarantee and must fail, {@code .} is legal and must pass, and {@code w} must pass with a warning. */
+    private static final String VERDICTS = """
+            behavior          set counter kv bank ids lock q<=1 q>=1 q=1 log<=1 log>=1 log=1 RU RC SI SER strongSI strict
+            CORRECT           .   .       .  .    .   .    .    .    .   .      .      .     .  .  .  .   .        .
+            LOSES_REPLIES     .   .       .  .    .   .    .    .    .   .      .      .     .  .  .  .   .        .
+            APPLIES_LATE      .   .       .  .    .   .    .    .    .   .      .      .     .  .  .  .   .        .
+            RECOVERS_SLOWLY   .   .       .  .    .   .    .    .    .   .      .      .     .  .  .  .   .        .
+            SLOW              .   .       .  .    .   .    .    .    .   .      .      .     .  .  .  .   .        .
+            LAGS              .   F       F  .    F   F    .    .    .   .      .      .     .  .  .  .   F        F
+            ONE_REPLICA_LAGS  .   F       F  .    F   F    .    .    .   .      .      .     .  .  .  .   F        F
+            DROPS             F   F       F  .    F   F    .    F    F   .      F      F     F  F  F  F   F        F
+            DUPLICATES        F   F       F  F    F   F    F    .    F   F      .      F     F  F  F  F   F        F
+            REORDERS          .   .       F  .    F   F    .    F    F   .      F      F     F  F  F  F   F        F
+            TEARS             F   F       F  F    F   F    F    F    F   F      F      F     F  F  F  F   F        F
+            TEARS_AND_THROWS  .   .       .  F    .   .    .    .    .   .      .      .     .  F  F  F   F        F
+            ROLLS_BACK        F   F       F  F    .   .    .    .    .   .      F      F     .  F  F  F   F        F
+            DENIES_WRITES     F   F       F  .    .   .    F    F    F   F      F      F     .  F  F  F   F        F
+            GOES_STALE        F   F       F  w    F   F    w    F    F   w      F      F     F  F  F  F   F        F
+            STAYS_READ_ONLY   F   F       F  F    F   F    F    F    F   F      F      F     F  F  F  F   F        F
+            HANGS             F   F       F  F    F   F    F    F    F   F      F      F     F  F  F  F   F        F
+            DOES_NOTHING      F   F       F  w    F   F    w    F    F   w      F      F     F  F  F  F   F        F
+            ONE_CLIENT_EMPTY  F   F       F  w    F   F    .    .    .   w      F      F     F  F  F  F   F        F
+            ONE_REPLICA_EMPTY F   F       F  .    F   F    .    .    .   .      .      .     F  F  F  F   F        F
+            FAILS_ASSERTION   F   F       F  F    F   F    F    F    F   F      F      F     F  F  F  F   F        F
+            """;
+
+    record Cell(Behavior behavior, String system, String verdict) {
+        RunResult run(long seed) {
+            return Simulator.seed(seed).result(sim -> workload(system, new Store(sim, seed % 2 == 1 ? Server.faulty(sim) : new Server(sim), behavior))
+                    .neverHappened(ConcurrentModificationException.class::isInstance).operations(30).run(sim));
+        }
+    }
+
+    private static Workload<?, ?, ?> workload(String system, Store store) {
+        var queue = StoreSystems.messages(store, false);
+        var log = StoreSystems.messages(store, true);
+        var database = StoreSystems.database(store);
+        return switch (system) {
+            case "set" -> StoreSystems.set(store);
+            case "counter" -> StoreSystems.counter(store);
+            case "kv" -> StoreSystems.keyValue(store);
+            case "bank" -> StoreSystems.bank(store);
+            case "ids" -> StoreSystems.ids(store);
+            case "lock" -> StoreSystems.lock(store);
+            case "q<=1" -> QueueWorkload.queue(Delivery.AT_MOST_ONCE, Ordering.NONE, queue);
+            case "q>=1" -> QueueWorkload.queue(Delivery.AT_LEAST_ONCE, Ordering.PER_SENDER, queue);
+            case "q=1" -> QueueWorkload.queue(Delivery.EXACTLY_ONCE, Ordering.TOTAL, queue);
+            case "log<=1" -> QueueWorkload.log(Delivery.AT_MOST_ONCE, Ordering.NONE, log);
+            case "log>=1" -> QueueWorkload.log(Delivery.AT_LEAST_ONCE, Ordering.PER_SENDER, log);
+            case "log=1" -> QueueWorkload.log(Delivery.EXACTLY_ONCE, Ordering.TOTAL, log);
+            case "RU" -> new ListAppendWorkload(Isolation.READ_UNCOMMITTED, database);
+            case "RC" -> new ListAppendWorkload(Isolation.READ_COMMITTED, database);
+            case "SI" -> new ListAppendWorkload(Isolation.SNAPSHOT_ISOLATION, database);
+            case "SER" -> new ListAppendWorkload(Isolation.SERIALIZABLE, database);
+            case "strongSI" -> new ListAppendWorkload(Isolation.STRONG_SNAPSHOT_ISOLATION, database);
+            case "strict" -> new ListAppendWorkload(Isolation.STRICT_SERIALIZABLE, database);
+            default -> throw new IllegalArgumentException(system);
+        };
+    }
+
+    private static Stream<Cell> cells(String verdict) {
+        var rows = VERDICTS.lines().map(line -> line.split(" +", -1)).toList();
+        return rows.stream().skip(1).flatMap(row -> IntStream.range(1, row.length)
+                .mapToObj(column -> new Cell(Behavior.valueOf(row[0]), rows.getFirst()[column], row[column])))
+                .filter(cell -> cell.verdict.equals(verdict));
+    }
+
+    static Stream<Cell> legal() {
+        return Stream.concat(cells("."), cells("w"));
+    }
+
+    static Stream<Cell> broken() {
+        return cells("F");
+    }
+
+    static Stream<Cell> useless() {
+        return cells("w");
+    }
+
+    @ParameterizedTest
+    @MethodSource("legal")
+    void aLegalSystemPasses(Cell cell) {
+        LongStream.rangeClosed(1, PASSING_SEEDS).forEach(seed -> assertThat(cell.run(seed).failure()).as("seed " + seed).isEmpty());
+    }
+
+    @ParameterizedTest
+    @MethodSource("broken")
+    void aBrokenSystemFails(Cell cell) {
+        var failure = LongStream.range(0, MOST_SEEDS_TO_FAIL).mapToObj(cell::run).flatMap(run -> run.failure().stream()).findFirst();
+
+        assertThat(failure).get().asString().containsPattern(switch (cell.behavior) {
+            case STAYS_READ_ONLY, HANGS -> "too few operations succeeded";
+            case FAILS_ASSERTION -> "own check";
+            default -> "(?s)^java.lang.AssertionError: [\\w -]+: .*client\\d";
+        });
+    }
+
+    @ParameterizedTest
+    @MethodSource("useless")
+    void aSystemWithoutEffectsGetsAWarning(Cell cell) {
+        assertThat(effects(cell)).contains(0L);
+        assertThat(effects(new Cell(Behavior.CORRECT, cell.system, "."))).doesNotContain(0L);
+    }
+
+    private static List<Long> effects(Cell cell) {
+        return cell.run(0).counters().entrySet().stream().filter(counter -> counter.getKey().startsWith("workload effects: "))
+                .map(Map.Entry::getValue).toList();
+    }
+}
