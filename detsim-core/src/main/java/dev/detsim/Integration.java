@@ -60,6 +60,9 @@ public interface Integration {
         ANOMALY
     }
 
+    /** Returns the virtual time after which the run fails. */
+    Duration timeLimit();
+
     /** Returns whether a node has a program to run, which {@link Node#main} has set. */
     boolean hasMain(Node node);
 

@@ -1,5 +1,6 @@
 package dev.detsim.check;
 
+import java.math.BigInteger;
 import java.util.List;
 
 /**
@@ -11,7 +12,8 @@ import java.util.List;
  * <li>{@code wrong accounts}: a read has too many or too few balances
  * </ul>
  *
- * <p>The time is linear in the size of the history.
+ * <p>It does not compare the balances with the transfers, so it allows stale reads, and transfers that are lost or repeated as a whole. The time
+ * is linear in the size of the history.
  */
 public final class BankChecker {
     /** Maximum number of transfers that an explanation shows. */
@@ -33,12 +35,12 @@ public final class BankChecker {
         var operations = history.operations();
         for (var read : operations) {
             if (read.input() instanceof BankOp.Read && !read.isOpen()) {
-                long sum = read.output().stream().mapToLong(Long::longValue).sum();
+                var sum = read.output().stream().map(BigInteger::valueOf).reduce(BigInteger.ZERO, BigInteger::add);
                 long lowest = read.output().stream().mapToLong(Long::longValue).min().orElse(0);
                 if (read.output().size() != accounts) {
                     anomalies.add("wrong accounts", List.of(read),
                             () -> "a read has " + read.output().size() + " balances instead of " + accounts);
-                } else if (sum != total && anomalies.lacks("wrong total")) {
+                } else if (!sum.equals(BigInteger.valueOf(total)) && anomalies.lacks("wrong total")) {
                     anomalies.add("wrong total", withTransfers(read, operations),
                             () -> "the balances add up to " + sum + " instead of " + total);
                 }

@@ -1,15 +1,22 @@
 package dev.detsim.check;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToIntFunction;
 
 /**
- * Checks a counter. A read must include each add that was acknowledged before the read began. It may include any other add that began before the
- * read returned. A value outside these bounds is {@code too low} or {@code too high}. The time is linear in the size of the history.
+ * Checks a counter. A read must include each add that was acknowledged, or included in another read, before the read began. It may include any
+ * other add that began before the read returned. A value outside these bounds is {@code too low} or {@code too high}. A value between them is an
+ * {@code impossible value} if no such set of adds has it as its sum.
+ *
+ * <p>The search for impossible values skips a read while more than ten adds are under way or have an unknown outcome. The time is therefore
+ * nearly linear in the size of the history.
  */
 public final class CounterChecker {
-    /** Maximum number of adds that an explanation shows. */
-    private static final int SHOWN = 4;
+    /** Maximum number of earlier operations that an explanation shows. */
+    static final int SHOWN = 4;
+    static final Comparator<Operation<CounterOp, Long>> BY_END =
+            Comparator.<Operation<CounterOp, Long>>comparingInt(Operation::end).thenComparingInt(Operation::invoked);
 
     private CounterChecker() {
     }
@@ -23,7 +30,7 @@ public final class CounterChecker {
             positive = new long[events];
             negative = new long[events];
             for (var add : adds) {
-                long delta = ((CounterOp.Add) add.input()).delta();
+                long delta = delta(add);
                 if (event.applyAsInt(add) != Operation.NEVER) {
                     (delta > 0 ? positive : negative)[event.applyAsInt(add)] = delta;
                 }
@@ -45,6 +52,31 @@ public final class CounterChecker {
         var anomalies = new Anomalies(history, CounterOp.Read.class::isInstance);
         var operations = history.operations();
         var adds = operations.stream().filter(each -> each.input() instanceof CounterOp.Add).toList();
+        checkBounds(operations, adds, anomalies);
+        if (anomalies.all().isEmpty() && adds.stream().allMatch(add -> delta(add) >= 0)) {
+            CounterFloor.check(operations, anomalies);
+        }
+        if (anomalies.all().isEmpty()) {
+            checkSums(operations, new CounterSearch(adds), anomalies);
+        }
+        return anomalies.all();
+    }
+
+    static long delta(Operation<CounterOp, Long> add) {
+        return ((CounterOp.Add) add.input()).delta();
+    }
+
+    private static void checkSums(List<Operation<CounterOp, Long>> operations, CounterSearch search, Anomalies anomalies) {
+        for (var read : operations) {
+            if (read.input() instanceof CounterOp.Read && !read.isOpen() && !search.accepts(read)) {
+                anomalies.add("impossible value", read.withLast(SHOWN + 1, operations.stream()),
+                        () -> "the counter is " + read.output() + ", but no set of adds has that sum and agrees with the earlier reads");
+                return;
+            }
+        }
+    }
+
+    private static void checkBounds(List<Operation<CounterOp, Long>> operations, List<Operation<CounterOp, Long>> adds, Anomalies anomalies) {
         int events =
                 1 + operations.stream().mapToInt(each -> each.isOpen() ? each.invoked() : each.end()).max().orElse(0);
         var begun = new Sums(adds, events, Operation::invoked);
@@ -61,6 +93,5 @@ public final class CounterChecker {
                 }
             }
         }
-        return anomalies.all();
     }
 }

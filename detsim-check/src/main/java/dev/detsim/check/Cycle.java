@@ -36,7 +36,7 @@ record Cycle(List<Dependency> edges) {
         if (count(Kind.READ_WRITE) == 0) {
             return count(Kind.WRITE_READ) == 0 ? "G0" : "G1c";
         }
-        if (count(Kind.READ_WRITE) == 1) {
+        if (edges.stream().filter(Dependency::isAnti).count() <= 1) {
             return "G-single";
         }
         return IntStream.range(0, edges.size()).anyMatch(i -> edges.get(i).isAnti() && edges.get(after(i)).isAnti())

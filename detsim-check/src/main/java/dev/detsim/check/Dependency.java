@@ -1,5 +1,7 @@
 package dev.detsim.check;
 
+import java.util.Collections;
+
 /** An edge of the dependency graph: {@code from} must come before {@code to}, because {@code value} was appended to the list {@code key}. */
 record Dependency(TransactionNode from, TransactionNode to, Kind kind, String key, long value) {
 
@@ -8,8 +10,9 @@ record Dependency(TransactionNode from, TransactionNode to, Kind kind, String ke
         REAL_TIME, WRITE_WRITE, WRITE_READ, READ_WRITE
     }
 
+    /** Returns whether the two transactions may overlap. Under snapshot isolation, two that append to the same list may not. */
     boolean isAnti() {
-        return kind == Kind.READ_WRITE;
+        return kind == Kind.READ_WRITE && Collections.disjoint(from.unreadLists, to.unreadLists);
     }
 
     /** Returns the reason for this edge, given the names of its two transactions. */
@@ -18,7 +21,7 @@ record Dependency(TransactionNode from, TransactionNode to, Kind kind, String ke
             case REAL_TIME -> first + " ended before " + second + " started";
             case WRITE_WRITE -> second + " appended " + value + " to " + key + " after an append of " + first;
             case WRITE_READ -> second + " read " + value + " in " + key + ", which " + first + " appended";
-            case READ_WRITE -> first + " did not read " + value + " in " + key + ", which " + second + " appended";
+            case READ_WRITE -> first + " did not read " + value + " in " + key + ", which " + second + " appended" + (isAnti() ? "" : ", and both appended to the same list");
         };
     }
 }

@@ -11,7 +11,8 @@ import java.util.List;
  * }</pre>
  *
  * <p>Every anomaly that is reported is real. An anomaly among appends that no read has seen can be missed, so read each list at the end. A
- * transaction without an answer counts as committed if a read contains one of its appends. The time is linear in the size of the history.
+ * transaction without an answer counts as committed if a read contains one of its appends, unless the level allows dirty reads.
+ * The time is linear in the size of the history.
  *
  * <p>Sources: the anomalies are Adya's (<i>Weak Consistency</i>, MIT 1999). Inferring them from lists is from Kingsbury and Alvaro (<i>Elle</i>,
  * VLDB 2020), and the cycles that snapshot isolation forbids are from Cerone and Gotsman (<i>Analysing Snapshot Isolation</i>, PODC 2016).
@@ -32,11 +33,9 @@ public final class ListAppendChecker {
     public static List<Anomaly> check(History<Transaction, List<List<Long>>> history, Isolation level) {
         var anomalies = new Anomalies(history, input -> true);
         var transactions = TransactionNode.of(history);
-        var lists = ListVersions.of(transactions, anomalies);
-        for (var list : lists) {
-            list.checkReads(level);
-            list.addDependencies();
-        }
+        var lists = ListVersions.of(transactions, level, anomalies);
+        lists.forEach(ListVersions::checkReads);
+        lists.forEach(ListVersions::addDependencies);
         CycleSearch.run(transactions, level, anomalies);
         if (level.respectsRealTime() && anomalies.all().isEmpty()) {
             TransactionNode.addRealTimeOrder(transactions);

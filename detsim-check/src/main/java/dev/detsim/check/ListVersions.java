@@ -17,10 +17,13 @@ final class ListVersions {
     private static final int MOST_UNSEEN = 8;
 
     private final String key;
+    private final Isolation level;
     private final Anomalies anomalies;
     private final Map<Long, TransactionNode> writers = new LinkedHashMap<>();
     /** The values after which the same transaction appended another one. */
     private final Set<Long> intermediate = new HashSet<>();
+    /** For each value, the one that the same transaction appended before it. */
+    private final Map<Long, Long> predecessors = new HashMap<>();
     private final List<Reading> reads = new ArrayList<>();
     private List<Long> order = List.of();
 
@@ -31,23 +34,24 @@ final class ListVersions {
         }
     }
 
-    private ListVersions(String key, Anomalies anomalies) {
+    private ListVersions(String key, Isolation level, Anomalies anomalies) {
+        this.level = level;
         this.key = key;
         this.anomalies = anomalies;
     }
 
-    static Collection<ListVersions> of(List<TransactionNode> transactions, Anomalies anomalies) {
+    static Collection<ListVersions> of(List<TransactionNode> transactions, Isolation level, Anomalies anomalies) {
         var lists = new LinkedHashMap<String, ListVersions>();
         for (var node : transactions) {
             var results = resultsOf(node.operation).iterator();
             var own = new HashMap<String, List<Long>>();
             for (var step : node.operation.input().steps()) {
-                var list = lists.computeIfAbsent(step.key(), key -> new ListVersions(key, anomalies));
+                var list = lists.computeIfAbsent(step.key(), key -> new ListVersions(key, level, anomalies));
                 var appended = own.computeIfAbsent(step.key(), key -> new ArrayList<>());
                 if (step instanceof Transaction.Append append) {
                     list.addAppend(node, append.value(), appended);
                 } else if (results.hasNext()) {
-                    list.addRead(new Reading(node, results.next(), List.copyOf(appended)));
+                    list.reads.add(new Reading(node, results.next(), List.copyOf(appended)));
                 }
             }
         }
@@ -72,36 +76,62 @@ final class ListVersions {
                     + "] twice: expected unique values. Use new values when you retry a transaction");
         }
         if (!own.isEmpty()) {
+            predecessors.put(value, own.get(own.size() - 1));
             intermediate.add(own.get(own.size() - 1));
         }
         own.add(value);
     }
 
-    private void addRead(Reading read) {
-        reads.add(read);
-        order = read.values.size() > order.size() ? read.values : order;
-    }
-
-    /** Reports what is wrong with single reads, or with pairs of them. */
-    void checkReads(Isolation level) {
-        var longest = reads.stream().filter(read -> read.values.size() == order.size()).findFirst();
-        longest.ifPresent(read -> checkValues(read, level));
+    /** Finds the order, and reports what is wrong with single reads or with pairs of them. */
+    void checkReads() {
+        if (reads.isEmpty()) {
+            return;
+        }
+        var longest = reads.get(0);
+        for (var read : reads) {
+            var values = committedValues(read);
+            if (values.size() > order.size() || (values.size() == order.size() && level.allowsDirtyReads())) {
+                order = values;
+                longest = read;
+            }
+        }
+        checkValues(longest);
+        checkProgramOrder(longest.reader);
         for (var read : reads) {
             checkOwnAppends(read);
             if (!isInOrder(read)) {
-                checkValues(read, level);
+                checkValues(read);
             }
             if (!level.allowsDirtyReads()) {
-                checkCommitted(read, longest.orElseThrow());
+                checkCommitted(read, longest);
             }
         }
+        order.stream().map(writers::get).filter(Objects::nonNull).forEach(writer -> writer.isCommitted = !writer.isAborted);
+    }
+
+    /** A dirty read can contain appends that are rolled back later, so only the acknowledged ones show an order. */
+    private List<Long> committedValues(Reading read) {
+        return !level.allowsDirtyReads() ? read.values
+                : read.values.stream().filter(value -> writers.containsKey(value) && writerOf(value).isCommitted).toList();
     }
 
     private boolean isInOrder(Reading read) {
-        return order.subList(0, read.values.size()).equals(read.values);
+        return read.values.size() <= order.size() && order.subList(0, read.values.size()).equals(read.values);
     }
 
-    private void checkValues(Reading read, Isolation level) {
+    private void checkProgramOrder(TransactionNode reader) {
+        var seen = new HashSet<Long>();
+        for (Long value : order) {
+            Long earlier = predecessors.get(value);
+            if (earlier != null && !seen.contains(earlier)) {
+                anomalies.addTransactions("reordered appends", List.of(reader, writerOf(value)),
+                        () -> "T1 read " + value + " in " + key + " without " + earlier + " before it, which T2 appended first");
+            }
+            seen.add(value);
+        }
+    }
+
+    private void checkValues(Reading read) {
         var seen = new HashSet<Long>();
         for (Long value : read.values) {
             var writer = writers.get(value);
@@ -147,15 +177,18 @@ final class ListVersions {
         return Objects.requireNonNull(writers.get(value));
     }
 
-    /** Adds the edges that follow from the order. A committed append that no read contains comes after all others. */
+    /** Adds the edges that follow from the order. A committed append that no read contains comes after all others. Call it after {@link #checkReads} of all lists. */
     void addDependencies() {
         var seen = new HashSet<>(order);
         if (seen.size() < order.size() || !writers.keySet().containsAll(seen)) {
             return; // this is reported already, and such a read gives no order
         }
         var unseen =
-                writers.keySet().stream().filter(value -> !seen.contains(value) && !writerOf(value).operation.isOpen())
+                writers.keySet().stream().filter(value -> !seen.contains(value) && writerOf(value).isCommitted)
                         .limit(MOST_UNSEEN).toList();
+        if (level.hasSnapshots() && !level.isSerializable()) {
+            unseen.forEach(value -> writerOf(value).unreadLists.add(key));
+        }
         for (int position = 1; position <= order.size(); position++) {
             addEdges(writerOf(order.get(position - 1)), Kind.WRITE_WRITE, nextAfter(position, unseen));
         }

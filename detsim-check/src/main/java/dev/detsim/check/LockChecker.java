@@ -11,8 +11,8 @@ import java.util.stream.Stream;
  * Checks that a lock is linearizable. A client certainly holds the lock from the return of its acquire until it invokes the release. The
  * anomaly {@code two holders} is an acquire that returns during that time of another client.
  *
- * <p>An acquire may always be refused. A client that never tries to release may have crashed, so the lock may be taken from it at any time.
- * A release that {@linkplain Invocation#fail failed} releases nothing. The checker sorts the history, and needs no search.
+ * <p>An acquire may always be refused. A client that never tries to release may have crashed, so the lock may be taken from it at any time,
+ * even before its acquire returns. A release that {@linkplain Invocation#fail failed} releases nothing. The checker sorts the history, and needs no search.
  */
 public final class LockChecker {
 
@@ -38,12 +38,14 @@ public final class LockChecker {
         Hold current = null;
         for (var acquire : events) {
             if (acquire.input() == LockOp.ACQUIRE) {
-                if (current != null && acquire.end() < current.release.invoked()) {
+                var hold = holds.get(acquire.invoked());
+                if (current == null || acquire.end() > current.release.invoked()) {
+                    current = hold;
+                } else if (hold != null || acquire.invoked() > current.acquire.end()) {
                     anomalies.add("two holders", List.of(current.acquire, acquire, current.release),
                             () -> "a client acquired the lock while another client held it");
                     break;
                 }
-                current = holds.get(acquire.invoked());
             }
         }
         return anomalies.all();

@@ -31,6 +31,9 @@ import java.util.stream.Stream;
  * of the history, except that {@link Ordering#TOTAL} compares each pair of a log's receivers.
  */
 public final class QueueChecker {
+    /** Maximum number of messages that an explanation shows. */
+    private static final int SHOWN = 6;
+
     private final Anomalies anomalies;
     private final Writes<QueueOp> sends;
     private final Delivery delivery;
@@ -93,6 +96,8 @@ public final class QueueChecker {
         }
         if (delivery != Delivery.AT_MOST_ONCE) {
             checkLosses(groups, received);
+        } else if (ordering == Ordering.TOTAL && received.size() > 1) {
+            checkOneOrder(received);
         }
         return anomalies.all();
     }
@@ -136,6 +141,16 @@ public final class QueueChecker {
                             .map(Received::receive).toList(),
                             () -> "two clients received the messages " + messages + " in opposite orders");
                 });
+    }
+
+    private void checkOneOrder(List<Map<Long, Received>> received) {
+        var messages = LogOrder.conflicting(sends.possible(), received.stream().map(Map::keySet).toList());
+        if (!messages.isEmpty()) {
+            var shown = messages.stream().limit(SHOWN).toList();
+            anomalies.add("reordered", received.stream().flatMap(each -> shown.stream().map(each::get)).filter(Objects::nonNull)
+                    .flatMap(each -> Stream.of(each.send, each.receive)).toList(),
+                    () -> "no order of the messages " + shown + (messages.size() > SHOWN ? " and others" : "") + " agrees with their sends and with all clients");
+        }
     }
 
     private void checkLosses(List<List<Operation<QueueOp, List<Long>>>> groups, List<Map<Long, Received>> received) {

@@ -12,11 +12,16 @@ final class TransactionNode {
     final Operation<Transaction, List<List<Long>>> operation;
     final boolean isAborted;
     final List<Dependency> successors = new ArrayList<>();
+    /** The lists in which no read contains one of its appends, although it has committed. Only filled under snapshot isolation. */
+    final List<String> unreadLists = new ArrayList<>();
+    /** Whether it was acknowledged, or a read of committed data contains one of its appends. */
+    boolean isCommitted;
 
     private TransactionNode(int index, Operation<Transaction, List<List<Long>>> operation, boolean isAborted) {
         this.index = index;
         this.operation = operation;
         this.isAborted = isAborted;
+        isCommitted = !operation.isOpen();
     }
 
     /** Returns the nodes of a history. Those that may have committed come first, in the order of their invocations. */

@@ -1,11 +1,11 @@
 package dev.detsim.workload;
 
+import dev.detsim.Sim;
 import dev.detsim.check.Anomaly;
 import dev.detsim.check.BankChecker;
 import dev.detsim.check.BankOp;
 import dev.detsim.check.History;
 import java.util.List;
-import java.util.Optional;
 
 /** Transfers money between accounts, and finds a total that changes and negative balances. See {@link BankChecker}. */
 public final class BankWorkload extends Workload<BankWorkload.Client, BankOp, List<Long>> {
@@ -60,12 +60,17 @@ public final class BankWorkload extends Workload<BankWorkload.Client, BankOp, Li
     }
 
     private static Task<Client, BankOp, List<Long>> read() {
-        return Task.query(new BankOp.Read(), client -> List.copyOf(client.balances()));
+        return Task.query(new BankOp.Read(), client -> Values.numbers(client.balances(), "balances()"));
     }
 
     @Override
-    Optional<Task<Client, BankOp, List<Long>>> finalTask() {
-        return Optional.of(read());
+    List<Task<Client, BankOp, List<Long>>> finalTasks() {
+        return List.of(read());
+    }
+
+    @Override
+    void countEffects(History<BankOp, List<Long>> history, Sim sim) {
+        Effects.countChanges(history, sim);
     }
 
     @Override

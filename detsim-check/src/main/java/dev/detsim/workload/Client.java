@@ -1,6 +1,7 @@
 package dev.detsim.workload;
 
 import dev.detsim.Sim;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
@@ -8,6 +9,8 @@ import java.util.concurrent.TimeUnit;
 final class Client<C extends WorkloadClient, I, O> {
     /** The nanoseconds between two parts of a final task that makes progress, such as the polls of a long backlog. */
     private static final long SHORTEST_PAUSE = 100_000;
+    /** The nanoseconds between two polls for late duplicates. A server may disconnect a client that is idle for much longer. */
+    private static final long WATCH_PAUSE = 1_000_000_000;
 
     final String name;
     private final int index;
@@ -16,6 +19,7 @@ final class Client<C extends WorkloadClient, I, O> {
     private final Sim sim;
     private final Tally tally;
     private final Recorder<I, O> recorder;
+    private final FailedAssertions assertions;
     private Session<C, I, O> session;
 
     Client(int index, WorkloadRun<C, I, O> run) {
@@ -25,12 +29,13 @@ final class Client<C extends WorkloadClient, I, O> {
         options = workload.options;
         sim = run.sim;
         tally = run.tally;
+        assertions = run.assertions;
         recorder = new Recorder<>(name, run.history, options.neverHappened, sim.integration());
         session = newSession();
     }
 
     private Session<C, I, O> newSession() {
-        return new Session<>(() -> workload.connector.connect(index), recorder);
+        return new Session<>(() -> workload.connector.connect(index), recorder, assertions);
     }
 
     /** Returns the name by which plans list this client. The names of its operations begin with it. */
@@ -57,29 +62,57 @@ final class Client<C extends WorkloadClient, I, O> {
         return true;
     }
 
-    /** Takes further turns until one has succeeded, and enough in the whole run. Returns false if the deadline comes first. */
+    /**
+     * Takes further turns until one has succeeded, and enough in the whole run. Returns false if the deadline comes first. After a success, it
+     * skips to a kind that has yet to recover, regardless of the deadline. After a failure, any kind may be needed, such as a poll of a full queue.
+     */
     boolean recover(long deadline) throws InterruptedException {
         boolean hasSucceeded = false;
-        for (int round = options.operations; now() < deadline; round++) {
+        boolean isSkipping = false;
+        for (int round = options.operations; isSkipping || now() < deadline; round++) {
             var task = workload.next(turn(round));
+            if (isSkipping && !tally.unrecovered().isEmpty() && !tally.unrecovered().contains(task.kind())) {
+                continue;
+            }
             boolean isSuccess = perform(task).isSuccess();
             tally.add(task, isSuccess);
             hasSucceeded |= isSuccess;
             if (hasSucceeded && tally.isEnough()) {
                 return true;
             }
-            TimeUnit.NANOSECONDS.sleep(pause());
+            isSkipping = isSuccess && !tally.unrecovered().isEmpty();
+            TimeUnit.NANOSECONDS.sleep(isSkipping ? 0 : pause());
         }
-        return false;
+        return hasSucceeded && tally.isEnough();
     }
 
-    /** Repeats a final task until it succeeds. Returns false if the deadline comes first. */
-    boolean finish(Task<C, I, O> task, long deadline) throws InterruptedException {
+    /** Performs the final tasks, and returns false if one does not succeed in time. One that starts late still gets a few attempts. */
+    boolean finish(List<Task<C, I, O>> tasks, long deadline) throws InterruptedException {
+        for (var task : tasks) {
+            if (!repeat(task, Math.max(deadline, now() + options.recovery.toNanos() / 10))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean repeat(Task<C, I, O> task, long deadline) throws InterruptedException {
         for (var result = perform(task); !result.isSuccess(); result = perform(task)) {
             if (now() >= deadline) {
                 return false;
             }
             TimeUnit.NANOSECONDS.sleep(result.exception() == null ? SHORTEST_PAUSE : pause());
+        }
+        return true;
+    }
+
+    /** Performs the final tasks now and then until {@code end}, whether or not they succeed. */
+    boolean watch(long end) throws InterruptedException {
+        while (now() < end) {
+            TimeUnit.NANOSECONDS.sleep(Math.min(WATCH_PAUSE, end - now()));
+            for (var task : workload.finalTasks()) {
+                perform(task);
+            }
         }
         return true;
     }

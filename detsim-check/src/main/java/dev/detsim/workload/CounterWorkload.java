@@ -5,7 +5,6 @@ import dev.detsim.check.CounterChecker;
 import dev.detsim.check.CounterOp;
 import dev.detsim.check.History;
 import java.util.List;
-import java.util.Optional;
 
 /** Adds to a counter that starts at 0, and finds values that the adds cannot explain. A stale read is such a value. See {@link CounterChecker}. */
 public final class CounterWorkload extends Workload<CounterWorkload.Client, CounterOp, Long> {
@@ -47,8 +46,8 @@ public final class CounterWorkload extends Workload<CounterWorkload.Client, Coun
     }
 
     @Override
-    Optional<Task<Client, CounterOp, Long>> finalTask() {
-        return Optional.of(read());
+    List<Task<Client, CounterOp, Long>> finalTasks() {
+        return List.of(read());
     }
 
     @Override

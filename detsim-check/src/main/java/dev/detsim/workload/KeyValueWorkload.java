@@ -7,7 +7,7 @@ import dev.detsim.check.KeyValueOp;
 import dev.detsim.check.Linearizability;
 import dev.detsim.check.Reply;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,7 +89,7 @@ public final class KeyValueWorkload extends Workload<KeyValueWorkload.Client, Ke
         String value = Long.toString(turn.unique());
         int choice = turn.random().nextInt(4);
         if (choice < 2) {
-            return Task.query(new KeyValueOp.Get(key), client -> new Reply.Value(client.get(key)));
+            return read(key);
         }
         if (choice == 2 || !hasCompareAndSet) {
             return Task.command(new KeyValueOp.Put(key, value), new Reply.Done(), client -> client.put(key, value));
@@ -108,13 +108,12 @@ public final class KeyValueWorkload extends Workload<KeyValueWorkload.Client, Ke
     }
 
     @Override
-    Optional<Task<Client, KeyValueOp, Reply>> finalTask() {
-        return Optional.of(new Task<>("get", (client, recorder) -> {
-            for (int key = 0; key < keys; key++) {
-                get(client, recorder, "k" + key);
-            }
-            return true;
-        }));
+    List<Task<Client, KeyValueOp, Reply>> finalTasks() {
+        return IntStream.range(0, keys).mapToObj(key -> read("k" + key)).toList();
+    }
+
+    private static Task<Client, KeyValueOp, Reply> read(String key) {
+        return Task.query(new KeyValueOp.Get(key), client -> new Reply.Value(client.get(key)));
     }
 
     @Override

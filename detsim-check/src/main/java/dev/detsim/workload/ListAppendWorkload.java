@@ -8,12 +8,12 @@ import dev.detsim.check.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
  * Runs transactions that append to lists and read them, and finds the anomalies that an isolation level forbids. The lists are {@code k0},
- * {@code k1} and so on, and must be absent at first. See {@link ListAppendChecker}.
+ * {@code k1} and so on, and must be absent at first. At every level, a committed append that the final reads lack is {@code lost}.
+ * See {@link ListAppendChecker}.
  */
 public final class ListAppendWorkload extends Workload<ListAppendWorkload.Client, Transaction, List<List<Long>>> {
     private static final int MOST_STEPS = 4;
@@ -83,14 +83,16 @@ public final class ListAppendWorkload extends Workload<ListAppendWorkload.Client
                     : new Transaction.Append("k" + key, turn.unique() * 10 + steps.size()));
         }
         var transaction = new Transaction(steps);
-        return new Task<>("transaction (" + transaction + ")", task(transaction).body());
+        boolean appends = steps.stream().anyMatch(Transaction.Append.class::isInstance);
+        return new Task<>("transaction (" + transaction + ")", appends ? "transaction with appends" : "read-only transaction", task(transaction).body());
     }
 
+    /** Reads all lists, in transactions that are no longer than the others, so that the same timeout suits them. */
     @Override
-    Optional<Task<Client, Transaction, List<List<Long>>>> finalTask() {
-        return Optional.of(task(new Transaction(
-                IntStream.rangeClosed(0, highestKey).<Transaction.Step>mapToObj(key -> new Transaction.Read("k" + key))
-                        .toList())));
+    List<Task<Client, Transaction, List<List<Long>>>> finalTasks() {
+        var reads = IntStream.rangeClosed(0, highestKey).<Transaction.Step>mapToObj(key -> new Transaction.Read("k" + key)).toList();
+        return IntStream.iterate(0, from -> from < reads.size(), from -> from + MOST_STEPS)
+                .mapToObj(from -> task(new Transaction(reads.subList(from, Math.min(from + MOST_STEPS, reads.size()))))).toList();
     }
 
     private static Task<Client, Transaction, List<List<Long>>> task(Transaction transaction) {
@@ -102,7 +104,7 @@ public final class ListAppendWorkload extends Workload<ListAppendWorkload.Client
                     if (step instanceof Transaction.Append append) {
                         client.append(append.key(), append.value());
                     } else {
-                        results.add(List.copyOf(client.read(step.key())));
+                        results.add(Values.numbers(client.read(step.key()), "read(" + step.key() + ")"));
                     }
                 }
             } catch (Exception e) {
@@ -114,7 +116,13 @@ public final class ListAppendWorkload extends Workload<ListAppendWorkload.Client
     }
 
     @Override
+    boolean allowsStaleReads() {
+        return true;
+    }
+
+    @Override
     List<Anomaly> check(History<Transaction, List<List<Long>>> history) {
-        return ListAppendChecker.check(history, level);
+        var anomalies = ListAppendChecker.check(history, level);
+        return anomalies.isEmpty() ? LostAppends.find(history, level) : anomalies;
     }
 }

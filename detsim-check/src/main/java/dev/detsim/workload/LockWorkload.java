@@ -62,6 +62,7 @@ public final class LockWorkload extends Workload<LockWorkload.Client, LockOp, Bo
                 client.unlock();
             } catch (Exception notHeld) {
                 // The acquire had no effect, or the system is still unavailable.
+                FailedAssertions.throwFrom(notHeld);
             }
             throw unknown;
         }

@@ -66,6 +66,7 @@ final class ObjectModel<T> implements DeterministicModel<ObjectModel.State, Stri
             var result = call.call(target);
             return result == null ? new Special("null") : Values.comparable(result);
         } catch (Exception e) {
+            FailedAssertions.throwFrom(e);
             return new Special("throws " + e.getClass().getName());
         }
     }

@@ -1,5 +1,6 @@
 package dev.detsim.workload;
 
+import dev.detsim.Sim;
 import dev.detsim.check.Anomaly;
 import dev.detsim.check.Delivery;
 import dev.detsim.check.History;
@@ -7,9 +8,7 @@ import dev.detsim.check.Ordering;
 import dev.detsim.check.QueueChecker;
 import dev.detsim.check.QueueOp;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
 import java.util.function.LongConsumer;
 
 /**
@@ -18,7 +17,9 @@ import java.util.function.LongConsumer;
  */
 public final class QueueWorkload extends Workload<QueueWorkload.Client, QueueOp, List<Long>> {
 
-    private final Function<History<QueueOp, List<Long>>, List<Anomaly>> checker;
+    private final boolean isLog;
+    private final Delivery delivery;
+    private final Ordering ordering;
 
     /** The operations of the queue or log. */
     public interface Client extends WorkloadClient {
@@ -40,9 +41,11 @@ public final class QueueWorkload extends Workload<QueueWorkload.Client, QueueOp,
         void poll(LongConsumer handler) throws Exception;
     }
 
-    private QueueWorkload(Connector<Client> connector, Function<History<QueueOp, List<Long>>, List<Anomaly>> checker) {
+    private QueueWorkload(Connector<Client> connector, boolean isLog, Delivery delivery, Ordering ordering) {
         super(connector);
-        this.checker = checker;
+        this.isLog = isLog;
+        this.delivery = delivery;
+        this.ordering = ordering;
     }
 
     /**
@@ -54,7 +57,7 @@ public final class QueueWorkload extends Workload<QueueWorkload.Client, QueueOp,
      * @return the workload
      */
     public static QueueWorkload queue(Delivery delivery, Ordering ordering, Connector<Client> connector) {
-        return new QueueWorkload(connector, history -> QueueChecker.checkQueue(history, delivery, ordering));
+        return new QueueWorkload(connector, false, delivery, ordering);
     }
 
     /**
@@ -66,7 +69,7 @@ public final class QueueWorkload extends Workload<QueueWorkload.Client, QueueOp,
      * @return the workload
      */
     public static QueueWorkload log(Delivery delivery, Ordering ordering, Connector<Client> connector) {
-        return new QueueWorkload(connector, history -> QueueChecker.checkLog(history, delivery, ordering));
+        return new QueueWorkload(connector, true, delivery, ordering);
     }
 
     @Override
@@ -82,8 +85,8 @@ public final class QueueWorkload extends Workload<QueueWorkload.Client, QueueOp,
 
     /** Polls until nothing arrives. It returns false in between, so that the timeout need not cover a long backlog. */
     @Override
-    Optional<Task<Client, QueueOp, List<Long>>> finalTask() {
-        return Optional.of(new Task<>("receive", (client, recorder) -> !poll(client, recorder)));
+    List<Task<Client, QueueOp, List<Long>>> finalTasks() {
+        return List.of(new Task<>("receive", (client, recorder) -> !poll(client, recorder)));
     }
 
     /** Records each delivery as an operation of its own, because it counts even if the poll fails later. Returns whether there was one. */
@@ -97,7 +100,19 @@ public final class QueueWorkload extends Workload<QueueWorkload.Client, QueueOp,
     }
 
     @Override
+    boolean forbidsRedelivery() {
+        return delivery != Delivery.AT_LEAST_ONCE;
+    }
+
+    @Override
+    void countEffects(History<QueueOp, List<Long>> history, Sim sim) {
+        if (delivery == Delivery.AT_MOST_ONCE) {
+            Effects.countDeliveries(history, isLog, sim);
+        }
+    }
+
+    @Override
     List<Anomaly> check(History<QueueOp, List<Long>> history) {
-        return checker.apply(history);
+        return isLog ? QueueChecker.checkLog(history, delivery, ordering) : QueueChecker.checkQueue(history, delivery, ordering);
     }
 }

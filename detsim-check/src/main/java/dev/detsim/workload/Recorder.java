@@ -52,6 +52,7 @@ final class Recorder<I, O> {
         try {
             output = call.call();
         } catch (Exception e) {
+            FailedAssertions.throwFrom(e);
             var thrown = e instanceof NotApplied && e.getCause() instanceof Exception cause ? cause : e;
             if (e instanceof NotApplied || neverHappened.test(e)) {
                 end(invocation, Invocation::fail, Phase.FAILED, () -> input + " -> failed: " + thrown);

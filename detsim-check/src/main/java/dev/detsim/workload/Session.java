@@ -19,6 +19,7 @@ final class Session<C extends WorkloadClient, I, O> {
 
     private final Callable<? extends C> connector;
     private final Recorder<I, O> recorder;
+    private final FailedAssertions assertions;
     private final BlockingQueue<Runnable> jobs = new LinkedBlockingQueue<>();
     private @Nullable C connection;
     private @Nullable Thread thread;
@@ -28,9 +29,10 @@ final class Session<C extends WorkloadClient, I, O> {
     record Result(boolean isSuccess, @Nullable Exception exception) {
     }
 
-    Session(Callable<? extends C> connector, Recorder<I, O> recorder) {
+    Session(Callable<? extends C> connector, Recorder<I, O> recorder, FailedAssertions assertions) {
         this.connector = connector;
         this.recorder = recorder;
+        this.assertions = assertions;
     }
 
     /** Starts the thread in the caller's process, and returns this session. */
@@ -71,7 +73,10 @@ final class Session<C extends WorkloadClient, I, O> {
                     : Objects.requireNonNull(connector.call(), "the connector returned null: expected a client");
             connection = open;
             return new Result(!isEnded && task.body().run(open, recorder), null);
+        } catch (AssertionError e) {
+            throw assertions.keep(e);
         } catch (Exception e) {
+            assertions.keepAndThrowFrom(e);
             disconnect();
             return new Result(false, e);
         }
@@ -114,8 +119,9 @@ final class Session<C extends WorkloadClient, I, O> {
             if (open != null) {
                 open.close();
             }
-        } catch (Exception ignored) {
+        } catch (Exception | AssertionError e) {
             // A broken connection often cannot be closed cleanly, and it is not used again.
+            assertions.keepAndThrowFrom(e);
         }
     }
 }

@@ -6,7 +6,6 @@ import dev.detsim.check.SetChecker;
 import dev.detsim.check.SetOp;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Adds unique numbers to a set, and finds acknowledged writes that are lost or that come from nowhere. Only the final reads must be complete, so it
@@ -51,12 +50,17 @@ public final class SetWorkload extends Workload<SetWorkload.Client, SetOp, List<
     }
 
     private static Task<Client, SetOp, List<Long>> read() {
-        return Task.query(new SetOp.Read(), client -> List.copyOf(client.read()));
+        return Task.query(new SetOp.Read(), client -> Values.numbers(client.read(), "read()"));
     }
 
     @Override
-    Optional<Task<Client, SetOp, List<Long>>> finalTask() {
-        return Optional.of(read());
+    List<Task<Client, SetOp, List<Long>>> finalTasks() {
+        return List.of(read());
+    }
+
+    @Override
+    boolean allowsStaleReads() {
+        return true;
     }
 
     @Override

@@ -4,13 +4,17 @@ import dev.detsim.Sim;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Counts the outcomes of a run's tasks, and tells whether enough of them have succeeded. */
 final class Tally {
     private final long needed;
     private final Map<String, Boolean> kinds = new TreeMap<>();
+    /** The kinds that have yet to succeed after the faults. */
+    private final Set<String> unrecovered = new TreeSet<>();
     private long succeeded;
     private long unsuccessful;
     /** Tasks that shrinking has removed count as successes, because otherwise every short run would fail. */
@@ -23,8 +27,20 @@ final class Tally {
 
     void add(Task<?, ?, ?> task, boolean isSuccess) {
         kinds.merge(task.kind(), isSuccess, Boolean::logicalOr);
+        if (isSuccess) {
+            unrecovered.remove(task.kind());
+        }
         succeeded += isSuccess ? 1 : 0;
         unsuccessful += isSuccess ? 0 : 1;
+    }
+
+    /** Requires each kind of task to succeed once more. */
+    void startRecovery() {
+        unrecovered.addAll(kinds.keySet());
+    }
+
+    Set<String> unrecovered() {
+        return unrecovered;
     }
 
     void threw(Exception exception) {
@@ -36,7 +52,7 @@ final class Tally {
     }
 
     boolean isEnough() {
-        return succeeded + removed >= needed && !kinds.containsValue(false);
+        return succeeded + removed >= needed && !kinds.containsValue(false) && unrecovered.isEmpty();
     }
 
     void countIn(Sim sim) {
@@ -47,10 +63,12 @@ final class Tally {
     /** Returns the failure of a run in which {@code waiting} clients have not finished within the time for recovery. */
     AssertionError tooFew(List<String> waiting, Duration recovery) {
         var never = kinds.entrySet().stream().filter(kind -> !kind.getValue()).map(Map.Entry::getKey).toList();
+        var noLonger = unrecovered.stream().filter(kind -> !never.contains(kind)).toList();
         return new AssertionError("too few operations succeeded: " + succeeded + " of " + (succeeded + unsuccessful)
                 + (succeeded + removed < needed ? "\n  expected at least " + needed + "; see Workload.minimumSuccesses"
                         : "")
                 + (never.isEmpty() ? "" : "\n  these operations never succeeded: " + String.join(", ", never))
+                + (noLonger.isEmpty() ? "" : "\n  these operations did not succeed after the faults: " + String.join(", ", noLonger))
                 + "\n  still waiting " + recovery.toMillis() + " ms after the faults ended: "
                 + String.join(", ", waiting)
                 + ". If the system needs longer, raise Workload.recovery"

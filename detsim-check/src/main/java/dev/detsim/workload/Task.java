@@ -3,9 +3,15 @@ package dev.detsim.workload;
 /**
  * What a client does in one turn: usually one operation of the history. Shrinking keeps or removes it as a whole.
  *
- * @param text its description, whose first word is its kind
+ * @param text its description
+ * @param kind the group of tasks of which one must succeed after the faults
  */
-record Task<C, I, O>(String text, Body<C, I, O> body) {
+record Task<C, I, O>(String text, String kind, Body<C, I, O> body) {
+
+    /** Creates a task whose kind is the first word of its text. */
+    Task(String text, Body<C, I, O> body) {
+        this(text, text.indexOf(' ') < 0 ? text : text.substring(0, text.indexOf(' ')), body);
+    }
 
     /** The code of a task. */
     @FunctionalInterface
@@ -39,10 +45,5 @@ record Task<C, I, O>(String text, Body<C, I, O> body) {
             recorder.command(input, done, () -> command.run(connection));
             return true;
         });
-    }
-
-    String kind() {
-        int space = text.indexOf(' ');
-        return space < 0 ? text : text.substring(0, space);
     }
 }

@@ -7,7 +7,6 @@ import dev.detsim.check.History;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
 
@@ -30,8 +29,8 @@ import java.util.function.Predicate;
  * </ol>
  *
  * <p>An operation that throws an exception, {@linkplain #timeout times out} or is cut short by a kill has an unknown outcome: it may take
- * effect at any later time, or never. The client then connects again. An {@link Error}, such as a failed assertion, fails the test. Shrinking
- * removes clients and operations.
+ * effect at any later time, or never. The client then connects again. An {@link Error}, such as a failed assertion, fails the test. So does an
+ * exception that wraps a failed assertion. Shrinking removes clients and operations.
  *
  * @param <C> the operations that the test implements
  * @param <I> the inputs in the history
@@ -60,9 +59,23 @@ public abstract class Workload<C extends WorkloadClient, I, O> {
         return turn.round() + Math.scalb(turn.random().nextDouble(), -turn.ofRound().nextInt(MOST_HALVINGS + 1));
     }
 
-    /** Returns the task that each client performs after the recovery, until it returns true. */
-    Optional<Task<C, I, O>> finalTask() {
-        return Optional.empty();
+    /** Returns the tasks that each client performs after the recovery, each until it returns true. */
+    List<Task<C, I, O>> finalTasks() {
+        return List.of();
+    }
+
+    /** Returns whether only the final reads must be complete, so that they alone can reveal a replica that lacks data. */
+    boolean allowsStaleReads() {
+        return false;
+    }
+
+    /** Returns whether the final tasks continue after all messages have arrived, to find late duplicates. */
+    boolean forbidsRedelivery() {
+        return false;
+    }
+
+    /** Counts the {@link Effects} of a valid history, if the check would also accept a system that does nothing. */
+    void countEffects(History<I, O> history, Sim sim) {
     }
 
     abstract List<Anomaly> check(History<I, O> history);
@@ -132,7 +145,8 @@ public abstract class Workload<C extends WorkloadClient, I, O> {
 
     /**
      * Sets how long the system has to recover after the faults; 60 s by default. Within that time, each client must perform one more operation
-     * and its final reads. Each kind of operation must have succeeded, and {@linkplain #minimumSuccesses enough} of them in total.
+     * and its final reads. Each kind of operation must succeed again, and {@linkplain #minimumSuccesses enough} of them in total.
+     * A queue or log that forbids duplicates is polled for all of this time, within the first quarter of the run's time limit.
      *
      * @param within the virtual time
      * @return this workload

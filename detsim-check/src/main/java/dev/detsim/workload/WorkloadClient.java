@@ -8,7 +8,7 @@ public interface WorkloadClient {
     /**
      * Releases the connection, after an operation has thrown and at the end of the workload. By default, it does nothing.
      *
-     * @throws Exception any exception, which is ignored
+     * @throws Exception any exception, which is ignored unless it wraps a failed assertion
      */
     default void close() throws Exception {
     }

@@ -20,11 +20,20 @@ import org.jspecify.annotations.Nullable;
 final class WorkloadRun<C extends WorkloadClient, I, O> {
     /** The first pause between two rounds of final reads, in nanoseconds. Each further pause is twice as long. */
     private static final long FIRST_PAUSE = 100_000_000;
+    /** The rounds of final reads that must be complete, if reads may be stale. */
+    private static final int ROUNDS = 3;
+    /** After a stale final read, the number of complete ones in a row that show that all replicas have caught up. */
+    private static final int CONFIRMING_READS = 60;
+    /** The nanoseconds over which those reads are spread. */
+    private static final long CONFIRMING_TIME = 3_000_000_000L;
+    /** Slow reads are not repeated once they have been complete for so many nanoseconds. */
+    private static final long LONGEST_CONFIRMATION = 10_000_000_000L;
 
     final Workload<C, I, O> workload;
     final Sim sim;
     final History<I, O> history;
     final Tally tally;
+    final FailedAssertions assertions = new FailedAssertions();
     private final Options options;
     private final List<Client<C, I, O>> clients = new ArrayList<>();
     /** The clients that have not finished the latest phase in time. */
@@ -55,15 +64,23 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
         await(turns);
         long deadline = now() + options.recovery.toNanos();
         if (!workload.isLocal() || !tally.isEnough()) {
+            tally.startRecovery();
             await(start(client -> client.recover(deadline)));
         }
         var anomalies = finalCheck(deadline);
+        if (anomalies.isEmpty() && waiting.isEmpty() && workload.forbidsRedelivery()) {
+            // The wait must not use up the time that the rest of the test needs.
+            long end = Math.min(deadline, sim.integration().timeLimit().toNanos() / 4);
+            await(start(client -> client.watch(end)));
+            anomalies = finalCheck(deadline);
+        }
         tally.countIn(sim);
         anomalies.forEach(this::highlight);
         Anomaly.assertNone(anomalies);
         if (!waiting.isEmpty()) {
             throw tally.tooFew(waiting, options.recovery);
         }
+        workload.countEffects(history, sim);
         await(start(Client::close));
         return history;
     }
@@ -82,23 +99,46 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
         }
     }
 
-    /** A replica may lag and a message may be redelivered late, so a loss counts only once the time for recovery is over. */
+    /**
+     * A replica may lag and a message may be redelivered late, so a loss counts only once the time for recovery is over. One round of reads can
+     * miss a bad replica by chance, so several in a row must be complete.
+     */
     private List<Anomaly> finalCheck(long deadline) throws Exception {
-        for (long pause = FIRST_PAUSE;; pause *= 2) {
-            var task = workload.finalTask();
-            if (task.isPresent() && waiting.isEmpty()) {
-                await(start(client -> client.finish(task.get(), deadline)));
-            }
-            var anomalies = workload.check(history);
+        int confirmingRounds = Math.max(ROUNDS, CONFIRMING_READS / Math.max(1, clients.size()));
+        int roundsLeft = ROUNDS;
+        long spacing = 0;
+        long pause = FIRST_PAUSE;
+        long completeSince = now();
+        while (true) {
+            boolean isOverdue = now() >= deadline;
+            var anomalies = readAndCheck(deadline);
             var certain = anomalies.stream().filter(anomaly -> !anomaly.kind().equals(Anomaly.LOST)).toList();
-            if (anomalies.isEmpty() || !certain.isEmpty() || !waiting.isEmpty()) {
+            if (!certain.isEmpty() || !waiting.isEmpty()) {
                 return certain;
             }
-            if (now() >= deadline) {
+            if (anomalies.isEmpty()) {
+                if (!workload.allowsStaleReads() || --roundsLeft == 0 || now() - completeSince > LONGEST_CONFIRMATION) {
+                    return anomalies;
+                }
+                TimeUnit.NANOSECONDS.sleep(spacing);
+            } else if (isOverdue) {
                 return anomalies;
+            } else {
+                TimeUnit.NANOSECONDS.sleep(Math.min(pause, deadline - now()));
+                pause *= 2;
+                completeSince = now();
+                roundsLeft = confirmingRounds;
+                spacing = CONFIRMING_TIME / confirmingRounds;
             }
-            TimeUnit.NANOSECONDS.sleep(Math.min(pause, deadline - now()));
         }
+    }
+
+    private List<Anomaly> readAndCheck(long deadline) throws Exception {
+        var tasks = workload.finalTasks();
+        if (!tasks.isEmpty() && waiting.isEmpty()) {
+            await(start(client -> client.finish(tasks, deadline)));
+        }
+        return workload.check(history);
     }
 
     private void highlight(Anomaly anomaly) {
@@ -138,6 +178,7 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
     private void await(List<Part> parts) throws Exception {
         for (var part : parts) {
             part.join();
+            assertions.throwFirst();
             if (part.thrown != null) {
                 throw part.thrown;
             }

@@ -88,6 +88,8 @@ class CheckersTest {
             a+1 c+2 b=2,1; EXACTLY_ONCE; PER_SENDER; none; none
             a+1 c+2 b=2,1; EXACTLY_ONCE; TOTAL; reordered; reordered
             a+1? a+2? b=1,2 c=2,1; AT_LEAST_ONCE; TOTAL; none; reordered
+            a+1? a+2? a+3? b=1,2 c=2,3 d=3,1; AT_MOST_ONCE; TOTAL; duplicate; reordered
+            a+1 a+2 a+3? b=2,3 c=3,1; AT_MOST_ONCE; TOTAL; duplicate; reordered
             a+1! b=1; AT_LEAST_ONCE; NONE; unexpected; unexpected
             b=7; AT_MOST_ONCE; NONE; unexpected; unexpected""")
     void queueAndLog(String text, Delivery delivery, Ordering ordering, String ofQueue, String ofLog) {
@@ -114,7 +116,11 @@ class CheckersTest {
             a+2 b=1; too low
             a+2 a+3! b=5; too high
             b=2 a+2; too high
-            a+2 a+-3? b=-1 b=2; none
+            a+2 a+-3? b=2 b=-1; none
+            a+2 a+-3? b=-1 b=2; impossible value
+            a+2? b=1; impossible value
+            a+1? b=1 b=0; too low
+            a+1? b=1 a+1 b=1; too low
             a+2 a+-3 b=2; too high""")
     void counter(String text, String expected) {
         var history =

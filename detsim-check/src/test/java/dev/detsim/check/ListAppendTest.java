@@ -56,12 +56,16 @@ class ListAppendTest {
             duplicate append   | READ_UNCOMMITTED   |                    | x+1; x=1,1
             internal           | READ_UNCOMMITTED   |                    | x+1 x=
             internal           | READ_UNCOMMITTED   |                    | x=1 x+1
+            reordered appends  | READ_UNCOMMITTED   |                    | x+1 x+2; x+3; x=2,1,3
+            G0                 | READ_COMMITTED     | READ_UNCOMMITTED   | x+1 y+2 ?; x+2 y+1; x=1,2 y=1,2
             G1a                | READ_COMMITTED     | READ_UNCOMMITTED   | x+1 !; x=1
             G1b                | READ_COMMITTED     | READ_UNCOMMITTED   | x+1 x+2; x=1
             G1c                | READ_COMMITTED     | READ_UNCOMMITTED   | x+1 y=1; y+1 x=1
             incompatible order | READ_COMMITTED     | READ_UNCOMMITTED   | x+1 ?; x+2 ?; x=1; x=2
             G-single           | SNAPSHOT_ISOLATION | READ_COMMITTED     | x+1 y+1; x= y=1
             G-single           | SNAPSHOT_ISOLATION | READ_COMMITTED     | x= x+1; x= x+2; x=1,2
+            G-single           | SNAPSHOT_ISOLATION | READ_COMMITTED     | x= x+1; x= x+2
+            G-single           | SNAPSHOT_ISOLATION | READ_COMMITTED     | x+1 y+1 ?; x=1 y=
             G-nonadjacent      | SNAPSHOT_ISOLATION | READ_COMMITTED     | x+1; y+1; x=1 y=; x= y=1
             G2-item            | SERIALIZABLE       | SNAPSHOT_ISOLATION | x= y+1; y= x+1
             G-single-realtime  | STRICT_SERIALIZABLE | SERIALIZABLE      | x+1; y+1; z+1; x=

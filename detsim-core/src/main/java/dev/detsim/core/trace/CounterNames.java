@@ -31,6 +31,8 @@ public final class CounterNames {
     public static final String CONTAINERS = "containers";
     /** The number of times that a real thread woke a simulated one. */
     public static final String OUTSIDE_WAKEUPS = "wake-ups from outside";
+    /** Prefix of the number of effects of a kind that each client of a workload saw in its second half. */
+    public static final String WORKLOAD_EFFECTS = "workload effects: ";
     /** The number of packets sent. */
     public static final String PACKETS = "segments";
     /** The number of TCP connections opened. */

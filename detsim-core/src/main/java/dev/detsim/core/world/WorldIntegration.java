@@ -14,6 +14,7 @@ import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Threads;
 import dev.detsim.core.world.diagnostics.EventLog;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -25,15 +26,17 @@ final class WorldIntegration implements Integration {
     private final Threads threads;
     private final EventLog events;
     private final SimNodes nodes;
+    private final Duration timeLimit;
     private final Function<String, StatementFaults> newStatementFaults;
     /** The number of calls in progress, which the watchdog reads from another thread. */
     private final AtomicInteger calls = new AtomicInteger();
 
-    WorldIntegration(Threads threads, EventLog events, SimNodes nodes,
+    WorldIntegration(Threads threads, EventLog events, SimNodes nodes, Duration timeLimit,
             Function<String, StatementFaults> newStatementFaults) {
         this.threads = threads;
         this.events = events;
         this.nodes = nodes;
+        this.timeLimit = timeLimit;
         this.newStatementFaults = newStatementFaults;
     }
 
@@ -103,6 +106,11 @@ final class WorldIntegration implements Integration {
         StatementFaults faults = node.statements().orElseGet(() -> newStatementFaults.apply(node.name()));
         node.runsStatements(faults);
         return faults;
+    }
+
+    @Override
+    public Duration timeLimit() {
+        return timeLimit;
     }
 
     @Override

@@ -21,7 +21,7 @@ final class SweepWarnings {
         var impossible = suffixes(tally, CounterNames.IMPOSSIBLE_FAULTS, _ -> true).stream()
                 .map("these faults can never be injected into "::concat);
         var others = Stream.of(IneffectiveFaults.forgiven(tally), neverFired(tally),
-                NeverHeld.line(tally),
+                NeverHeld.line(tally), noEffects(tally),
                 escapes(tally), outsideWakeups(tally)).flatMap(Optional::stream);
         var containers = suffixes(tally, CounterNames.CONTAINER_NOTICE, _ -> true).stream();
         return Stream.concat(Stream.of(impossible, others, containers).flatMap(lines -> lines).map(PREFIX::concat),
@@ -31,6 +31,11 @@ final class SweepWarnings {
     private static Optional<String> neverFired(Tally tally) {
         return listed("Detsim.buggify() never returned true at ", ", ",
                 suffixes(tally, CounterNames.BUGGIFY, spread -> spread.total() == 0));
+    }
+
+    private static Optional<String> noEffects(Tally tally) {
+        return listed("the system may be doing nothing: in the second half of each workload, a client saw no ", " or ",
+                suffixes(tally, CounterNames.WORKLOAD_EFFECTS, spread -> spread.total() == 0));
     }
 
     private static Optional<String> escapes(Tally tally) {

@@ -178,6 +178,14 @@ class RecoveryTest {
         assertThat(outcome(sim -> set(stored -> sim.now().toMillis() < 72_000 ? List.of() : stored).run(sim))).contains("lost: ");
     }
 
+    @Simulation(seeds = 1, timeLimit = "60s")
+    void slowReadsAreNotRepeatedForLong(Sim sim) throws Exception {
+        set(stored -> {
+            Thread.sleep(2000);
+            return sim.now().toSeconds() < 25 ? List.of() : stored;
+        }).clients(1).run(sim);
+    }
+
     /** Like a {@code LongAdder}, it is not linearizable: a read can include an add and miss an earlier one, if both overlap the read. */
     @Simulation(seeds = 5)
     void aStripedCounterPasses(Sim sim) throws Exception {

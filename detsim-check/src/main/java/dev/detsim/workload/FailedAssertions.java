@@ -1,0 +1,45 @@
+package dev.detsim.workload;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Finds failed assertions inside exceptions. It keeps the first of a run, because the program's handler for uncaught exceptions may swallow it. */
+final class FailedAssertions {
+    private @Nullable AssertionError first;
+
+    /** Throws a failed assertion that is among the causes and suppressed exceptions, at any depth. */
+    static void throwFrom(Throwable thrown) {
+        var reached = new ArrayList<>(List.of(thrown));
+        for (int i = 0; i < reached.size(); i++) {
+            var next = reached.get(i);
+            if (next instanceof AssertionError assertion) {
+                throw assertion;
+            }
+            var inner = new ArrayList<>(List.of(next.getSuppressed()));
+            Optional.ofNullable(next.getCause()).ifPresent(inner::add);
+            inner.removeAll(reached);
+            reached.addAll(inner);
+        }
+    }
+
+    void keepAndThrowFrom(Throwable thrown) {
+        try {
+            throwFrom(thrown);
+        } catch (AssertionError e) {
+            throw keep(e);
+        }
+    }
+
+    AssertionError keep(AssertionError assertion) {
+        first = first == null ? assertion : first;
+        return assertion;
+    }
+
+    void throwFirst() {
+        if (first != null) {
+            throw first;
+        }
+    }
+}
