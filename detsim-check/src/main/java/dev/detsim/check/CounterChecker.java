@@ -66,17 +66,20 @@ public final class CounterChecker {
         return ((CounterOp.Add) add.input()).delta();
     }
 
-    private static void checkSums(List<Operation<CounterOp, Long>> operations, CounterSearch search, Anomalies anomalies) {
+    private static void checkSums(List<Operation<CounterOp, Long>> operations, CounterSearch search,
+            Anomalies anomalies) {
         for (var read : operations) {
             if (read.input() instanceof CounterOp.Read && !read.isOpen() && !search.accepts(read)) {
                 anomalies.add("impossible value", read.withLast(SHOWN + 1, operations.stream()),
-                        () -> "the counter is " + read.output() + ", but no set of adds has that sum and agrees with the earlier reads");
+                        () -> "the counter is " + read.output()
+                                + ", but no set of adds has that sum and agrees with the earlier reads");
                 return;
             }
         }
     }
 
-    private static void checkBounds(List<Operation<CounterOp, Long>> operations, List<Operation<CounterOp, Long>> adds, Anomalies anomalies) {
+    private static void checkBounds(List<Operation<CounterOp, Long>> operations, List<Operation<CounterOp, Long>> adds,
+            Anomalies anomalies) {
         int events =
                 1 + operations.stream().mapToInt(each -> each.isOpen() ? each.invoked() : each.end()).max().orElse(0);
         var begun = new Sums(adds, events, Operation::invoked);

@@ -34,7 +34,8 @@ final class CounterFloor {
                 counter.pending.put(next, add.delta());
             } else if (!next.isOpen() && next.output() < counter.floor) {
                 anomalies.add("too low", next.withLast(CounterChecker.SHOWN, counter.reasons.stream()),
-                        () -> "the counter is " + next.output() + ", but an earlier read and the adds since then require " + counter.floor);
+                        () -> "the counter is " + next.output()
+                                + ", but an earlier read and the adds since then require " + counter.floor);
                 return;
             }
         }

@@ -50,7 +50,8 @@ final class CounterSearch {
         return !next.isEmpty();
     }
 
-    private void extend(Map<Integer, Integer> before, Operation<CounterOp, Long> read, Set<Map<Integer, Integer>> next) {
+    private void extend(Map<Integer, Integer> before, Operation<CounterOp, Long> read,
+            Set<Map<Integer, Integer>> next) {
         var kept = new TreeMap<Integer, Integer>();
         var optional = new ArrayList<Operation<CounterOp, Long>>();
         long rest = read.output() - acknowledged;
@@ -80,7 +81,8 @@ final class CounterSearch {
     private static long[] subsetSums(List<Operation<CounterOp, Long>> adds) {
         long[] sums = new long[1 << adds.size()];
         for (int subset = 1; subset < sums.length; subset++) {
-            sums[subset] = sums[subset & (subset - 1)] + CounterChecker.delta(adds.get(Integer.numberOfTrailingZeros(subset)));
+            sums[subset] =
+                    sums[subset & (subset - 1)] + CounterChecker.delta(adds.get(Integer.numberOfTrailingZeros(subset)));
         }
         return sums;
     }

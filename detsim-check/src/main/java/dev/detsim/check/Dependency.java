@@ -21,7 +21,8 @@ record Dependency(TransactionNode from, TransactionNode to, Kind kind, String ke
             case REAL_TIME -> first + " ended before " + second + " started";
             case WRITE_WRITE -> second + " appended " + value + " to " + key + " after an append of " + first;
             case WRITE_READ -> second + " read " + value + " in " + key + ", which " + first + " appended";
-            case READ_WRITE -> first + " did not read " + value + " in " + key + ", which " + second + " appended" + (isAnti() ? "" : ", and both appended to the same list");
+            case READ_WRITE -> first + " did not read " + value + " in " + key + ", which " + second + " appended"
+                    + (isAnti() ? "" : ", and both appended to the same list");
         };
     }
 }

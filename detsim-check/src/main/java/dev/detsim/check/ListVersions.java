@@ -106,13 +106,15 @@ final class ListVersions {
                 checkCommitted(read, longest);
             }
         }
-        order.stream().map(writers::get).filter(Objects::nonNull).forEach(writer -> writer.isCommitted = !writer.isAborted);
+        order.stream().map(writers::get).filter(Objects::nonNull)
+                .forEach(writer -> writer.isCommitted = !writer.isAborted);
     }
 
     /** A dirty read can contain appends that are rolled back later, so only the acknowledged ones show an order. */
     private List<Long> committedValues(Reading read) {
         return !level.allowsDirtyReads() ? read.values
-                : read.values.stream().filter(value -> writers.containsKey(value) && writerOf(value).isCommitted).toList();
+                : read.values.stream().filter(value -> writers.containsKey(value) && writerOf(value).isCommitted)
+                        .toList();
     }
 
     private boolean isInOrder(Reading read) {
@@ -125,7 +127,8 @@ final class ListVersions {
             Long earlier = predecessors.get(value);
             if (earlier != null && !seen.contains(earlier)) {
                 anomalies.addTransactions("reordered appends", List.of(reader, writerOf(value)),
-                        () -> "T1 read " + value + " in " + key + " without " + earlier + " before it, which T2 appended first");
+                        () -> "T1 read " + value + " in " + key + " without " + earlier
+                                + " before it, which T2 appended first");
             }
             seen.add(value);
         }

@@ -34,10 +34,12 @@ final class LogOrder {
             var path = view.stream().map(vertices::get).toList();
             IntStream.range(1, path.size()).forEach(i -> edges.get(path.get(i - 1)).add(path.get(i)));
         }
-        int[] component = Components.of(edges.size(), vertex -> edges.get(vertex).size(), (vertex, edge) -> edges.get(vertex).get(edge));
+        int[] component = Components.of(edges.size(), vertex -> edges.get(vertex).size(),
+                (vertex, edge) -> edges.get(vertex).get(edge));
         int cyclic = IntStream.range(0, component.length).filter(vertex -> component[vertex] != vertex)
                 .map(vertex -> component[vertex]).findFirst().orElse(-1);
-        return IntStream.range(0, messages.size()).filter(i -> component[2 * i] == cyclic).mapToObj(messages::get).toList();
+        return IntStream.range(0, messages.size()).filter(i -> component[2 * i] == cyclic).mapToObj(messages::get)
+                .toList();
     }
 
     private static List<List<Integer>> realTimeEdges(List<Operation<QueueOp, List<Long>>> sends) {

@@ -147,9 +147,11 @@ public final class QueueChecker {
         var messages = LogOrder.conflicting(sends.possible(), received.stream().map(Map::keySet).toList());
         if (!messages.isEmpty()) {
             var shown = messages.stream().limit(SHOWN).toList();
-            anomalies.add("reordered", received.stream().flatMap(each -> shown.stream().map(each::get)).filter(Objects::nonNull)
-                    .flatMap(each -> Stream.of(each.send, each.receive)).toList(),
-                    () -> "no order of the messages " + shown + (messages.size() > SHOWN ? " and others" : "") + " agrees with their sends and with all clients");
+            anomalies.add("reordered",
+                    received.stream().flatMap(each -> shown.stream().map(each::get)).filter(Objects::nonNull)
+                            .flatMap(each -> Stream.of(each.send, each.receive)).toList(),
+                    () -> "no order of the messages " + shown + (messages.size() > SHOWN ? " and others" : "")
+                            + " agrees with their sends and with all clients");
         }
     }
 

@@ -35,11 +35,13 @@ final class Effects {
         var sent = new HashSet<>(secondHalf(history.operations().stream().map(Operation::input)
                 .filter(QueueOp.Send.class::isInstance).toList()));
         results(history, QueueOp.Receive.class, receive -> isLog ? receive.client() : "").stream()
-                .mapToLong(batches -> batches.stream().flatMap(List::stream).map(QueueOp.Send::new).filter(sent::contains).count())
+                .mapToLong(batches -> batches.stream().flatMap(List::stream).map(QueueOp.Send::new)
+                        .filter(sent::contains).count())
                 .min().ifPresent(count -> sim.count(PREFIX + "delivered messages", count));
     }
 
-    private static <I, O> Collection<List<O>> results(History<I, O> history, Class<? extends I> kind, Function<Operation<I, O>, String> group) {
+    private static <I, O> Collection<List<O>> results(History<I, O> history, Class<? extends I> kind,
+            Function<Operation<I, O>, String> group) {
         var results = new TreeMap<String, List<O>>();
         for (var operation : history.operations()) {
             if (kind.isInstance(operation.input()) && operation.outcome() instanceof Outcome.Returned<O> returned) {

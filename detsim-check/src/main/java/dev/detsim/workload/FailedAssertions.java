@@ -3,13 +3,17 @@ package dev.detsim.workload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /** Finds failed assertions inside exceptions. It keeps the first of a run, because the program's handler for uncaught exceptions may swallow it. */
 final class FailedAssertions {
+    /** Maximum number of chained exceptions that are taken from one exception. A chain can be circular. */
+    private static final int LONGEST_CHAIN = 20;
+
     private @Nullable AssertionError first;
 
-    /** Throws a failed assertion that is among the causes and suppressed exceptions, at any depth. */
+    /** Throws a failed assertion that is among the causes, suppressed and chained exceptions, at any depth. */
     static void throwFrom(Throwable thrown) {
         var reached = new ArrayList<>(List.of(thrown));
         for (int i = 0; i < reached.size(); i++) {
@@ -19,6 +23,10 @@ final class FailedAssertions {
             }
             var inner = new ArrayList<>(List.of(next.getSuppressed()));
             Optional.ofNullable(next.getCause()).ifPresent(inner::add);
+            if (next instanceof Iterable<?> chain) { // such as SQLException
+                StreamSupport.stream(chain.spliterator(), false).limit(LONGEST_CHAIN)
+                        .filter(Throwable.class::isInstance).map(Throwable.class::cast).forEach(inner::add);
+            }
             inner.removeAll(reached);
             reached.addAll(inner);
         }

@@ -84,15 +84,18 @@ public final class ListAppendWorkload extends Workload<ListAppendWorkload.Client
         }
         var transaction = new Transaction(steps);
         boolean appends = steps.stream().anyMatch(Transaction.Append.class::isInstance);
-        return new Task<>("transaction (" + transaction + ")", appends ? "transaction with appends" : "read-only transaction", task(transaction).body());
+        return new Task<>("transaction (" + transaction + ")",
+                appends ? "transaction with appends" : "read-only transaction", task(transaction).body());
     }
 
     /** Reads all lists, in transactions that are no longer than the others, so that the same timeout suits them. */
     @Override
     List<Task<Client, Transaction, List<List<Long>>>> finalTasks() {
-        var reads = IntStream.rangeClosed(0, highestKey).<Transaction.Step>mapToObj(key -> new Transaction.Read("k" + key)).toList();
+        var reads = IntStream
+                .rangeClosed(0, highestKey).<Transaction.Step>mapToObj(key -> new Transaction.Read("k" + key)).toList();
         return IntStream.iterate(0, from -> from < reads.size(), from -> from + MOST_STEPS)
-                .mapToObj(from -> task(new Transaction(reads.subList(from, Math.min(from + MOST_STEPS, reads.size()))))).toList();
+                .mapToObj(from -> task(new Transaction(reads.subList(from, Math.min(from + MOST_STEPS, reads.size())))))
+                .toList();
     }
 
     private static Task<Client, Transaction, List<List<Long>>> task(Transaction transaction) {

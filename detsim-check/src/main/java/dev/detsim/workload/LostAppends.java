@@ -84,7 +84,8 @@ final class LostAppends {
                 var shown = Stream.of(append.getValue(), witness.operation, read.reader.operation).distinct().toList();
                 return Optional.of(new Anomaly(Anomaly.LOST, shown.stream().map(Operation::invoked).toList(),
                         Anomaly.LOST + ": a final read of " + read.key + " lacks " + append.getKey() + ", although "
-                                + (append.getValue().isOpen() ? "an append of its transaction was read" : "its transaction committed")
+                                + (append.getValue().isOpen() ? "an append of its transaction was read"
+                                        : "its transaction committed")
                                 + shown.stream().map(each -> "\n  " + each).collect(Collectors.joining())));
             }
         }

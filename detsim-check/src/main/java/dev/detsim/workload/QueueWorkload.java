@@ -113,6 +113,7 @@ public final class QueueWorkload extends Workload<QueueWorkload.Client, QueueOp,
 
     @Override
     List<Anomaly> check(History<QueueOp, List<Long>> history) {
-        return isLog ? QueueChecker.checkLog(history, delivery, ordering) : QueueChecker.checkQueue(history, delivery, ordering);
+        return isLog ? QueueChecker.checkLog(history, delivery, ordering)
+                : QueueChecker.checkQueue(history, delivery, ordering);
     }
 }

@@ -68,7 +68,8 @@ final class Tally {
                 + (succeeded + removed < needed ? "\n  expected at least " + needed + "; see Workload.minimumSuccesses"
                         : "")
                 + (never.isEmpty() ? "" : "\n  these operations never succeeded: " + String.join(", ", never))
-                + (noLonger.isEmpty() ? "" : "\n  these operations did not succeed after the faults: " + String.join(", ", noLonger))
+                + (noLonger.isEmpty() ? ""
+                        : "\n  these operations did not succeed after the faults: " + String.join(", ", noLonger))
                 + "\n  still waiting " + recovery.toMillis() + " ms after the faults ended: "
                 + String.join(", ", waiting)
                 + ". If the system needs longer, raise Workload.recovery"

@@ -39,12 +39,14 @@ public final class UniqueIdWorkload extends Workload<UniqueIdWorkload.Client, St
 
     @Override
     Task<Client, String, Object> next(Turn turn) {
-        return Task.query("next", client -> Values.comparable(Values.present(client.next(), "next()"), opaqueParts::add));
+        return Task.query("next",
+                client -> Values.comparable(Values.present(client.next(), "next()"), opaqueParts::add));
     }
 
     @Override
     List<Anomaly> check(History<String, Object> history) {
-        opaqueParts.stream().collect(Collectors.groupingBy(part -> part.getClass().getName(), TreeMap::new, Collectors.toList()))
+        opaqueParts.stream()
+                .collect(Collectors.groupingBy(part -> part.getClass().getName(), TreeMap::new, Collectors.toList()))
                 .values().forEach(this::requireShared);
         opaqueParts.clear();
         return UniqueIdChecker.check(history);
@@ -52,7 +54,8 @@ public final class UniqueIdWorkload extends Workload<UniqueIdWorkload.Client, St
 
     /** IDs may share an object without {@code equals}, such as their node. With a new one in each, no two could be equal. */
     private void requireShared(List<Object> parts) {
-        if (parts.size() > Math.max(MOST_INSTANCES, options.clients) && parts.stream().distinct().count() == parts.size()) {
+        if (parts.size() > Math.max(MOST_INSTANCES, options.clients)
+                && parts.stream().distinct().count() == parts.size()) {
             throw Values.lacksEquals(parts.get(0));
         }
     }

@@ -3,6 +3,7 @@ package dev.detsim.workload;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.RecordComponent;
 import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the results of a test's code into values that the checkers can compare later. */
@@ -54,7 +56,8 @@ final class Values {
     /** Fails the test if a method of a client has returned null. An exception would count as an unknown outcome. */
     static <T> T present(@Nullable T result, String method) {
         if (result == null) {
-            throw new AssertionError(method + " returned [null]: expected a result. Throw an exception if there is no answer");
+            throw new AssertionError(
+                    method + " returned [null]: expected a result. Throw an exception if there is no answer");
         }
         return result;
     }
@@ -63,7 +66,8 @@ final class Values {
     static List<Long> numbers(@Nullable Collection<Long> result, String method) {
         var copy = new ArrayList<>(present(result, method));
         if (copy.contains(null)) {
-            throw new AssertionError(method + " returned [null] at index " + copy.indexOf(null) + ": expected a number");
+            throw new AssertionError(
+                    method + " returned [null] at index " + copy.indexOf(null) + ": expected a number");
         }
         return List.copyOf(copy);
     }
@@ -101,7 +105,8 @@ final class Values {
         if (part.getClass().isArray()) {
             return IntStream.range(0, Array.getLength(part)).mapToObj(i -> ofNullable(Array.get(part, i))).toList();
         }
-        if (part instanceof Collection<?> elements && (part instanceof List || part instanceof Set || !hasEquals(part.getClass()))) {
+        if (part instanceof Collection<?> elements
+                && (part instanceof List || part instanceof Set || !hasEquals(part.getClass()))) {
             return ofElements(elements);
         }
         if (part instanceof Map<?, ?> entries) {
@@ -117,7 +122,7 @@ final class Values {
 
     private Object ofElements(Collection<?> elements) {
         var copy = Arrays.stream(elements.toArray()).map(this::ofNullable).toList();
-        return elements instanceof Set ? new LinkedHashSet<>(copy) : copy;
+        return elements instanceof Set ? new LinkedHashSet<>(copy) : new ArrayList<>(copy);
     }
 
     private Object ofObject(Object part) {
@@ -133,23 +138,35 @@ final class Values {
         return method(type, "hashCode").getDeclaringClass() == Object.class ? new Unhashed(part) : part;
     }
 
-    /** Keeps the record if it can, because tests read the history. */
+    /** Keeps the type of the record if it can, because tests read the history. */
     private Object ofRecord(Object part) {
         var fields = new ArrayList<@Nullable Object>();
         try {
             for (var component : part.getClass().getRecordComponents()) {
-                var accessor = component.getAccessor();
-                if (!accessor.trySetAccessible()) {
-                    return part;
-                }
                 var field = part.getClass().getDeclaredField(component.getName());
-                fields.add(field.trySetAccessible() ? field.get(part) : accessor.invoke(part));
+                fields.add(field.trySetAccessible() ? field.get(part) : component.getAccessor().invoke(part));
             }
-        } catch (ReflectiveOperationException e) {
-            throw new AssertionError("cannot read the components of [" + part.getClass().getName() + "]", e);
+        } catch (ReflectiveOperationException notExported) {
+            return part;
         }
         var values = fields.stream().map(this::ofNullable).toList();
-        return values.equals(fields) ? part : new Fields(part.getClass(), values);
+        if (IntStream.range(0, fields.size()).allMatch(i -> values.get(i) == fields.get(i))) {
+            return part;
+        }
+        return values.equals(fields) ? copyOf(part, values) : new Fields(part.getClass(), values);
+    }
+
+    /** Returns an equal record that holds copies of the collections, or the original if its constructor cannot create one. */
+    private static Object copyOf(Object original, List<?> values) {
+        try {
+            var constructor = original.getClass().getDeclaredConstructor(
+                    Stream.of(original.getClass().getRecordComponents()).map(RecordComponent::getType)
+                            .toArray(Class<?>[]::new));
+            Object copy = constructor.trySetAccessible() ? constructor.newInstance(values.toArray()) : original;
+            return copy.equals(original) ? copy : original;
+        } catch (ReflectiveOperationException | IllegalArgumentException rejected) {
+            return original;
+        }
     }
 
     static boolean hasEquals(Class<?> type) {

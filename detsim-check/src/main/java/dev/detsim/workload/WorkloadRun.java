@@ -62,7 +62,7 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
         TimeUnit.NANOSECONDS.sleep(options.duration.toNanos());
         sim.heal();
         await(turns);
-        long deadline = now() + options.recovery.toNanos();
+        long deadline = newDeadline();
         if (!workload.isLocal() || !tally.isEnough()) {
             tally.startRecovery();
             await(start(client -> client.recover(deadline)));
@@ -72,7 +72,7 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
             // The wait must not use up the time that the rest of the test needs.
             long end = Math.min(deadline, sim.integration().timeLimit().toNanos() / 4);
             await(start(client -> client.watch(end)));
-            anomalies = finalCheck(deadline);
+            anomalies = finalCheck(newDeadline());
         }
         tally.countIn(sim);
         anomalies.forEach(this::highlight);
@@ -109,14 +109,17 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
         long spacing = 0;
         long pause = FIRST_PAUSE;
         long completeSince = now();
+        boolean wasComplete = false;
         while (true) {
             boolean isOverdue = now() >= deadline;
-            var anomalies = readAndCheck(deadline);
+            // After a complete round, the system has met its deadline, and a read that throws may be retried for longer.
+            var anomalies = readAndCheck(wasComplete ? newDeadline() : deadline);
+            wasComplete = anomalies.isEmpty();
             var certain = anomalies.stream().filter(anomaly -> !anomaly.kind().equals(Anomaly.LOST)).toList();
             if (!certain.isEmpty() || !waiting.isEmpty()) {
                 return certain;
             }
-            if (anomalies.isEmpty()) {
+            if (wasComplete) {
                 if (!workload.allowsStaleReads() || --roundsLeft == 0 || now() - completeSince > LONGEST_CONFIRMATION) {
                     return anomalies;
                 }
@@ -184,6 +187,10 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
             }
         }
         waiting = parts.stream().filter(part -> !part.isInTime).map(part -> part.client.name).toList();
+    }
+
+    private long newDeadline() {
+        return now() + options.recovery.toNanos();
     }
 
     private long now() {

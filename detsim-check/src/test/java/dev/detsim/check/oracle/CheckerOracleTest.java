@@ -37,8 +37,10 @@ class CheckerOracleTest {
         }
         for (var delivery : Delivery.values()) {
             for (var ordering : Ordering.values()) {
-                cases.add(new Case("queue " + delivery + " " + ordering, new QueueOracle(false, delivery, ordering)::compare));
-                cases.add(new Case("log " + delivery + " " + ordering, new QueueOracle(true, delivery, ordering)::compare));
+                cases.add(new Case("queue " + delivery + " " + ordering,
+                        new QueueOracle(false, delivery, ordering)::compare));
+                cases.add(new Case("log " + delivery + " " + ordering,
+                        new QueueOracle(true, delivery, ordering)::compare));
             }
         }
         return cases;

@@ -37,7 +37,8 @@ final class CounterOracle {
         }
         var read = reads.get(chosen.size());
         return Orders.subsets(adds).filter(seen -> seen.stream().mapToLong(Op::output).sum() == read.output())
-                .filter(seen -> adds.stream().allMatch(add -> seen.contains(add) ? !read.precedes(add) : !add.precedes(read)))
+                .filter(seen -> adds.stream()
+                        .allMatch(add -> seen.contains(add) ? !read.precedes(add) : !add.precedes(read)))
                 .filter(seen -> IntStream.range(0, chosen.size())
                         .allMatch(i -> !reads.get(i).precedes(read) || seen.containsAll(chosen.get(i))))
                 .anyMatch(seen -> explains(adds, reads, Orders.plus(chosen, seen)));

@@ -38,8 +38,11 @@ record ListOracle(Isolation level) {
         var ops = script.finish();
         boolean isStrict = level == Isolation.STRICT_SERIALIZABLE || level == Isolation.STRONG_SNAPSHOT_ISOLATION;
         boolean isValid = level == Isolation.READ_UNCOMMITTED ? hasOrderOfWrites(ops)
-                : Orders.exists(ops, (first, second) -> isStrict && first.precedes(second), List.of(EMPTY), (states, op) -> canCommit(states, op)
-                        ? List.of(Orders.plus(states, new State(apply(states.getLast().lists, op.input().steps()), op.end()))) : List.of());
+                : Orders.exists(ops, (first, second) -> isStrict && first.precedes(second), List.of(EMPTY),
+                        (states, op) -> canCommit(states, op)
+                                ? List.of(Orders.plus(states,
+                                        new State(apply(states.getLast().lists, op.input().steps()), op.end())))
+                                : List.of());
         return new Comparison(ops, isValid, ListAppendChecker.check(script.history, level),
                 level == Isolation.SNAPSHOT_ISOLATION && hasUnorderedWriters(ops));
     }
@@ -48,14 +51,17 @@ record ListOracle(Isolation level) {
         var reads = reads(op);
         var latest = states.getLast();
         if (level == Isolation.READ_COMMITTED) {
-            return reads.stream().allMatch(read -> read.own.isEmpty() ? states.stream().anyMatch(read::isOf) : read.isOf(latest));
+            return reads.stream()
+                    .allMatch(read -> read.own.isEmpty() ? states.stream().anyMatch(read::isOf) : read.isOf(latest));
         }
         for (var snapshot : states.reversed()) {
             if (reads.stream().allMatch(read -> read.isOf(snapshot))
-                    && KEYS.stream().allMatch(key -> appends(op, key).isEmpty() || snapshot.get(key).equals(latest.get(key)))) {
+                    && KEYS.stream()
+                            .allMatch(key -> appends(op, key).isEmpty() || snapshot.get(key).equals(latest.get(key)))) {
                 return true;
             }
-            if (level != Isolation.SNAPSHOT_ISOLATION && (level != Isolation.STRONG_SNAPSHOT_ISOLATION || snapshot.end < op.start())) {
+            if (level != Isolation.SNAPSHOT_ISOLATION
+                    && (level != Isolation.STRONG_SNAPSHOT_ISOLATION || snapshot.end < op.start())) {
                 return false;
             }
         }
@@ -84,8 +90,11 @@ record ListOracle(Isolation level) {
     /** Returns whether the reads are so incomplete that two committed transactions have unread appends to one list. */
     private static boolean hasUnorderedWriters(List<Op<Transaction, List<List<Long>>>> ops) {
         var read = ops.stream().filter(Op::isOk).flatMap(op -> op.output().stream()).flatMap(List::stream).toList();
-        var committed = ops.stream().filter(op -> op.isOk() || KEYS.stream().anyMatch(key -> !Collections.disjoint(read, appends(op, key)))).toList();
-        return KEYS.stream().anyMatch(key -> committed.stream().filter(op -> !read.containsAll(appends(op, key))).count() > 1);
+        var committed = ops.stream()
+                .filter(op -> op.isOk() || KEYS.stream().anyMatch(key -> !Collections.disjoint(read, appends(op, key))))
+                .toList();
+        return KEYS.stream()
+                .anyMatch(key -> committed.stream().filter(op -> !read.containsAll(appends(op, key))).count() > 1);
     }
 
     private static List<Long> appends(List<Op<Transaction, List<List<Long>>>> ops, String key) {
@@ -101,7 +110,8 @@ record ListOracle(Isolation level) {
         var steps = op.input().steps();
         for (int i = 0; i < steps.size() && op.isOk(); i++) {
             if (steps.get(i) instanceof Transaction.Read(String key)) {
-                reads.add(new Seen(key, op.output().get(reads.size()), apply(Map.of(), steps.subList(0, i)).getOrDefault(key, List.of())));
+                reads.add(new Seen(key, op.output().get(reads.size()),
+                        apply(Map.of(), steps.subList(0, i)).getOrDefault(key, List.of())));
             }
         }
         return reads;
@@ -132,7 +142,8 @@ record ListOracle(Isolation level) {
                 String key = KEYS.get(random.nextInt(keys));
                 steps.add(random.nextBoolean() ? new Transaction.Read(key) : new Transaction.Append(key, ++value));
                 if (steps.getLast() instanceof Transaction.Read) {
-                    results.add(script.damaged(apply(random.nextInt(8) == 0 ? anyState.get() : snapshot, steps).getOrDefault(key, List.of()), 20));
+                    results.add(script.damaged(apply(random.nextInt(8) == 0 ? anyState.get() : snapshot, steps)
+                            .getOrDefault(key, List.of()), 20));
                 }
             }
             if (script.add(new Transaction(steps), results)) {

@@ -25,6 +25,7 @@ record Op<I, O>(String client, I input, O output, Ending ending, int start, int 
 
     @Override
     public String toString() {
-        return "\n" + client + ": " + input + " -> " + (isOk() ? output : ending) + " [" + start + ".." + (isOk() ? end : "") + "]";
+        return "\n" + client + ": " + input + " -> " + (isOk() ? output : ending) + " [" + start + ".."
+                + (isOk() ? end : "") + "]";
     }
 }

@@ -26,15 +26,19 @@ record QueueOracle(boolean isLog, Delivery delivery, Ordering ordering) {
         var receives = ops.stream().filter(op -> op.input() instanceof QueueOp.Receive && op.isOk())
                 .sorted(Comparator.comparingInt(Op::end)).toList();
         var groups = isLog ? receives.stream().collect(Collectors.groupingBy(Op::client)).values() : List.of(receives);
-        boolean isValid = Orders.subsets(sends).filter(accepted -> sends.stream().filter(Op::isOk).allMatch(accepted::contains))
-                .anyMatch(accepted -> groups.stream().allMatch(group -> delivers(accepted, group)) && isOrdered(accepted, receives));
+        boolean isValid =
+                Orders.subsets(sends).filter(accepted -> sends.stream().filter(Op::isOk).allMatch(accepted::contains))
+                        .anyMatch(accepted -> groups.stream().allMatch(group -> delivers(accepted, group))
+                                && isOrdered(accepted, receives));
         return new Comparison(ops, isValid, isLog ? QueueChecker.checkLog(script.history, delivery, ordering)
                 : QueueChecker.checkQueue(script.history, delivery, ordering));
     }
 
     private boolean delivers(List<Op<QueueOp, List<Long>>> accepted, List<Op<QueueOp, List<Long>>> receives) {
         var received = messages(receives.stream());
-        return receives.stream().allMatch(receive -> messages(accepted.stream().filter(send -> !receive.precedes(send))).containsAll(receive.output()))
+        return receives.stream()
+                .allMatch(receive -> messages(accepted.stream().filter(send -> !receive.precedes(send)))
+                        .containsAll(receive.output()))
                 && (delivery == Delivery.AT_LEAST_ONCE || Orders.isDistinct(received))
                 && (delivery == Delivery.AT_MOST_ONCE || received.containsAll(messages(accepted.stream())));
     }
@@ -42,17 +46,22 @@ record QueueOracle(boolean isLog, Delivery delivery, Ordering ordering) {
     private boolean isOrdered(List<Op<QueueOp, List<Long>>> accepted, List<Op<QueueOp, List<Long>>> receives) {
         var firstDeliveries = new TreeMap<String, List<Long>>();
         var delivered = new HashSet<String>();
-        receives.forEach(receive -> receive.output().stream().filter(message -> delivered.add((isLog ? receive.client() : "") + message))
+        receives.forEach(receive -> receive.output().stream()
+                .filter(message -> delivered.add((isLog ? receive.client() : "") + message))
                 .forEach(firstDeliveries.computeIfAbsent(receive.client(), _ -> new ArrayList<>())::add));
         return isLog && ordering == Ordering.TOTAL ? haveOneOrder(accepted, firstDeliveries.values())
                 : firstDeliveries.values().stream().allMatch(view -> haveOneOrder(accepted, List.of(view)));
     }
 
     private boolean haveOneOrder(List<Op<QueueOp, List<Long>>> accepted, Collection<List<Long>> views) {
-        var required = accepted.stream().map(send -> new Op<>(send.client(), send.input(), send.output(), Ending.OK, send.start(), send.end())).toList();
+        var required = accepted.stream()
+                .map(send -> new Op<>(send.client(), send.input(), send.output(), Ending.OK, send.start(), send.end()))
+                .toList();
         return Orders.exists(required, this::mustPrecede, List.<Long>of(), (order, send) -> {
             var message = send.output().getFirst();
-            return Orders.onlyIf(views.stream().allMatch(view -> order.containsAll(view.subList(0, Math.max(0, view.indexOf(message))))),
+            return Orders.onlyIf(
+                    views.stream()
+                            .allMatch(view -> order.containsAll(view.subList(0, Math.max(0, view.indexOf(message))))),
                     Orders.plus(order, message));
         });
     }
@@ -91,7 +100,8 @@ record QueueOracle(boolean isLog, Delivery delivery, Ordering ordering) {
             }
         }
         script.finish();
-        Script.CLIENTS.forEach(client -> script.add(client, new QueueOp.Receive(), script.damaged(backlog.apply(client), 6), Ending.OK));
+        Script.CLIENTS.forEach(client -> script.add(client, new QueueOp.Receive(),
+                script.damaged(backlog.apply(client), 6), Ending.OK));
         return script;
     }
 }

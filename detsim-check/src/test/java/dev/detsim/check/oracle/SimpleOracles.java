@@ -68,19 +68,23 @@ final class SimpleOracles {
         for (int left = random.nextInt(2, 7); left > 0; left--) {
             var transfer = new BankOp.Transfer(random.nextInt(3), random.nextInt(3), random.nextInt(1, 3));
             if (left == 1 || random.nextInt(3) == 0) {
-                script.add(new BankOp.Read(), random.nextInt(100) == 0 ? List.of(Long.MAX_VALUE, Long.MAX_VALUE, TOTAL + 2)
-                        : script.damaged(balances, 5));
+                script.add(new BankOp.Read(),
+                        random.nextInt(100) == 0 ? List.of(Long.MAX_VALUE, Long.MAX_VALUE, TOTAL + 2)
+                                : script.damaged(balances, 5));
             } else if (script.add(transfer, List.of())) {
                 balances = moved(balances, transfer, random.nextInt(3) == 0);
             }
         }
         var ops = script.finish();
-        boolean isValid = Orders.exists(ops, (_, _) -> false, BALANCES, (state, op) -> op.input() instanceof BankOp.Transfer transfer
-                ? List.of(moved(state, transfer, false)) : Orders.onlyIf(op.mayReturn(state), state));
-        var reachable = LongStream.rangeClosed(0, TOTAL).boxed().flatMap(first -> LongStream.rangeClosed(0, TOTAL - first)
-                .mapToObj(second -> List.of(first, second, TOTAL - first - second))).toList();
+        boolean isValid = Orders.exists(ops, (_, _) -> false, BALANCES,
+                (state, op) -> op.input() instanceof BankOp.Transfer transfer
+                        ? List.of(moved(state, transfer, false)) : Orders.onlyIf(op.mayReturn(state), state));
+        var reachable =
+                LongStream.rangeClosed(0, TOTAL).boxed().flatMap(first -> LongStream.rangeClosed(0, TOTAL - first)
+                        .mapToObj(second -> List.of(first, second, TOTAL - first - second))).toList();
         return new Comparison(ops, isValid, BankChecker.check(script.history, BALANCES.size(), TOTAL), ops.stream()
-                .filter(op -> op.input() instanceof BankOp.Read).allMatch(op -> reachable.stream().anyMatch(op::mayReturn)));
+                .filter(op -> op.input() instanceof BankOp.Read)
+                .allMatch(op -> reachable.stream().anyMatch(op::mayReturn)));
     }
 
     private static List<Long> moved(List<Long> before, BankOp.Transfer transfer, boolean overdraws) {
@@ -105,11 +109,13 @@ final class SimpleOracles {
         }
         var ops = script.finish();
         var effective = ops.stream().filter(op -> op.input() == LockOp.RELEASE || isGranted(op)).toList();
-        var crashes = effective.stream().filter(SimpleOracles::isGranted).flatMap(grant -> crash(grant, effective).stream());
+        var crashes =
+                effective.stream().filter(SimpleOracles::isGranted).flatMap(grant -> crash(grant, effective).stream());
         // The state is the start of the acquire that holds the lock.
         boolean isValid = Orders.exists(Stream.concat(effective.stream(), crashes).toList(), Op::precedes, FREE,
                 (holder, op) -> isGranted(op) ? Orders.onlyIf(holder == FREE, op.start())
-                        : holder != FREE && holder == grantOf(op, effective) ? List.of(FREE) : Orders.onlyIf(op.isOk(), holder));
+                        : holder != FREE && holder == grantOf(op, effective) ? List.of(FREE)
+                                : Orders.onlyIf(op.isOk(), holder));
         return new Comparison(ops, isValid, LockChecker.check(script.history));
     }
 
@@ -119,14 +125,16 @@ final class SimpleOracles {
 
     /** Returns the start of the client's latest successful acquire. A release can end only that hold. */
     private static int grantOf(Op<LockOp, Boolean> op, List<Op<LockOp, Boolean>> ops) {
-        return ops.stream().filter(each -> isGranted(each) && each.client().equals(op.client()) && each.start() <= op.start())
+        return ops.stream()
+                .filter(each -> isGranted(each) && each.client().equals(op.client()) && each.start() <= op.start())
                 .mapToInt(Op::start).max().orElse(FREE);
     }
 
     /** A holder may crash after the last operation of its hold, which acts as a release with an unknown outcome. */
     private static Optional<Op<LockOp, Boolean>> crash(Op<LockOp, Boolean> grant, List<Op<LockOp, Boolean>> ops) {
         return ops.stream().filter(op -> grantOf(op, ops) == grant.start()).max(Comparator.comparingInt(Op::start))
-                .map(last -> new Op<>(grant.client(), LockOp.RELEASE, true, Ending.UNKNOWN, last.start(), Integer.MAX_VALUE));
+                .map(last -> new Op<>(grant.client(), LockOp.RELEASE, true, Ending.UNKNOWN, last.start(),
+                        Integer.MAX_VALUE));
     }
 
     static Comparison ids(Random random) {
@@ -166,8 +174,9 @@ final class SimpleOracles {
                 after.put(put.key(), put.value());
                 yield new Reply.Done();
             }
-            case KeyValueOp.Cas cas -> new Reply.Swapped(cas.expect() == null ? after.putIfAbsent(cas.key(), cas.update()) == null
-                    : after.replace(cas.key(), cas.expect(), cas.update()));
+            case KeyValueOp.Cas cas ->
+                new Reply.Swapped(cas.expect() == null ? after.putIfAbsent(cas.key(), cas.update()) == null
+                        : after.replace(cas.key(), cas.expect(), cas.update()));
         };
         return Orders.onlyIf(op.mayReturn(reply), after);
     }

@@ -26,35 +26,38 @@ class CatalogueTest {
     private static final int PASSING_SEEDS = Integer.getInteger("catalogue.seeds", 1);
     private static final int MOST_SEEDS_TO_FAIL = 20;
     /** {@code F} violates the guarantee and must fail, {@code .} is legal and must pass, and {@code w} must pass with a warning. */
-    private static final String VERDICTS = """
-            behavior          set counter kv bank ids lock q<=1 q>=1 q=1 log<=1 log>=1 log=1 RU RC SI SER strongSI strict
-            CORRECT           .   .       .  .    .   .    .    .    .   .      .      .     .  .  .  .   .        .
-            LOSES_REPLIES     .   .       .  .    .   .    .    .    .   .      .      .     .  .  .  .   .        .
-            APPLIES_LATE      .   .       .  .    .   .    .    .    .   .      .      .     .  .  .  .   .        .
-            RECOVERS_SLOWLY   .   .       .  .    .   .    .    .    .   .      .      .     .  .  .  .   .        .
-            SLOW              .   .       .  .    .   .    .    .    .   .      .      .     .  .  .  .   .        .
-            LAGS              .   F       F  .    F   F    .    .    .   .      .      .     .  .  .  .   F        F
-            ONE_REPLICA_LAGS  .   F       F  .    F   F    .    .    .   .      .      .     .  .  .  .   F        F
-            DROPS             F   F       F  .    F   F    .    F    F   .      F      F     F  F  F  F   F        F
-            DUPLICATES        F   F       F  F    F   F    F    .    F   F      .      F     F  F  F  F   F        F
-            REORDERS          .   .       F  .    F   F    .    F    F   .      F      F     F  F  F  F   F        F
-            TEARS             F   F       F  F    F   F    F    F    F   F      F      F     F  F  F  F   F        F
-            TEARS_AND_THROWS  .   .       .  F    .   .    .    .    .   .      .      .     .  F  F  F   F        F
-            ROLLS_BACK        F   F       F  F    .   .    .    .    .   .      F      F     .  F  F  F   F        F
-            DENIES_WRITES     F   F       F  .    .   .    F    F    F   F      F      F     .  F  F  F   F        F
-            GOES_STALE        F   F       F  w    F   F    w    F    F   w      F      F     F  F  F  F   F        F
-            STAYS_READ_ONLY   F   F       F  F    F   F    F    F    F   F      F      F     F  F  F  F   F        F
-            HANGS             F   F       F  F    F   F    F    F    F   F      F      F     F  F  F  F   F        F
-            DOES_NOTHING      F   F       F  w    F   F    w    F    F   w      F      F     F  F  F  F   F        F
-            ONE_CLIENT_EMPTY  F   F       F  w    F   F    .    .    .   w      F      F     F  F  F  F   F        F
-            ONE_REPLICA_EMPTY F   F       F  .    F   F    .    .    .   .      .      .     F  F  F  F   F        F
-            FAILS_ASSERTION   F   F       F  F    F   F    F    F    F   F      F      F     F  F  F  F   F        F
-            """;
+    private static final String VERDICTS =
+            """
+                    behavior          set counter kv bank ids lock q<=1 q>=1 q=1 log<=1 log>=1 log=1 RU RC SI SER strongSI strict
+                    CORRECT           .   .       .  .    .   .    .    .    .   .      .      .     .  .  .  .   .        .
+                    LOSES_REPLIES     .   .       .  .    .   .    .    .    .   .      .      .     .  .  .  .   .        .
+                    APPLIES_LATE      .   .       .  .    .   .    .    .    .   .      .      .     .  .  .  .   .        .
+                    RECOVERS_SLOWLY   .   .       .  .    .   .    .    .    .   .      .      .     .  .  .  .   .        .
+                    SLOW              .   .       .  .    .   .    .    .    .   .      .      .     .  .  .  .   .        .
+                    LAGS              .   F       F  .    F   F    .    .    .   .      .      .     .  .  .  .   F        F
+                    ONE_REPLICA_LAGS  .   F       F  .    F   F    .    .    .   .      .      .     .  .  .  .   F        F
+                    DROPS             F   F       F  .    F   F    .    F    F   .      F      F     F  F  F  F   F        F
+                    DUPLICATES        F   F       F  F    F   F    F    .    F   F      .      F     F  F  F  F   F        F
+                    REORDERS          .   .       F  .    F   F    .    F    F   .      F      F     F  F  F  F   F        F
+                    TEARS             F   F       F  F    F   F    F    F    F   F      F      F     F  F  F  F   F        F
+                    TEARS_AND_THROWS  .   .       .  F    .   .    .    .    .   .      .      .     .  F  F  F   F        F
+                    ROLLS_BACK        F   F       F  F    .   .    .    .    .   .      F      F     .  F  F  F   F        F
+                    DENIES_WRITES     F   F       F  .    .   .    F    F    F   F      F      F     .  F  F  F   F        F
+                    GOES_STALE        F   F       F  w    F   F    w    F    F   w      F      F     F  F  F  F   F        F
+                    STAYS_READ_ONLY   F   F       F  F    F   F    F    F    F   F      F      F     F  F  F  F   F        F
+                    HANGS             F   F       F  F    F   F    F    F    F   F      F      F     F  F  F  F   F        F
+                    DOES_NOTHING      F   F       F  w    F   F    w    F    F   w      F      F     F  F  F  F   F        F
+                    ONE_CLIENT_EMPTY  F   F       F  w    F   F    .    .    .   w      F      F     F  F  F  F   F        F
+                    ONE_REPLICA_EMPTY F   F       F  .    F   F    .    .    .   .      .      .     F  F  F  F   F        F
+                    FAILS_ASSERTION   F   F       F  F    F   F    F    F    F   F      F      F     F  F  F  F   F        F
+                    """;
 
     record Cell(Behavior behavior, String system, String verdict) {
         RunResult run(long seed) {
-            return Simulator.seed(seed).result(sim -> workload(system, new Store(sim, seed % 2 == 1 ? Server.faulty(sim) : new Server(sim), behavior))
-                    .neverHappened(ConcurrentModificationException.class::isInstance).operations(30).run(sim));
+            return Simulator.seed(seed)
+                    .result(sim -> workload(system,
+                            new Store(sim, seed % 2 == 1 ? Server.faulty(sim) : new Server(sim), behavior))
+                            .neverHappened(ConcurrentModificationException.class::isInstance).operations(30).run(sim));
         }
     }
 
@@ -107,13 +110,15 @@ class CatalogueTest {
     @ParameterizedTest
     @MethodSource("legal")
     void aLegalSystemPasses(Cell cell) {
-        LongStream.rangeClosed(1, PASSING_SEEDS).forEach(seed -> assertThat(cell.run(seed).failure()).as("seed " + seed).isEmpty());
+        LongStream.rangeClosed(1, PASSING_SEEDS)
+                .forEach(seed -> assertThat(cell.run(seed).failure()).as("seed " + seed).isEmpty());
     }
 
     @ParameterizedTest
     @MethodSource("broken")
     void aBrokenSystemFails(Cell cell) {
-        var failure = LongStream.range(0, MOST_SEEDS_TO_FAIL).mapToObj(cell::run).flatMap(run -> run.failure().stream()).findFirst();
+        var failure = LongStream.range(0, MOST_SEEDS_TO_FAIL).mapToObj(cell::run).flatMap(run -> run.failure().stream())
+                .findFirst();
 
         assertThat(failure).get().asString().containsPattern(switch (cell.behavior) {
             case STAYS_READ_ONLY, HANGS -> "too few operations succeeded";
@@ -130,7 +135,8 @@ class CatalogueTest {
     }
 
     private static List<Long> effects(Cell cell) {
-        return cell.run(0).counters().entrySet().stream().filter(counter -> counter.getKey().startsWith("workload effects: "))
+        return cell.run(0).counters().entrySet().stream()
+                .filter(counter -> counter.getKey().startsWith("workload effects: "))
                 .map(Map.Entry::getValue).toList();
     }
 }

@@ -136,7 +136,8 @@ class RecoveryTest {
 
     @Test
     void oneKeyThatStaysUnreadableFails() {
-        assertThat(outcome(keyValue(1, "k150"::equals).keys(200)::run)).contains("too few operations", "cannot read k150");
+        assertThat(outcome(keyValue(1, "k150"::equals).keys(200)::run)).contains("too few operations",
+                "cannot read k150");
     }
 
     @Simulation(seeds = 5)
@@ -162,20 +163,25 @@ class RecoveryTest {
 
     @Simulation(seeds = 1)
     void manyQueueWorkloadsFitIntoOneRun(Sim sim) throws Exception {
-        sim.episodes(45, number -> queue(sim, Delivery.EXACTLY_ONCE, Duration.ofDays(1)).operations(5).episode(number).run(sim));
+        sim.episodes(45,
+                number -> queue(sim, Delivery.EXACTLY_ONCE, Duration.ofDays(1)).operations(5).episode(number).run(sim));
     }
 
     @ParameterizedTest
     @CsvSource({"1, 3", "3, 3", "3, 8"})
     void aLuckyRoundOfReadsDoesNotHideAnEmptyReplica(int clients, int replicas) {
         var reads = new AtomicLong();
-        assertThat(outcome(set(stored -> reads.incrementAndGet() % replicas == 0 ? List.of() : stored).clients(clients)::run)).contains("lost: ");
+        assertThat(outcome(
+                set(stored -> reads.incrementAndGet() % replicas == 0 ? List.of() : stored).clients(clients)::run))
+                .contains("lost: ");
     }
 
     @Test
     void aReplicaMayCatchUpAtTheLastMoment() {
-        assertThat(outcome(sim -> set(stored -> sim.now().toMillis() < 69_900 ? List.of() : stored).run(sim))).isEqualTo("passed");
-        assertThat(outcome(sim -> set(stored -> sim.now().toMillis() < 72_000 ? List.of() : stored).run(sim))).contains("lost: ");
+        assertThat(outcome(sim -> set(stored -> sim.now().toMillis() < 69_900 ? List.of() : stored).run(sim)))
+                .isEqualTo("passed");
+        assertThat(outcome(sim -> set(stored -> sim.now().toMillis() < 72_000 ? List.of() : stored).run(sim)))
+                .contains("lost: ");
     }
 
     @Simulation(seeds = 1, timeLimit = "60s")
@@ -184,6 +190,18 @@ class RecoveryTest {
             Thread.sleep(2000);
             return sim.now().toSeconds() < 25 ? List.of() : stored;
         }).clients(1).run(sim);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"90, passed", "500, too few operations"})
+    void aReadThatOnlyConfirmsMayBeRetriedAfterTheDeadline(int backAtSeconds, String expected) {
+        assertThat(outcome(sim -> set(stored -> {
+            long seconds = sim.now().toSeconds();
+            if (seconds >= 71 && seconds < backAtSeconds) {
+                throw new IOException("busy");
+            }
+            return seconds < 69 ? List.of() : stored;
+        }).run(sim))).contains(expected);
     }
 
     /** Like a {@code LongAdder}, it is not linearizable: a read can include an add and miss an earlier one, if both overlap the read. */

@@ -2,15 +2,20 @@ package dev.detsim.tests.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.Sim;
 import dev.detsim.SimBody;
 import dev.detsim.Simulator;
+import dev.detsim.check.Outcome;
+import dev.detsim.junit.Simulation;
 import dev.detsim.workload.BankWorkload;
 import dev.detsim.workload.LockWorkload;
 import dev.detsim.workload.ObjectWorkload;
 import dev.detsim.workload.UniqueIdWorkload;
 import dev.detsim.workload.Workload;
 import java.io.IOException;
+import java.sql.SQLException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -66,15 +71,18 @@ class ResultsTest {
 
     private static String ids(LongFunction<Object> id) {
         var next = new AtomicLong();
-        return outcome(sim -> new UniqueIdWorkload(client -> () -> id.apply(next.incrementAndGet())).operations(10).run(sim));
+        return outcome(
+                sim -> new UniqueIdWorkload(client -> () -> id.apply(next.incrementAndGet())).operations(10).run(sim));
     }
 
     static Stream<LongFunction<Object>> shapes() {
         var shared = new Object();
         var calls = new AtomicInteger();
         return Stream.of(n -> new Box(new long[] {n}), n -> List.of(new long[] {n}), n -> new long[][] {{n}},
-                n -> Optional.of(new long[] {n}), n -> Map.of(new long[] {1}, new long[] {n}), n -> Map.entry("", new long[] {n}),
-                n -> Set.of(new Box(new Box(Arrays.asList(null, new long[] {n})))), n -> new Box(new ArrayDeque<>(List.of(n))),
+                n -> Optional.of(new long[] {n}), n -> Map.of(new long[] {1}, new long[] {n}),
+                n -> Map.entry("", new long[] {n}),
+                n -> Set.of(new Box(new Box(Arrays.asList(null, new long[] {n})))),
+                n -> new Box(new ArrayDeque<>(List.of(n))),
                 n -> List.of(shared, n), n -> new Named("" + n, new byte[calls.incrementAndGet()]), WithoutHash::new,
                 n -> new Box(List.of(new WithoutHash(n))));
     }
@@ -93,9 +101,22 @@ class ResultsTest {
                 .operation("next", counter -> shape.apply(counter.incrementAndGet())).run(sim));
     }
 
+    @Simulation(seeds = 1)
+    void aRecordWithALiveViewIsCopiedAndKeepsItsType(Sim sim) throws Exception {
+        var history = new ObjectWorkload<List<Integer>>(new ArrayList<>(), ArrayList::new)
+                .operation("add", (list, element) -> {
+                    list.add(element);
+                    return new Box(list);
+                }).clients(1).run(sim);
+
+        assertThat(history.operations()).allMatch(
+                each -> each.outcome() instanceof Outcome.Returned<?> returned && returned.output() instanceof Box);
+    }
+
     @Test
     void idsThatCanNeverBeEqualAreRejected() {
-        assertThat(ids(_ -> new Box(new StringBuilder("same")))).contains("[java.lang.StringBuilder], which has no equals");
+        assertThat(ids(_ -> new Box(new StringBuilder("same"))))
+                .contains("[java.lang.StringBuilder], which has no equals");
     }
 
     @Test
@@ -113,8 +134,10 @@ class ResultsTest {
                 return Arrays.asList(10L, calls.incrementAndGet() == 3 ? null : 10L);
             }
         }).run(sim))).contains("balances() returned [null] at index 1");
-        assertThat(outcome(sim -> RecoveryTest.set(stored -> sim.now().toSeconds() < 5 ? null : stored).run(sim))).contains("read() returned [null]");
-        assertThat(outcome(sim -> RecoveryTest.lists(list -> list.isEmpty() ? null : list).run(sim))).containsPattern("read\\(k\\d\\) returned \\[null]");
+        assertThat(outcome(sim -> RecoveryTest.set(stored -> sim.now().toSeconds() < 5 ? null : stored).run(sim)))
+                .contains("read() returned [null]");
+        assertThat(outcome(sim -> RecoveryTest.lists(list -> list.isEmpty() ? null : list).run(sim)))
+                .containsPattern("read\\(k\\d\\) returned \\[null]");
     }
 
     static Stream<Function<Throwable, Exception>> wrappers() {
@@ -123,6 +146,10 @@ class ResultsTest {
             outer.addSuppressed(new IOException(outer));
             outer.addSuppressed(cause);
             return outer;
+        }, cause -> {
+            var first = new SQLException();
+            first.setNextException(new SQLException(cause));
+            return first;
         });
     }
 
@@ -130,8 +157,10 @@ class ResultsTest {
     @MethodSource("wrappers")
     void aWrappedAssertionFailsWhereverItIsThrown(Function<Throwable, Exception> wrapper) {
         for (String place : List.of("connect", "tryLock", "unlock", "close")) {
-            assertThat(outcome(sim -> throwingOnce(place, wrapper.apply(new AssertionError("own check"))).run(sim))).as(place).contains("own check");
-            assertThat(outcome(sim -> throwingOnce(place, wrapper.apply(new IOException())).run(sim))).as(place).isEqualTo("passed");
+            assertThat(outcome(sim -> throwingOnce(place, wrapper.apply(new AssertionError("own check"))).run(sim)))
+                    .as(place).contains("own check");
+            assertThat(outcome(sim -> throwingOnce(place, wrapper.apply(new IOException())).run(sim))).as(place)
+                    .isEqualTo("passed");
         }
         assertThat(outcome(sim -> new ObjectWorkload<>("", String::new).action("check", _ -> {
             throw wrapper.apply(new AssertionError("own check"));

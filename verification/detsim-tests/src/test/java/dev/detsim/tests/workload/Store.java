@@ -57,7 +57,8 @@ final class Store {
     List<Entry> update(Supplier<List<Entry>> update) throws Exception {
         return request(() -> {
             boolean isHit = random.nextInt(4) == 0;
-            if (now() > BREAKS_AT_MILLIS && (behavior == Behavior.STAYS_READ_ONLY || (behavior == Behavior.RECOVERS_SLOWLY && now() < 30_000))) {
+            if (now() > BREAKS_AT_MILLIS && (behavior == Behavior.STAYS_READ_ONLY
+                    || (behavior == Behavior.RECOVERS_SLOWLY && now() < 30_000))) {
                 throw new IOException("no leader");
             }
             if (behavior == Behavior.APPLIES_LATE && isHit && now() < BREAKS_AT_MILLIS) {
@@ -124,7 +125,8 @@ final class Store {
     }
 
     private List<Entry> at(long millis) {
-        return journal.stream().filter(each -> each.fromMillis <= millis && millis < each.untilMillis).map(Stored::entry).toList();
+        return journal.stream().filter(each -> each.fromMillis <= millis && millis < each.untilMillis)
+                .map(Stored::entry).toList();
     }
 
     private <T> T request(Callable<T> request) throws Exception {

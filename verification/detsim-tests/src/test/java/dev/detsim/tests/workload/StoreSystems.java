@@ -97,7 +97,8 @@ final class StoreSystems {
     }
 
     static UniqueIdWorkload ids(Store store) {
-        return new UniqueIdWorkload(client -> () -> store.update(() -> List.of(new Entry(KEY, last(store.replica(client), KEY).orElse(0L) + 1))));
+        return new UniqueIdWorkload(client -> () -> store
+                .update(() -> List.of(new Entry(KEY, last(store.replica(client), KEY).orElse(0L) + 1))));
     }
 
     /** The holder's token is its index plus a multiple of 10, so a late release cannot end a later hold. */
@@ -117,7 +118,8 @@ final class StoreSystems {
 
             @Override
             public void unlock() throws Exception {
-                store.update(() -> last(store.primary(), KEY).orElse(FREE) == token ? List.of(new Entry(KEY, FREE)) : List.of());
+                store.update(() -> last(store.primary(), KEY).orElse(FREE) == token ? List.of(new Entry(KEY, FREE))
+                        : List.of());
             }
         });
     }
@@ -136,7 +138,9 @@ final class StoreSystems {
                 var messages = Store.values(store.read(client), KEY);
                 var copies = new HashMap<Long, Long>();
                 synchronized (delivered) {
-                    messages.stream().filter(message -> delivered.add(List.of(isLog ? client : 0L, message, copies.merge(message, 1L, Long::sum))))
+                    messages.stream()
+                            .filter(message -> delivered
+                                    .add(List.of(isLog ? client : 0L, message, copies.merge(message, 1L, Long::sum))))
                             .forEach(handler::accept);
                 }
             }
@@ -170,13 +174,15 @@ final class StoreSystems {
 
             @Override
             public void commit() throws Exception {
-                if (!appended.isEmpty() && store.update(() -> isCurrent() ? List.copyOf(appended) : List.of()).isEmpty()) {
+                if (!appended.isEmpty()
+                        && store.update(() -> isCurrent() ? List.copyOf(appended) : List.of()).isEmpty()) {
                     throw new ConcurrentModificationException();
                 }
             }
 
             private boolean isCurrent() {
-                return read.stream().allMatch(key -> Store.values(snapshot, key).equals(Store.values(store.primary(), key)));
+                return read.stream()
+                        .allMatch(key -> Store.values(snapshot, key).equals(Store.values(store.primary(), key)));
             }
         };
     }
