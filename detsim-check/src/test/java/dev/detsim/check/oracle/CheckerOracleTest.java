@@ -12,10 +12,12 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each checker agrees with brute force on small random histories. The long form is {@code -Doracle.histories=100000}. */
+@Tag("slow")
 class CheckerOracleTest {
     private static final int HISTORIES = Integer.getInteger("oracle.histories", 2000);
     private static final long SEED = Long.getLong("oracle.seed", 0);

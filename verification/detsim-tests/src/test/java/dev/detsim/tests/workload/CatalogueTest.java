@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs each workload against each {@link Behavior}. Odd seeds also kill and pause the server. The long form is {@code -Dcatalogue.seeds=50}. */
+/** Runs each workload against each {@link Behavior}. Odd seeds also kill and pause the server. The long form is {@code -Dcatalogue.seeds=20}. */
 @Tag("slow")
 class CatalogueTest {
     private static final int PASSING_SEEDS = Integer.getInteger("catalogue.seeds", 1);

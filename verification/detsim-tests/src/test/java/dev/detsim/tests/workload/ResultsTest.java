@@ -115,8 +115,8 @@ class ResultsTest {
 
     @Test
     void idsThatCanNeverBeEqualAreRejected() {
-        assertThat(ids(_ -> new Box(new StringBuilder("same"))))
-                .contains("[java.lang.StringBuilder], which has no equals");
+        assertThat(ids(_ -> new Box(new Object())))
+                .contains("[java.lang.Object], which has no equals");
     }
 
     @Test
