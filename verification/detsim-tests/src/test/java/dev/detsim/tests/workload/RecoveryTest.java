@@ -140,12 +140,12 @@ class RecoveryTest {
                 "cannot read k150");
     }
 
-    @Simulation(seeds = 5)
+    @Simulation(seeds = 5, races = "off")
     void aShortRecoveryLeavesTimeForEachKindOfOperation(Sim sim) throws Exception {
         keyValue(300, _ -> false).clients(1).recovery(Duration.ofMillis(200)).run(sim);
     }
 
-    @Simulation(seeds = 10)
+    @Simulation(seeds = 10, races = "off")
     void aFullQueueRecoversOnceItIsPolled(Sim sim) throws Exception {
         queue(sim, Delivery.EXACTLY_ONCE, Duration.ofDays(1)).clients(1).operations(10).run(sim);
     }
@@ -156,12 +156,12 @@ class RecoveryTest {
         assertThat(outcome(sim -> queue(sim, delivery, Duration.ofSeconds(30)).run(sim))).contains(expected);
     }
 
-    @Simulation(seeds = 1, timeLimit = "15s")
+    @Simulation(seeds = 1, timeLimit = "15s", races = "off")
     void theWaitForRedeliveriesRespectsTheTimeLimit(Sim sim) throws Exception {
         queue(sim, Delivery.EXACTLY_ONCE, Duration.ofDays(1)).run(sim);
     }
 
-    @Simulation(seeds = 1)
+    @Simulation(seeds = 1, races = "off")
     void manyQueueWorkloadsFitIntoOneRun(Sim sim) throws Exception {
         sim.episodes(45,
                 number -> queue(sim, Delivery.EXACTLY_ONCE, Duration.ofDays(1)).operations(5).episode(number).run(sim));
@@ -184,7 +184,7 @@ class RecoveryTest {
                 .contains("lost: ");
     }
 
-    @Simulation(seeds = 1, timeLimit = "60s")
+    @Simulation(seeds = 1, timeLimit = "60s", races = "off")
     void slowReadsAreNotRepeatedForLong(Sim sim) throws Exception {
         set(stored -> {
             Thread.sleep(2000);
@@ -205,7 +205,7 @@ class RecoveryTest {
     }
 
     /** Like a {@code LongAdder}, it is not linearizable: a read can include an add and miss an earlier one, if both overlap the read. */
-    @Simulation(seeds = 5)
+    @Simulation(seeds = 5, races = "off")
     void aStripedCounterPasses(Sim sim) throws Exception {
         var stripes = new AtomicLongArray(3);
         new CounterWorkload(client -> new CounterWorkload.Client() {

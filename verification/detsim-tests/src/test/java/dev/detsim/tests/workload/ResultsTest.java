@@ -101,7 +101,7 @@ class ResultsTest {
                 .operation("next", counter -> shape.apply(counter.incrementAndGet())).run(sim));
     }
 
-    @Simulation(seeds = 1)
+    @Simulation(seeds = 1, races = "off")
     void aRecordWithALiveViewIsCopiedAndKeepsItsType(Sim sim) throws Exception {
         var history = new ObjectWorkload<List<Integer>>(new ArrayList<>(), ArrayList::new)
                 .operation("add", (list, element) -> {

@@ -101,7 +101,7 @@ final class StoreSystems {
                 .update(() -> List.of(new Entry(KEY, last(store.replica(client), KEY).orElse(0L) + 1))));
     }
 
-    /** The holder's token is its index plus a multiple of 10, so a late release cannot end a later hold. */
+    /** The holder's token is its index plus a growing multiple of 10, so a late request cannot replace or end a later hold. */
     static LockWorkload lock(Store store) {
         var attempts = new AtomicLong();
         return new LockWorkload(client -> new LockWorkload.Client() {
@@ -112,7 +112,8 @@ final class StoreSystems {
                 token = 10 * attempts.incrementAndGet() + client;
                 return !store.update(() -> {
                     long holder = last(store.replica(client), KEY).orElse(FREE);
-                    return holder == FREE || holder % 10 == client ? List.of(new Entry(KEY, token)) : List.of();
+                    return holder == FREE || (holder % 10 == client && holder < token) ? List.of(new Entry(KEY, token))
+                            : List.of();
                 }).isEmpty();
             }
 
