@@ -111,14 +111,15 @@ public final class ClassSites {
         return type.substring(Math.max(type.lastIndexOf('.'), type.lastIndexOf('/')) + 1);
     }
 
-    /** Replaces the characters that would split a name in a plan. Kotlin allows spaces in names. */
+    /** Replaces the characters that would split a name in a plan, or that UTF-8 cannot encode. Kotlin allows spaces in names. */
     static String word(String name) {
-        char[] chars = name.toCharArray();
-        for (int i = 0; i < chars.length; i++) {
-            if (Character.isSpaceChar(chars[i]) || Character.isISOControl(chars[i]) || chars[i] == '\uFEFF') {
-                chars[i] = '_';
-            }
+        StringBuilder word = new StringBuilder(name.length());
+        for (int i = 0; i < name.length(); i += Character.charCount(name.codePointAt(i))) {
+            int next = name.codePointAt(i);
+            boolean isUnfit = Character.isSpaceChar(next) || Character.isISOControl(next) || next == '\uFEFF'
+                    || Character.getType(next) == Character.SURROGATE;
+            word.appendCodePoint(isUnfit ? '_' : next);
         }
-        return new String(chars);
+        return word.toString();
     }
 }

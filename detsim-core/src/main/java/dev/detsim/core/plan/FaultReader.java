@@ -14,7 +14,8 @@ final class FaultReader {
             + "|before operation (?<operation>[1-9]\\d{0,8})|before (?<what>\\S+) (?<number>[1-9]\\d{0,8}) in (?<method>\\S+)) for (?<lasts>"
             + PlanReader.NUMBER
             + ")s(?: (?<strength>\\S.*))?");
-    private static final Pattern COMMA = Pattern.compile(" ?, ?");
+    /** A comma between nodes. A comma can also end a name in a place, and the space after that one must stay. */
+    private static final Pattern COMMA = Pattern.compile(" ?, ?(?!for \\d|\\d+ in )");
     private static final String EXPECTED =
             "fault KIND NODE,NODE at 1.5s for 0.2s. Some kinds also end with a strength: by 30ms, of 12% or to 100kB/s";
 

@@ -9,6 +9,12 @@ package dev.detsim.core.plan;
  * @param number which of these effects of the struck nodes it is, from 1 on
  */
 public record Place(String effect, String method, int number) {
+    /** Spells each name as one word, so that the line in a plan can be read back. */
+    public Place {
+        effect = PlanReader.word(effect);
+        method = PlanReader.word(method);
+    }
+
     /** The same place, some times later or earlier. */
     public Place at(int other) {
         return new Place(effect, method, other);

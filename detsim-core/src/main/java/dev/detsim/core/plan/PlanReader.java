@@ -47,8 +47,8 @@ final class PlanReader {
                     + "|cut|failure|format|option \\S+|speed \\S+|delay at \\d+)(?= |$)");
     private static final Pattern FORMERLY_RANDOM =
             Pattern.compile("^(processors|disks|operations|faults|switches|delays|schedule) drawn$");
-    /** Those of all languages and editors, and byte-order marks, which files have within that were put together. */
-    private static final Pattern SPACES = Pattern.compile("(?U)[\\s\uFEFF]+");
+    /** White space, byte-order marks (concatenated files contain them), and what a text file cannot hold: NUL and unpaired surrogates. */
+    private static final Pattern SPACES = Pattern.compile("(?U)[\\s\uFEFF\\x00\\p{Cs}]+");
     /** The number of the line that has said something that is said once. */
     private final Map<String, Integer> said = new TreeMap<>();
     private final Listing<String> operations = new Listing<>("operations", "operations listed");
@@ -156,6 +156,11 @@ final class PlanReader {
 
     static String spaced(String line) {
         return SPACES.matcher(line).replaceAll(" ").strip();
+    }
+
+    /** Returns a name as one word of a plan. Kotlin and Groovy allow spaces in the names of classes and methods. */
+    static String word(String name) {
+        return SPACES.matcher(name).replaceAll(spaces -> "_".repeat(spaces.group().length()));
     }
 
     /** Replaces the keywords that earlier releases wrote. Names of tests, nodes and operations stay as they are. */

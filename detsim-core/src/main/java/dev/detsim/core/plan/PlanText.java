@@ -98,7 +98,8 @@ public final class PlanText {
     /** The text of a plan. */
     public static String of(RunPlan plan) {
         StringBuilder text = new StringBuilder("format " + format(plan) + "\n" + plan.settings().text());
-        text.append("seed ").append(plan.seed()).append(plan.test().isEmpty() ? "" : "\ntest " + plan.test())
+        String test = test(plan.test());
+        text.append("seed ").append(plan.seed()).append(test.isEmpty() ? "" : "\ntest " + test)
                 .append(plan.failure().map(shown -> "\nfailure " + shown).orElse(""))
                 .append("\ndate ").append(plan.date()).append("\nprocessors ")
                 .append(plan.processors().map(Object::toString).orElse(RANDOM)).append("\ntime-limit ")

@@ -60,7 +60,7 @@ public record StatedFailure(String type, String method, String message) {
 
     /** Returns the statement of an exception. */
     public static StatedFailure of(Throwable thrown) {
-        return shortened(typeOf(thrown), methodOf(thrown), textOf(thrown));
+        return shortened(statedTypeOf(thrown), methodOf(thrown), textOf(thrown));
     }
 
     /** Returns the failures of a run and of each of its tests, without failed assumptions and missed positions. */
@@ -109,7 +109,7 @@ public record StatedFailure(String type, String method, String message) {
 
     /** Returns whether an exception is this failure. */
     public boolean matches(Throwable thrown) {
-        return type.equals(typeOf(thrown)) && (method.isEmpty() || method.equals(methodOf(thrown)))
+        return type.equals(statedTypeOf(thrown)) && (method.isEmpty() || method.equals(methodOf(thrown)))
                 && MessagePattern.matches(message, UNCAUGHT.matcher(textOf(thrown)).replaceFirst(""));
     }
 
@@ -127,6 +127,10 @@ public record StatedFailure(String type, String method, String message) {
     /** Returns the class name of an exception from this JVM or another. */
     public static String typeOf(Throwable thrown) {
         return thrown instanceof StandIn standIn ? standIn.type() : thrown.getClass().getName();
+    }
+
+    private static String statedTypeOf(Throwable thrown) {
+        return PlanReader.word(typeOf(thrown).replace(':', '_'));
     }
 
     private static String methodOf(Throwable thrown) {

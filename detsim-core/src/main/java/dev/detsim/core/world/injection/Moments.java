@@ -65,7 +65,9 @@ final class Moments {
         if (call == null) {
             return null;
         }
-        String effect = what.apply(call.called());
+        String named = what.apply(call.called());
+        // A call of detsim's own API, such as Mailbox.send, passes through no method of the JDK that could name it.
+        String effect = named.isEmpty() ? "call" : named;
         Place place = new Place(effect.split(" ", 2)[0], call.method(), 1);
         reached.computeIfAbsent(node, _ -> new LinkedHashMap<>()).merge(place, 1, Integer::sum);
         return new Moment(place, effect + " at " + call.by());

@@ -20,26 +20,27 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A class loader for classes that javac does not write. The agent finds their class files, and takes them for the project's own. */
-final class Generated extends ClassLoader {
+public final class Generated extends ClassLoader {
     static final int PUBLIC_STATIC = ClassFile.ACC_PUBLIC | ClassFile.ACC_STATIC;
     private static final ClassFile FILES = ClassFile.of(ClassFile.ClassHierarchyResolverOption
             .of(ClassHierarchyResolver.defaultResolver()
                     .orElse(_ -> ClassHierarchyResolver.ClassHierarchyInfo.ofClass(CD_Object))));
     private final Map<String, byte[]> classFiles = new TreeMap<>();
 
-    Generated() {
+    /** Creates a loader without classes. */
+    public Generated() {
         super(Generated.class.getClassLoader());
     }
 
     /** Adds a public class with this major version. */
-    Generated with(ClassDesc name, int version, Consumer<ClassBuilder> members) {
+    public Generated with(ClassDesc name, int version, Consumer<ClassBuilder> members) {
         classFiles.put(file(name.packageName() + "." + name.displayName()), FILES.build(name,
                 type -> members.accept(type.withVersion(version, 0).withFlags(ClassFile.ACC_PUBLIC))));
         return this;
     }
 
     /** Adds a public constructor without parameters. */
-    static ClassBuilder constructor(ClassBuilder type, ClassDesc parent) {
+    public static ClassBuilder constructor(ClassBuilder type, ClassDesc parent) {
         return type.withSuperclass(parent).withMethodBody(INIT_NAME, MTD_void, ClassFile.ACC_PUBLIC,
                 code -> code.aload(0).invokespecial(parent, INIT_NAME, MTD_void).return_());
     }
