@@ -12,6 +12,8 @@ import jdk.internal.misc.Unsafe;
 public final class DetsimStaticMemberHooks {
     private static final String GETTER = "$sh";
     private static final String INITIALIZER = "$clinit";
+    /** The prefix of the lambdas that the agent creates for method references. */
+    private static final String METHOD_REFERENCE = "lambda$$";
 
     private static final Unsafe U = Unsafe.getUnsafe();
     private static final long MODIFIERS = U.objectFieldOffset(Method.class, "modifiers");
@@ -51,7 +53,13 @@ public final class DetsimStaticMemberHooks {
     }
 
     private static boolean isAdded(Method method) {
-        return method.isSynthetic() && (method.getName().equals(GETTER) || method.getName().equals(INITIALIZER));
+        return method.isSynthetic() && (method.getName().equals(GETTER) || method.getName().equals(INITIALIZER)
+                || isMethodReference(method.getName()));
+    }
+
+    /** The compiler's own lambdas have one more dollar sign, before their number. */
+    private static boolean isMethodReference(String name) {
+        return name.startsWith(METHOD_REFERENCE) && name.indexOf('$', METHOD_REFERENCE.length()) < 0;
     }
 
     /** The field of the holder that stands for a static field, or null if that is shared. */

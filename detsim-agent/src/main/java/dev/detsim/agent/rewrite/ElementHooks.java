@@ -46,7 +46,7 @@ final class ElementHooks {
     private boolean insert(MethodInsnNode call, String name, String keys, String place) {
         boolean isStatic = call.getOpcode() == Opcodes.INVOKESTATIC;
         AbstractInsnNode constant = new LdcInsnNode(place);
-        code.underArguments(call, isStatic, constant);
+        code.withStoredArguments(call, isStatic, () -> code.before(call, constant));
         // At that point the arguments are in the variables after those of the method.
         InsnList loads = new InsnList();
         int first = method.maxLocals + (isStatic ? 1 : 0);

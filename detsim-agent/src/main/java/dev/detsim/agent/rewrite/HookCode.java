@@ -1,6 +1,5 @@
 package dev.detsim.agent.rewrite;
 
-import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -12,8 +11,14 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
-/** Puts calls of hooks before instructions, with the object that these work on, and leaves the stack as it was. */
+/**
+ * Puts calls of hooks before instructions, with the object that these work on, and leaves the stack as it was. A temporary variable is
+ * cleared after its last use, because the interpreter would keep its object reachable until the method returns.
+ */
 final class HookCode {
+    /** The instructions that copy an object to the top of the stack, by the number of slots above it. */
+    private static final int[][] COPY_FROM_DEPTH =
+            {{Opcodes.DUP}, {Opcodes.DUP2, Opcodes.POP}, {Opcodes.DUP2_X1, Opcodes.POP2, Opcodes.DUP_X2}};
     private final MethodNode method;
     private boolean changed;
 
@@ -41,7 +46,7 @@ final class HookCode {
         Type object = Type.getType(Object.class);
         before(enter, new InsnNode(Opcodes.DUP), store(object));
         method.instructions.insert(enter, hook);
-        method.instructions.insert(enter, load(object));
+        method.instructions.insert(enter, take(object, method.maxLocals));
     }
 
     void after(AbstractInsnNode place, AbstractInsnNode... code) {
@@ -92,29 +97,45 @@ final class HookCode {
             before(write, new InsnNode(Opcodes.I2L));
         }
         call(write, hook, constants);
-        before(write, load(value));
+        restore(write, value);
     }
 
     /** The object is the first argument of a call, or what lies below the arguments. */
     void underArguments(MethodInsnNode call, boolean isFirst, AbstractInsnNode hook, Object... constants) {
-        withOperand(call, isFirst ? new VarInsnNode(Opcodes.ALOAD, method.maxLocals) : new InsnNode(Opcodes.DUP), hook,
-                constants);
+        int above = slots(call, Integer.MAX_VALUE) - (isFirst ? 1 : 0);
+        if (above < COPY_FROM_DEPTH.length) {
+            for (int opcode : COPY_FROM_DEPTH[above]) {
+                before(call, new InsnNode(opcode));
+            }
+            call(call, hook, constants);
+        } else {
+            withStoredArguments(call, isFirst, () -> call(call, hook, constants));
+        }
     }
 
     /** Calls a hook with the argument of a call that has this index, from 0. */
     void withArgument(MethodInsnNode call, int index, MethodInsnNode hook, Object... constants) {
-        int offset = Stream.of(Type.getArgumentTypes(call.desc)).limit(index).mapToInt(Type::getSize).sum();
-        withOperand(call, new VarInsnNode(Opcodes.ALOAD, method.maxLocals + offset), hook, constants);
+        if (index == 0) {
+            underArguments(call, true, hook, constants);
+        } else {
+            withOperand(call, new VarInsnNode(Opcodes.ALOAD, method.maxLocals + slots(call, index)),
+                    () -> call(call, hook, constants));
+        }
     }
 
-    /** Keeps the arguments in variables while {@code operand} pushes the object that the hook takes. */
-    private void withOperand(MethodInsnNode call, AbstractInsnNode operand, AbstractInsnNode hook,
-            Object... constants) {
+    /** Inserts code that finds the object of a call on the stack, and the arguments in the variables after those of the method. */
+    void withStoredArguments(MethodInsnNode call, boolean isFirst, Runnable insertsCode) {
+        withOperand(call, isFirst ? new VarInsnNode(Opcodes.ALOAD, method.maxLocals) : new InsnNode(Opcodes.DUP),
+                insertsCode);
+    }
+
+    /** Keeps the arguments in variables while {@code operand} pushes the object that the inserted code takes. */
+    private void withOperand(MethodInsnNode call, AbstractInsnNode operand, Runnable insertsCode) {
         Type[] arguments = Type.getArgumentTypes(call.desc);
         InsnList load = new InsnList();
         int variable = method.maxLocals;
         for (Type argument : arguments) {
-            load.add(new VarInsnNode(argument.getOpcode(Opcodes.ILOAD), variable));
+            load.add(take(argument, variable));
             variable += argument.getSize();
         }
         for (int i = arguments.length - 1; i >= 0; i--) {
@@ -122,13 +143,24 @@ final class HookCode {
             before(call, new VarInsnNode(arguments[i].getOpcode(Opcodes.ISTORE), variable));
         }
         before(call, operand);
-        call(call, hook, constants);
+        insertsCode.run();
         method.instructions.insertBefore(call, load);
+    }
+
+    /** Returns the number of slots that the first {@code count} arguments of a call occupy. */
+    private static int slots(MethodInsnNode call, int count) {
+        Type[] arguments = Type.getArgumentTypes(call.desc);
+        int slots = 0;
+        for (int i = 0; i < Math.min(count, arguments.length); i++) {
+            slots += arguments[i].getSize();
+        }
+        return slots;
     }
 
     /** Behind a call, with the object that it worked on: its first argument, or what lay below the arguments. */
     void afterCall(MethodInsnNode call, boolean isFirst, MethodInsnNode hook, String place) {
-        after(call, kept(call, isFirst), new LdcInsnNode(place), hook);
+        after(call, new LdcInsnNode(place), hook);
+        method.instructions.insert(call, kept(call, isFirst));
     }
 
     /**
@@ -136,18 +168,32 @@ final class HookCode {
      * argument.
      */
     void afterUpdate(MethodInsnNode call, boolean mayFail, MethodInsnNode hook, String place) {
-        after(call, new InsnNode(mayFail ? Opcodes.DUP : Opcodes.ICONST_1), kept(call, false),
-                new VarInsnNode(Opcodes.ALOAD, method.maxLocals), new LdcInsnNode(place), hook);
+        afterCall(call, true, hook, place);
+        method.instructions.insert(call, kept(call, false));
+        after(call, new InsnNode(mayFail ? Opcodes.DUP : Opcodes.ICONST_1));
     }
 
-    /** Keeps the object of a call in the variable behind its arguments, and returns what loads it. */
-    private VarInsnNode kept(MethodInsnNode call, boolean isFirst) {
-        int variable = method.maxLocals;
-        for (Type argument : Type.getArgumentTypes(call.desc)) {
-            variable += argument.getSize();
-        }
+    /** Keeps the object of a call in a variable behind its arguments, and returns what loads it. */
+    private InsnList kept(MethodInsnNode call, boolean isFirst) {
+        int variable = method.maxLocals + slots(call, Integer.MAX_VALUE) + (isFirst ? 1 : 0);
         underArguments(call, isFirst, new VarInsnNode(Opcodes.ASTORE, variable));
-        return new VarInsnNode(Opcodes.ALOAD, variable);
+        return take(Type.getType(Object.class), variable);
+    }
+
+    /** Loads the {@linkplain #store stored} value for the last time. */
+    void restore(AbstractInsnNode place, Type value) {
+        method.instructions.insertBefore(place, take(value, method.maxLocals));
+    }
+
+    /** Returns code that loads a variable, and clears it if it holds an object. */
+    private static InsnList take(Type value, int variable) {
+        InsnList code = new InsnList();
+        code.add(new VarInsnNode(value.getOpcode(Opcodes.ILOAD), variable));
+        if (value.getSort() >= Type.ARRAY) {
+            code.add(new InsnNode(Opcodes.ACONST_NULL));
+            code.add(new VarInsnNode(Opcodes.ASTORE, variable));
+        }
+        return code;
     }
 
     private void call(AbstractInsnNode place, AbstractInsnNode hook, Object... constants) {

@@ -54,7 +54,7 @@ final class MemoryHooks {
             Type value = stored(opcode);
             code.before(i, code.store(value));
             element(i, "writeElement", place);
-            code.before(i, code.load(value));
+            code.restore(i, value);
         }
     }
 

@@ -74,7 +74,8 @@ public final class WriteHooks {
         Type value = Type.getType(write.desc);
         code.before(write, code.store(value),
                 new InsnNode(write.getOpcode() == Opcodes.PUTFIELD ? Opcodes.DUP : Opcodes.ACONST_NULL),
-                code.load(value), new LdcInsnNode(name), new LdcInsnNode(place), hook(value), code.load(value));
+                code.load(value), new LdcInsnNode(name), new LdcInsnNode(place), hook(value));
+        code.restore(write, value);
     }
 
     /** Behind a call that may have written a field, or changed a collection or an atomic object. */

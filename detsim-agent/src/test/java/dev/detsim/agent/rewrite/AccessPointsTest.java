@@ -87,10 +87,11 @@ class AccessPointsTest {
         return points;
     }
 
-    /** The next instruction that only loads no argument. */
+    /** The next instruction that neither loads an argument nor clears its variable. */
     private static String next(AbstractInsnNode point) {
         AbstractInsnNode i = point.getNext();
-        while (i.getOpcode() < 0 || i.getOpcode() >= Opcodes.ILOAD && i.getOpcode() <= Opcodes.ALOAD) {
+        while (i.getOpcode() < 0 || i.getOpcode() >= Opcodes.ILOAD && i.getOpcode() <= Opcodes.ALOAD
+                || i.getOpcode() == Opcodes.ACONST_NULL || i.getOpcode() == Opcodes.ASTORE) {
             i = i.getNext();
         }
         return i instanceof MethodInsnNode call ? call.name

@@ -62,7 +62,7 @@ public final class PlainJvm {
     private static Optional<Results> run(Subject subject, ThisJvm here, Path directory)
             throws IOException, ClassNotFoundException {
         var arguments = new ArrayList<>(JvmCommand.replay(here, List.of()));
-        // Instrumented methods can keep an argument reachable for longer, even outside a simulation.
+        // The result must not depend on the agent, which keeps class loaders reachable even outside a simulation.
         arguments.removeIf(argument -> argument.matches("-javaagent:.*detsim-agent[^/\\\\]*\\.jar(=.*)?"));
         arguments.addFirst(subject.type().desiredAssertionStatus() ? "-ea" : "-da");
         arguments.addAll(JvmArguments.mainClass(PlainJvm.class));
