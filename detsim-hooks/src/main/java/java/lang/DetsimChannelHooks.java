@@ -41,6 +41,7 @@ public final class DetsimChannelHooks {
     public static int read(FileDescriptor fd, ByteBuffer to, long position, boolean direct, boolean async,
             int alignment,
             Object dispatcher) throws IOException {
+        checkBlocks(to, direct, alignment);
         return calls().read(DetsimFileHooks.number(fd), to, position);
     }
 
@@ -48,6 +49,7 @@ public final class DetsimChannelHooks {
     public static long scatter(FileDescriptor fd, ByteBuffer[] to, int offset, int length, boolean direct,
             boolean async,
             int alignment, Object dispatcher) throws IOException {
+        checkAllBlocks(to, offset, length, direct, alignment);
         return calls().readAll(DetsimFileHooks.number(fd), to, offset, length);
     }
 
@@ -55,6 +57,7 @@ public final class DetsimChannelHooks {
     public static int write(FileDescriptor fd, ByteBuffer from, long position, boolean direct, boolean async,
             int alignment,
             Object dispatcher) throws IOException {
+        checkBlocks(from, direct, alignment);
         return calls().write(DetsimFileHooks.number(fd), from, position);
     }
 
@@ -62,7 +65,23 @@ public final class DetsimChannelHooks {
     public static long gather(FileDescriptor fd, ByteBuffer[] from, int offset, int length, boolean direct,
             boolean async,
             int alignment, Object dispatcher) throws IOException {
+        checkAllBlocks(from, offset, length, direct, alignment);
         return calls().writeAll(DetsimFileHooks.number(fd), from, offset, length);
+    }
+
+    /** Direct I/O transfers whole blocks. The JDK also checks the address of a buffer, but that differs between runs. */
+    private static void checkBlocks(ByteBuffer buffer, boolean direct, int alignment) throws IOException {
+        if (direct && buffer.remaining() % alignment != 0) {
+            throw new IOException("Number of remaining bytes (" + buffer.remaining()
+                    + ") is not a multiple of the block size (" + alignment + ")");
+        }
+    }
+
+    private static void checkAllBlocks(ByteBuffer[] buffers, int offset, int length, boolean direct, int alignment)
+            throws IOException {
+        for (int i = offset; i < offset + length; i++) {
+            checkBlocks(buffers[i], direct, alignment);
+        }
     }
 
     // ---- UnixFileDispatcherImpl

@@ -102,6 +102,14 @@ public final class DetsimEnvironmentHooks {
         return w == null ? real : w.runtime.processors() < 2 ? 1 : SPINS_PER_ARRIVAL;
     }
 
+    /** Result of {@code ProcessEnvironment.environment}, which is empty in a world: adds the variables of the calling process. */
+    public static Map<String, String> inheritedVariables(Map<String, String> copy) {
+        if (DetsimMode.inWorld()) {
+            copy.putAll(System.getenv());
+        }
+        return copy;
+    }
+
     /** In a world, the modules of a layer are in the order of their names. */
     public static Set<Module> modules(Set<Module> hashed) {
         if (!DetsimMode.inWorld()) {

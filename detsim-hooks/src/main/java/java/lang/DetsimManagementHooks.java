@@ -9,6 +9,8 @@ public final class DetsimManagementHooks {
     private static final long MACHINE = 4L << 30;
     private static final int DESCRIPTORS = 64;
     private static final int MOST_DESCRIPTORS = 1 << 20;
+    /** The limit of {@code ForkJoinPool.setParallelism}. */
+    private static final int MAX_PARALLELISM = 0x7fff;
     /** The immutable description of the VM's diagnostic commands; null until it is first requested. */
     private static volatile Object commands;
 
@@ -56,6 +58,9 @@ public final class DetsimManagementHooks {
 
     /** A number of processors that stays. */
     public static void ignoreNumber(Object bean, int number) {
+        if (number < 1 || number > MAX_PARALLELISM) {
+            throw new IllegalArgumentException();
+        }
     }
 
     // machine and JVM

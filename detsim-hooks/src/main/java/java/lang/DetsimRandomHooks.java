@@ -1,5 +1,6 @@
 package java.lang;
 
+import java.security.DrbgParameters;
 import java.security.SecureRandom;
 import java.security.SecureRandomParameters;
 import java.util.Collections;
@@ -105,9 +106,21 @@ public final class DetsimRandomHooks {
             return isOwn(random, spi);
         }
 
+        /** Returns whether a DRBG accepts a request. If it does not, the JDK's method throws before it needs entropy. */
+        static boolean accepts(SecureRandom random, SecureRandomParameters parameters) {
+            return parameters instanceof DrbgParameters.NextBytes request
+                    && random.getParameters() instanceof DrbgParameters.Instantiation offered
+                    && request.getStrength() <= offered.getStrength()
+                    && (!request.getPredictionResistance() || offered.getCapability().supportsPredictionResistance());
+        }
+
         static boolean takesSeeds(SecureRandom random) {
             Object spi = U.getReference(random, SPI);
             return spi instanceof sun.security.provider.SecureRandom || isOwn(random, spi);
+        }
+
+        static boolean isOwn(SecureRandom random) {
+            return isOwn(random, U.getReference(random, SPI));
         }
 
         /** One that comes from no provider has no algorithm. */
@@ -118,7 +131,7 @@ public final class DetsimRandomHooks {
 
     /** {@code SecureRandom.setSeed}: mostly, a seed only adds to what is there, which is the world's. */
     public static boolean setSeed(SecureRandom random, byte[] seed) {
-        return DetsimWorld.current() != null && !Generators.takesSeeds(random);
+        return DetsimWorld.current() != null && seed != null && !Generators.takesSeeds(random);
     }
 
     /** {@code SecureRandom.setSeed} of a number. */
@@ -133,18 +146,22 @@ public final class DetsimRandomHooks {
 
     /** {@code SecureRandom.nextBytes} with parameters, which DRBG alone supports. */
     public static boolean nextDrbgBytes(SecureRandom random, byte[] bytes, SecureRandomParameters parameters) {
-        return parameters != null && random.getAlgorithm().equals("DRBG") && nextBytes(random, bytes);
+        return DetsimMode.inWorld() && random.getAlgorithm().equals("DRBG") && Generators.accepts(random, parameters)
+                && nextBytes(random, bytes);
     }
 
-    /** {@code SecureRandom.generateSeed}. */
+    /** {@code SecureRandom.generateSeed}. Null lets the JDK's method run, which calls a generator that the program has written. */
     public static byte[] generateSeed(SecureRandom random, int length) {
-        byte[] seed = new byte[length];
-        nextBytes(random, seed);
-        return seed;
+        return DetsimMode.inWorld() && !Generators.isOwn(random) ? getSeed(length) : null;
     }
 
     /** {@code SecureRandom.getSeed}. */
     public static byte[] getSeed(int length) {
-        return generateSeed(null, length);
+        if (length < 0) {
+            throw new IllegalArgumentException("numBytes cannot be negative");
+        }
+        byte[] seed = new byte[length];
+        fill(DetsimWorld.current(), seed);
+        return seed;
     }
 }

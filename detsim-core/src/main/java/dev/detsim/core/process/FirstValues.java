@@ -15,8 +15,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLServerSocketFactory;
-import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /** The first values of the static fields of the JDK in a new process: those of a JVM that was just started. */
@@ -52,9 +50,6 @@ final class FirstValues {
                 new AtomicInteger(FIRST_NUMBER);
             case "sun/net/www/protocol/http/AuthCacheImpl.caches" -> Collections.synchronizedMap(new WeakHashMap<>());
             case "javax/net/ssl/SSLContext.defaultContext" -> orNull(() -> SSLContext.getInstance("Default"));
-            case "javax/net/ssl/SSLSocketFactory$DefaultFactoryHolder.defaultFactory" -> orNull(FirstValues::sockets);
-            case "javax/net/ssl/SSLServerSocketFactory$DefaultFactoryHolder.defaultFactory" ->
-                orNull(FirstValues::serverSockets);
             case "java/net/InetAddress.PREFER_IPV4_STACK_VALUE" -> Boolean.getBoolean("java.net.preferIPv4Stack");
             case "java/util/logging/LogManager.manager" -> Jdk.call("java.util.logging.LogManager", "initLogManager");
             case "java/util/logging/Logger.global" -> Jdk.make("java.util.logging.Logger", "global");
@@ -85,14 +80,6 @@ final class FirstValues {
         Thread thread = new Thread(task);
         thread.setDaemon(true);
         return thread;
-    }
-
-    private static SSLSocketFactory sockets() throws NoSuchAlgorithmException {
-        return SSLContext.getDefault().getSocketFactory();
-    }
-
-    private static SSLServerSocketFactory serverSockets() throws NoSuchAlgorithmException {
-        return SSLContext.getDefault().getServerSocketFactory();
     }
 
     /** As {@code Locale.initDefault} does, from the properties of the process. */

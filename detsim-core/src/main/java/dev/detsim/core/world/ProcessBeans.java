@@ -91,9 +91,14 @@ final class ProcessBeans implements DetsimBeans {
         }
     }
 
-    private static @Nullable DetsimThreadStatus status(LockGraph graph, @Nullable Thread facade) {
+    private @Nullable DetsimThreadStatus status(LockGraph graph, @Nullable Thread facade) {
         return graph.snapshots().entrySet().stream().filter(e -> facade != null && e.getKey().facade() == facade)
-                .map(e -> status(graph, e.getValue(), DetsimThreads.stateOf(e.getKey()))).findFirst().orElse(null);
+                .map(e -> status(graph, e.getValue(), stateOf(e.getKey()))).findFirst().orElse(null);
+    }
+
+    /** Real mode marks the calling thread as pinned, which the JDK reports as waiting. */
+    private Thread.State stateOf(SimThread thread) {
+        return thread == threads.running() ? Thread.State.RUNNABLE : DetsimThreads.stateOf(thread);
     }
 
     /** Frames of ours are left out, and those above them if the thread asks about itself: monitors are at other depths. */

@@ -32,8 +32,10 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -201,6 +203,17 @@ class RealResourcesTest {
             assertThat(process.exitValue()).isZero();
             assertThat(process.getInputStream().read()).isEqualTo('a');
         }).get(LATER)).isGreaterThanOrEqualTo(2);
+    }
+
+    @Test
+    void eachCallOnAChildProcess() throws Exception {
+        List<Use<Process>> uses = List.of(Process::waitFor, process -> process.waitFor(1, TimeUnit.SECONDS),
+                Process::isAlive, Process::destroy, Process::destroyForcibly);
+        for (Use<Process> use : uses) {
+            assertThat(counters(_ -> use.accept(
+                    Detsim.escape("test", () -> new ProcessBuilder("echo", "a").start().onExit().get()))))
+                    .containsKey(LATER);
+        }
     }
 
     @Test

@@ -55,6 +55,11 @@ enum Feature {
     HTTP_URL_CONNECTION(NetFeatures::httpUrlConnection), COOKIES(NetFeatures::cookies),
     DIGEST_AUTHENTICATION(NetFeatures::digestAuthentication), WILDCARD_ADDRESS(NetFeatures::wildcardAddress),
     WARNING_OF_THE_JDK(NetFeatures::warningOfTheJdk), LOGGING_HTTP_CLIENT(NetFeatures::loggingHttpClient),
+    AVAILABLE_LOCALES(RareFeatures::availableLocales), JULIAN_DATES(RareFeatures::julianDates),
+    OPEN_TYPES(RareFeatures::openTypes), ROW_SET_PROVIDERS(RareFeatures::rowSetProviders),
+    XML_SIGNATURES(RareFeatures::xmlSignatures), LOGIN_CONFIGURATION(RareFeatures::loginConfiguration),
+    KERBEROS(RareFeatures::kerberos), SEEDERS(RareFeatures::seeders),
+    CERTIFICATE_STORES(RareFeatures::certificateStores), RECORDER_EVENTS(RareFeatures::recorderEvents),
     /** The must-fail twin. */
     LEAK(SystemFeatures::leak);
 

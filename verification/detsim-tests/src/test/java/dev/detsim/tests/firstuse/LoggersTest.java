@@ -44,7 +44,7 @@ class LoggersTest {
                 .filter(line -> line.startsWith(LoggingWorlds.MARK)).toList();
     }
 
-    private static String classPath(String provider) throws Exception {
+    static String classPath(String provider) throws Exception {
         try (Stream<Path> jars = Files.list(JARS)) {
             return Stream.concat(Stream.of(System.getProperty("java.class.path")),
                     jars.filter(jar -> jar.getFileName().toString().startsWith(provider)).map(Path::toString).sorted())

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** Plain memory of the project's own classes has scheduling points under some seeds, and under all where the property names the class. */
 class MemoryTest {
-    /** How many seeds lose an update of a field, an array and a map. */
+    /** How many seeds lose an update of a field, an array, a map, and a map behind an interface of the program. */
     private static List<Integer> lost(Class<?> main, String... options) throws Exception {
         List<String> lines = AnotherJvm.run(Stream.concat(AnotherJvm.agent(), Stream.of(options)).toList(), main,
                 List.of()).succeeded();
@@ -27,6 +27,13 @@ class MemoryTest {
         assertThat(lost(PlainCount.class)).isEqualTo(some);
         assertThat(lost(LateRequest.class)).as("what stands on Maven's command line comes after the agent")
                 .isEqualTo(all);
+    }
+
+    @Tag("slow")
+    @Test
+    void aRequestCoversMethodsThatAClassInheritsFromTheJdk() throws Exception {
+        List<Integer> all = lost(PlainCount.class, "-Ddetsim.memory=" + PlainCount.class.getName());
+        assertThat(all.get(3)).isGreaterThan(all.get(2) / 2);
     }
 
     private static int sum(List<Integer> seeds) {

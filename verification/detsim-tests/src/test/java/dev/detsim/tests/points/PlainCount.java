@@ -5,12 +5,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.LongStream;
 
-/** A main class: two threads share plain memory of three kinds; prints how many seeds break each. */
+/** A main class: two threads share plain memory of four kinds; prints how many seeds break each. */
 final class PlainCount {
     private static final int SEEDS = 200;
     private int count;
     private final int[] counts = new int[1];
     private final Map<String, Integer> map = new HashMap<>();
+    private final Table<Integer> table = new HashTable();
 
     private PlainCount() {
     }
@@ -20,7 +21,20 @@ final class PlainCount {
         long elements = broken(shared -> shared.counts[0]++, shared -> shared.counts[0]);
         long entries = broken(shared -> shared.map.put("n", shared.map.getOrDefault("n", 0) + 1),
                 shared -> shared.map.get("n"));
-        System.out.println(fields + " " + elements + " " + entries);
+        long inherited = broken(shared -> shared.table.put(0, shared.table.getOrDefault(0, 0) + 1),
+                shared -> shared.table.getOrDefault(0, 0));
+        System.out.println(fields + " " + elements + " " + entries + " " + inherited);
+    }
+
+    private interface Table<T> {
+        T getOrDefault(Object key, T otherwise);
+
+        T put(T key, T value);
+    }
+
+    /** Implements its interface with methods of the JDK. */
+    @SuppressWarnings("serial")
+    private static final class HashTable extends HashMap<Integer, Integer> implements Table<Integer> {
     }
 
     private interface Step {

@@ -72,6 +72,7 @@ class StaleReads {
         private String text = "none";
         private long number = 1;
         private double share = 1;
+        private float weight = 1;
         private boolean isFull;
         private volatile boolean isReady;
 
@@ -79,12 +80,13 @@ class StaleReads {
             text = "full";
             number = 2;
             share = 2;
+            weight = 2;
             isFull = true;
             isReady = true;
         }
 
         String look() {
-            return text + number + share;
+            return text + number + (share + weight) / 2;
         }
     }
 

@@ -86,6 +86,11 @@ public final class Twin {
                 + ", then " + plain);
     }
 
+    /** Runs the body in one world, without comparing its answers. */
+    static void once(SimulatedBody body) {
+        run(RunOptions.of(0), body);
+    }
+
     private static RunOptions plain(long seed) {
         return RunOptions.of(seed).switchedPlainly();
     }

@@ -16,6 +16,9 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 
 /** Two invocations of each scenario: {@code real} and {@code simulated}. */
 final class TwinExtension implements TestTemplateInvocationContextProvider {
+    /** Whether each scenario runs only in one world. The measurement of hook coverage needs no comparison, and must not depend on real time. */
+    private static final boolean RUNS_ONCE = Boolean.getBoolean("twin.once");
+
     @Override
     public boolean supportsTestTemplate(ExtensionContext context) {
         return true;
@@ -24,7 +27,8 @@ final class TwinExtension implements TestTemplateInvocationContextProvider {
     @Override
     public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
         Scenario scenario = new Scenario(context.getRequiredTestMethod());
-        return Stream.of(new Run("real", scenario::real), new Run("simulated", scenario::simulated));
+        return RUNS_ONCE ? Stream.of(new Run("simulated", () -> Twin.once(scenario.body())))
+                : Stream.of(new Run("real", scenario::real), new Run("simulated", scenario::simulated));
     }
 
     /** The scenario of a test method. */
@@ -45,9 +49,11 @@ final class TwinExtension implements TestTemplateInvocationContextProvider {
             if (answers == null) {
                 real();
             }
-            TwinTest test = method.getAnnotation(TwinTest.class);
-            Twin.simulated(test.seeds(), answers,
-                    new Twin.SimulatedBody(this::invoke, List.of(test.allowUncaught())));
+            Twin.simulated(method.getAnnotation(TwinTest.class).seeds(), answers, body());
+        }
+
+        Twin.SimulatedBody body() {
+            return new Twin.SimulatedBody(this::invoke, List.of(method.getAnnotation(TwinTest.class).allowUncaught()));
         }
 
         void invoke(Seen seen) throws Throwable {

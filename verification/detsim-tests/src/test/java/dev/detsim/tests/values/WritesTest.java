@@ -24,7 +24,7 @@ class WritesTest {
     private static final String WRITTEN = Written.class.getName();
     private static final List<String> ALL = Stream.concat(Stream.of(Parent.class.getName() + ".inherited"),
             Stream.of("early", "made", "term", "number", "any", "isOpen", "letter", "share", "small", "count", "names",
-                    "sizes", "many", "waiting").map(name -> WRITTEN + "." + name))
+                    "weight", "sizes", "many", "waiting").map(name -> WRITTEN + "." + name))
             .toList();
     private static final List<String> TOGETHER =
             Stream.of("balance", "owner", "log", "deposits").map(name -> Together.class.getName() + "." + name)
@@ -50,7 +50,8 @@ class WritesTest {
                 "Written#1.waiting = LinkedBlockingQueue#1",
                 "Written.made = 1",
                 "Written#1.term = 1", "Written#1.number = 1099511627776", "Written#1.isOpen = true",
-                "Written#1.letter = 'x'", "Written#1.share = 0.5", "Written#1.small = -1", "Written#1.inherited = 7",
+                "Written#1.letter = 'x'", "Written#1.share = 0.5", "Written#1.weight = 1.5",
+                "Written#1.small = -1", "Written#1.inherited = 7",
                 "Written#1.term = 2", "Written#1.term = 4", "Written#1.term = 5", "Written#1.number = 1099511627777",
                 "Written#1.any = \"text\\n\"",
                 "Written#1.any = Written.Loud#1", "Written#1.any = Written.Loud#2", "Written#1.any = LEADER",

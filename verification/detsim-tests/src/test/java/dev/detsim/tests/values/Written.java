@@ -32,6 +32,7 @@ final class Written extends Parent {
     private boolean isOpen;
     private char letter;
     private double share;
+    private float weight;
     private byte small;
     private final AtomicInteger count = new AtomicInteger(3);
     private final List<String> names = new ArrayList<>();
@@ -102,6 +103,7 @@ final class Written extends Parent {
         isOpen = true;
         letter = 'x';
         share = 0.5;
+        weight = 1.5f;
         small = -1;
         inherited = 7;
     }

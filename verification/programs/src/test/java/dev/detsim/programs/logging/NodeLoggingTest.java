@@ -11,6 +11,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
+import ch.qos.logback.core.ConsoleAppender;
 import dev.detsim.RunResult;
 import dev.detsim.Sim;
 import dev.detsim.api.Detsim;
@@ -85,6 +86,21 @@ class NodeLoggingTest {
                 logger("app").warn("low");
             });
             assertThat(printed.toString(UTF_8)).matches("7 step=\\d+ a/\\S+ \\d+\\.\\d{6} WARN low\n");
+        });
+    }
+
+    @Test
+    void consoleAppenderCanWriteToRedirectedStandardError() {
+        run(7, sim -> {
+            var printed = new ByteArrayOutputStream();
+            on(node(sim, "a"), () -> {
+                System.setErr(new PrintStream(printed, true, UTF_8));
+                var console = (ConsoleAppender<?>) logger("ROOT").getAppender("CONSOLE");
+                console.setTarget("System.err");
+                console.start();
+                logger("app").warn("low");
+            });
+            assertThat(printed.toString(UTF_8)).endsWith("WARN low\n");
         });
     }
 
