@@ -12,8 +12,8 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** A call of a hook that was found to fit: the instruction, and the cast of a result that is wider than needed. */
-record HookCall(Hook hook, String descriptor, @Nullable String cast) {
+/** A row's call of a hook that was found to fit: the instruction, and the cast of a result that is wider than needed. */
+record HookCall(Row row, Hook hook, String descriptor, @Nullable String cast) {
     private static final Type OBJECT = Type.getObjectType("java/lang/Object");
 
     /** The types on the stack at the place of the call, and the result that it needs. */
@@ -52,7 +52,8 @@ record HookCall(Hook hook, String descriptor, @Nullable String cast) {
             throw new TableException(row, "hook [" + hook + descriptor + "] does not fit; expected ["
                     + shape.descriptor() + "], where java/lang/Object may stand for any class");
         }
-        return new HookCall(hook, descriptor, returns.equals(shape.result()) ? null : shape.result().getInternalName());
+        return new HookCall(row, hook, descriptor,
+                returns.equals(shape.result()) ? null : shape.result().getInternalName());
     }
 
     /** java.lang cannot name every type, so a hook may say Object for it. */

@@ -66,7 +66,8 @@ public final class AnotherJvm {
         return run(Map.of(), options, main, arguments, limit);
     }
 
-    private static Ended run(Map<String, String> variables, List<String> options, Class<?> main,
+    /** Runs a main class with additional variables, arguments, and a limit in seconds of real time. */
+    public static Ended run(Map<String, String> variables, List<String> options, Class<?> main,
             List<String> arguments, long limit) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());

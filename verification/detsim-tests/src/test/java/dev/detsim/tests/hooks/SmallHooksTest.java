@@ -1,0 +1,64 @@
+package dev.detsim.tests.hooks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.detsim.Simulator;
+import dev.detsim.tests.twin.Internals;
+import dev.detsim.tests.twin.Seen;
+import dev.detsim.tests.twin.TwinTest;
+import java.lang.reflect.Field;
+import java.lang.reflect.Proxy;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.rmi.server.UID;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import net.bytebuddy.utility.RandomString;
+import org.junit.jupiter.api.Test;
+
+/** Hooks that belong to no larger feature. */
+class SmallHooksTest {
+    private static final String UNSAFE = "sun.misc.Unsafe";
+
+    @TwinTest(seeds = 1)
+    void reallocatedMemoryKeepsItsContent(Seen seen) throws Throwable {
+        Field instance = Class.forName(UNSAFE).getDeclaredField("theUnsafe");
+        instance.setAccessible(true);
+        Object unsafe = instance.get(null);
+        Object small = Internals.call(UNSAFE, "allocateMemory", unsafe, 8L);
+        Internals.call(UNSAFE, "putLong", unsafe, small, 42L);
+        Object large = Internals.call(UNSAFE, "reallocateMemory", unsafe, small, 1L << 20);
+        seen.answer(Internals.call(UNSAFE, "getLong", unsafe, large));
+        Internals.call(UNSAFE, "freeMemory", unsafe, large);
+    }
+
+    /** The JDK numbers the modules of proxies with one counter for the JVM. The note checks that a replay sees the same name. */
+    @TwinTest(seeds = 1)
+    void proxyInANewClassLoader(Seen seen) throws Exception {
+        try (URLClassLoader loader = new URLClassLoader(new URL[0])) {
+            Object proxy =
+                    Proxy.newProxyInstance(loader, new Class<?>[] {Callable.class}, (_, method, _) -> method.getName());
+            seen.answer(((Callable<?>) proxy).call());
+            assertThat(proxy.getClass().getModule().getName()).matches("jdk\\.proxy\\d+");
+            seen.note(proxy.getClass().getName());
+        }
+    }
+
+    /** When its 16-bit counter wraps, the class writes the time into a static field of type {@code long}. */
+    @TwinTest(seeds = 1)
+    void identifiersStayUniqueWhenTheirCounterWraps(Seen seen) {
+        seen.answer(Stream.generate(UID::new).limit(66_000).distinct().count());
+    }
+
+    /** A class that two processes generate under one name must have the same bytes. */
+    @Test
+    void byteBuddyNamesMembersAlikeUnderAllSeeds() {
+        List<String> names = new ArrayList<>();
+        for (int seed = 0; seed < 2; seed++) {
+            Simulator.seed(seed).run(_ -> names.add(RandomString.make()));
+        }
+        assertThat(names.getFirst()).hasSameSizeAs(RandomString.make()).isEqualTo(names.getLast());
+    }
+}
