@@ -47,6 +47,7 @@
     <!-- That of Kafka Streams. -->
     <rocksdb.version>10.1.3</rocksdb.version>
     <snappy.version>1.1.10.7</snappy.version>
+    <mockito.version>5.24.0</mockito.version>
     <spring.version>7.0.11</spring.version>
     <spring-boot.version>4.1.3</spring-boot.version>
     <sqlite.version>3.50.3.0</sqlite.version>
@@ -143,6 +144,8 @@
     <dependency><groupId>dev.detsim</groupId><artifactId>detsim-junit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot</artifactId><version>${spring-boot.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>org.mockito</groupId><artifactId>mockito-core</artifactId><version>${mockito.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>org.jacoco</groupId><artifactId>org.jacoco.agent</artifactId><classifier>runtime</classifier><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>
 

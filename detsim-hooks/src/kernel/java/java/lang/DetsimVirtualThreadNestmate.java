@@ -59,7 +59,10 @@ final class DetsimVirtualThreadNestmate extends DetsimVirtualThreads {
         }
         carrier.setCurrentThread(v);
         try {
-            c.run();
+            do {
+                c.run();
+                c.stack.suspended();
+            } while (c.stack.isSpilling);
         } finally {
             unmount(c, v);
         }
@@ -139,6 +142,11 @@ final class DetsimVirtualThreadNestmate extends DetsimVirtualThreads {
     }
 
     @Override
+    Thread carrierOf(DetsimContinuation c) {
+        return c.vehicle.carrierThread;
+    }
+
+    @Override
     void unpin(DetsimContinuation c) {
         U.putIntRelease(c.vehicle, VirtualThread.STATE, VirtualThread.RUNNING);
     }
@@ -181,6 +189,7 @@ final class DetsimVirtualThreadNestmate extends DetsimVirtualThreads {
         enter(carrier, c);
         try {
             v.runContinuation();
+            c.stack.suspended();
         } finally {
             carrier.leave();
         }
@@ -211,11 +220,11 @@ final class DetsimVirtualThreadNestmate extends DetsimVirtualThreads {
     @Hidden
     boolean yieldContinuation(DetsimContinuation c) {
         if (!c.world.plain()) {
-            return Continuation.yield(VirtualThread.VTHREAD_SCOPE);
+            return c.stack.suspend();
         }
         VM.beginUnmount(c.vehicle);
         try {
-            return Continuation.yield(VirtualThread.VTHREAD_SCOPE);
+            return c.stack.suspend();
         } finally {
             VM.endMount(c.vehicle);
         }
@@ -237,7 +246,7 @@ final class DetsimVirtualThreadNestmate extends DetsimVirtualThreads {
     }
 
     @Override
-    boolean isParked(DetsimContinuation c) {
+    public boolean isParked(DetsimContinuation c) {
         int s = c.vehicle.state;
         return s == VirtualThread.PARKED || s == VirtualThread.TIMED_PARKED
                 || (s == VirtualThread.PINNED || s == VirtualThread.TIMED_PINNED)

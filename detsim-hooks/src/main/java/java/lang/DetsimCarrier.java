@@ -20,6 +20,8 @@ public final class DetsimCarrier extends Thread {
     public int escapes;
     /** The reason of the outermost of those calls. */
     public String escapeReason;
+    /** The number of calls of {@code Integration.call} in progress. */
+    public int integrationCalls;
     /** How many native methods of simulated libraries are going on, one in another. */
     int nativeCalls;
     /** What such a library has called has thrown this, which C code cannot see: its native method throws it. Set by the core. */
@@ -34,6 +36,12 @@ public final class DetsimCarrier extends Thread {
     int real;
     /** Whether real mode has marked the mounted thread as pinned. */
     boolean marked;
+    /** Whether the mounted thread had its parking permit when real mode began. */
+    boolean hadPermit;
+    /** Whether the mounted thread was beginning a simulated wait when real mode began. */
+    boolean wasParking;
+    /** The random state of the mounted thread when real mode began. */
+    final DetsimRandom.SavedState random = new DetsimRandom.SavedState();
     /** The value of {@link #inside} before real mode began. */
     DetsimWorld outer;
     /** The view for code that runs on the carrier itself, with no thread mounted. */
@@ -75,6 +83,13 @@ public final class DetsimCarrier extends Thread {
     /** Whether it does the JVM's own work at the moment, such as to load and rewrite a class. May be asked by any thread. */
     public boolean worksForTheJvm() {
         return real > escapes;
+    }
+
+    /** Keeps the random numbers that the program's own real call has used from being repeated. Call before real mode ends. */
+    public void keepRandomState() {
+        if (current != null) {
+            random.save(current.vehicle);
+        }
     }
 
     /** The carrier of the caller, or null outside worlds. */

@@ -82,8 +82,20 @@ public final class DetsimClasses {
         }
     }
 
+    /**
+     * Returns whether a thread of a process does the JVM's own work, such as registering an event class. Later runs skip that work, so it must
+     * leave a class to be initialized by the process's first use.
+     */
+    private static boolean isInJvmWork() {
+        return Thread.currentCarrierThread() instanceof DetsimCarrier c && c.real > c.escapes + c.integrationCalls
+                && DetsimHolderTable.current() != DetsimHolderTable.OUTSIDE;
+    }
+
     /** Initialises a class in the running process, as far as that is not the JVM's doing. */
     static void ensure(Class<?> type) {
+        if (isInJvmWork()) {
+            return;
+        }
         for (Class<?> c = type; c != null && c.getClassLoader() != null; c = c.getSuperclass()) {
             DetsimHolder holder = DetsimHolders.of(c);
             if (holder != null) {

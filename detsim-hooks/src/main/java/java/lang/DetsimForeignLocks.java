@@ -113,6 +113,11 @@ final class DetsimForeignLocks {
                 && isSynchronizer(U.getReference(c.vehicle, PARK_BLOCKER)));
     }
 
+    /** Returns whether the thread is in a call of {@code park} that names what it waits for. */
+    static boolean hasBlocker(DetsimContinuation thread) {
+        return U.getReference(thread.vehicle, PARK_BLOCKER) != null;
+    }
+
     private static boolean isSynchronizer(Object blocker) {
         return blocker instanceof AbstractQueuedSynchronizer
                 || blocker instanceof AbstractQueuedSynchronizer.ConditionObject || TREE_BIN.isInstance(blocker);

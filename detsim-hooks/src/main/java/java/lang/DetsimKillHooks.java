@@ -25,6 +25,7 @@ public final class DetsimKillHooks {
         if (isDying() && caught instanceof Throwable thrown) {
             DetsimKillHooks.<RuntimeException>goOn(thrown);
         }
+        DetsimOverflowHooks.caught(caught);
     }
 
     /** Throws here what no caller declares: a caller that threw it would have to cast it, and fail. */

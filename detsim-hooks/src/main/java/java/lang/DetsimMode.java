@@ -30,6 +30,7 @@ public final class DetsimMode {
         if (w != null && DetsimLoaders.isOfProcess(Reflection.getCallerClass())) {
             enterStep();
         } else if (w != null) {
+            DetsimStack.smallProbe.run();
             w.enterInitializer(className);
         }
     }
@@ -39,13 +40,16 @@ public final class DetsimMode {
     public static void exitInitializer(Class<?> type) {
         DetsimWorld w = DetsimWorld.current();
         boolean ofProcess = w != null && DetsimLoaders.isOfProcess(Reflection.getCallerClass());
-        if (!ofProcess) {
-            DetsimOldObjects.initialized(type);
-        }
         if (ofProcess) {
             exitStep();
-        } else if (w != null) {
-            w.exitInitializer();
+            return;
+        }
+        try {
+            DetsimOldObjects.initialized(type);
+        } finally {
+            if (w != null) {
+                w.exitInitializer();
+            }
         }
     }
 
@@ -75,7 +79,12 @@ public final class DetsimMode {
     public static void enterReal() {
         if (active != 0 && Thread.currentCarrierThread() instanceof DetsimCarrier c) {
             if (c.current != null) {
+                DetsimStack.smallProbe.run();
                 Continuation.pin();
+                if (c.real == 0) {
+                    DetsimPermitHooks.save(c);
+                    c.random.save(c.current.vehicle);
+                }
             }
             if (c.real++ == 0) {
                 c.outer = c.inside;
@@ -96,6 +105,10 @@ public final class DetsimMode {
             }
             if (c.current != null) {
                 Continuation.unpin();
+                if (c.real == 0) {
+                    DetsimPermitHooks.restore(c);
+                    c.random.restore(c.current.vehicle);
+                }
             }
         }
     }

@@ -30,6 +30,24 @@ public final class DetsimRandom {
     private DetsimRandom() {
     }
 
+    /** The saved state of a thread's {@code ThreadLocalRandom}, which work that a JVM does once must not advance. */
+    public static final class SavedState {
+        private long seed;
+        private int secondary;
+
+        /** Saves the thread's state. */
+        public void save(Thread thread) {
+            seed = U.getLong(thread, SEED);
+            secondary = U.getInt(thread, SECONDARY);
+        }
+
+        /** Gives the thread the saved state. */
+        public void restore(Thread thread) {
+            U.putLong(thread, SEED, seed);
+            U.putInt(thread, SECONDARY, secondary);
+        }
+    }
+
     /** Gives a new thread the state of its {@code ThreadLocalRandom}, so that nothing is initialised lazily. */
     public static void seed(Thread thread, long seed) {
         U.putLong(thread, SEED, seed);

@@ -70,6 +70,9 @@ public abstract class DetsimVirtualThreads {
      */
     abstract boolean pin(DetsimContinuation thread);
 
+    /** Returns the carrier on which the thread is mounted, or null. */
+    abstract Thread carrierOf(DetsimContinuation thread);
+
     /** Undoes {@link #pin}, if that was true. */
     abstract void unpin(DetsimContinuation thread);
 
@@ -131,7 +134,7 @@ public abstract class DetsimVirtualThreads {
     public abstract void cancelTimer(DetsimContinuation thread);
 
     /** Returns whether a thread is parked in virtual time. May be called from any thread. */
-    abstract boolean isParked(DetsimContinuation c);
+    public abstract boolean isParked(DetsimContinuation c);
 
     /** Returns whether a thread has its parking permit. */
     abstract boolean hasPermit(DetsimContinuation c);

@@ -11,7 +11,6 @@ import jdk.internal.vm.ContinuationScope;
  * compiler copies them.
  */
 final class VirtualThread extends BaseVirtualThread {
-    static final ContinuationScope VTHREAD_SCOPE = stub();
     static final long STATE = VirtualThread.<Long>stub();
     static final long PARK_PERMIT = VirtualThread.<Long>stub();
     static final long CARRIER_THREAD = VirtualThread.<Long>stub();

@@ -3,6 +3,7 @@ package dev.detsim.agent.start;
 import dev.detsim.agent.cache.CachedModules;
 import dev.detsim.agent.cache.JdkCache;
 import dev.detsim.agent.classfile.ApiCalls;
+import dev.detsim.agent.classfile.ClassOutline;
 import dev.detsim.agent.classfile.Relevance;
 import dev.detsim.agent.rewrite.ClassRewriter;
 import dev.detsim.agent.rewrite.ClassRewriter.Rewritten;
@@ -67,7 +68,10 @@ final class Rewriting implements ClassFileTransformer {
     @Override
     public byte @Nullable [] transform(@Nullable Module module, @Nullable ClassLoader loader, @Nullable String name,
             @Nullable Class<?> redefined, @Nullable ProtectionDomain domain, byte[] classFile) {
-        if (name == null || module == null || Exclusions.contains(name) || ClassPath.isForeign(module)) {
+        if (name == null) { // A class loader need not name the class that it defines.
+            return transform(module, loader, ClassOutline.of(classFile).name(), redefined, domain, classFile);
+        }
+        if (module == null || Exclusions.contains(name) || ClassPath.isForeign(module)) {
             return null;
         }
         try {

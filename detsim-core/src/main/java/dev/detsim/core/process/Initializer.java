@@ -10,11 +10,18 @@ import org.jspecify.annotations.Nullable;
  * and hashes depends on the class alone: the same in each world, for each seed, and moving nothing else.
  */
 public final class Initializer {
+    /** The number of polling calls from which an initializer is taken to spin. */
+    private static final int MANY_CALLS = 10_000;
+
+    /** The state of the thread's {@code ThreadLocalRandom} before the initializer. */
+    public final DetsimRandom.SavedState random = new DetsimRandom.SavedState();
+
     private final Initializer outer;
     private final Draws draws;
     private final Map<Class<?>, Integer> hashed = new HashMap<>();
     private final Map<String, Integer> counters = new HashMap<>();
     private int threads;
+    private long vainCalls;
     private final String className;
     private final DetsimHolderTable caller;
     private final int accesses;
@@ -63,6 +70,11 @@ public final class Initializer {
     /** {@link Statics} computes first values in each process, under names such as {@code java/lang/System.props} that no class has. */
     private boolean isPerProcess() {
         return className.indexOf('/') >= 0 && className.indexOf('.') >= 0;
+    }
+
+    /** Counts a call that may poll, and returns whether the initializer spins. */
+    public boolean repeatsVainCall() {
+        return ++vainCalls > MANY_CALLS;
     }
 
     /** The next 64 random bits for a purpose. */

@@ -1,5 +1,6 @@
 package dev.detsim.core.run;
 
+import dev.detsim.core.vm.StackProbe;
 import java.lang.reflect.Field;
 import java.util.List;
 import java.util.logging.Logger;
@@ -59,6 +60,7 @@ final class JvmSetup {
             throw new IllegalStateException("this VM has no flag OmitStackTraceInFastThrow: detsim needs HotSpot");
         }
         inlineLess();
+        DetsimStack.install(StackProbe::define);
         DetsimAccessPoints.warmUp();
         WorldSurroundings.install();
     }

@@ -89,6 +89,7 @@ final class WorldSurroundings extends Surroundings {
                 c.escapeReason = why;
             }
             c.escapes += more;
+            c.keepRandomState();
         }
     }
 

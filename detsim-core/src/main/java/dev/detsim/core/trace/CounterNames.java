@@ -33,6 +33,8 @@ public final class CounterNames {
     public static final String OUTSIDE_WAKEUPS = "wake-ups from outside";
     /** Prefix of the number of effects of a kind that each client of a workload saw in its second half. */
     public static final String WORKLOAD_EFFECTS = "workload effects: ";
+    /** Prefix of the recursive method of the run's latest stack overflow. */
+    public static final String STACK_OVERFLOW = "stack overflow in ";
     /** The number of packets sent. */
     public static final String PACKETS = "segments";
     /** The number of TCP connections opened. */

@@ -89,8 +89,19 @@ public final class Accesses {
         access(t, true, 1);
     }
 
-    /** The hooks count both kinds of access together, so the one that ends a grant is the sample that sets the price of all. */
     private void access(SimThread t, boolean isSeen, int nanos) {
+        try {
+            pass(t, isSeen, nanos);
+        } catch (StackOverflowError e) {
+            // Only counts are lost. The access may be one that must not fail, such as the release of a lock.
+        }
+        if (t.dead) {
+            throw t.world.deathOf(t);
+        }
+    }
+
+    /** The hooks count both kinds of access together, so the one that ends a grant is the sample that sets the price of all. */
+    private void pass(SimThread t, boolean isSeen, int nanos) {
         if (t.accesses < 0) {
             t.accessNanos = nanos;
             charge(t);
@@ -103,9 +114,6 @@ public final class Accesses {
             }
         } else if (isSeen) {
             stepper.visit(t); // no point for the strategy, but the thread may be delayed at this site
-        }
-        if (t.dead) {
-            throw t.world.deathOf(t);
         }
     }
 }

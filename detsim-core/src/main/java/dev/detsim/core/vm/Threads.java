@@ -6,6 +6,7 @@ import dev.detsim.core.random.Draws;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +57,9 @@ public final class Threads {
             throw new IllegalStateException(what + " was used outside its simulation: use it in the test method, or"
                     + " in threads that the test method starts");
         }
+        if (c.current != null && c.inside != null) {
+            c.current.stack.checkLate();
+        }
     }
 
     /** The numbers of a new process, the {@code run}-th of a node. */
@@ -63,6 +67,11 @@ public final class Threads {
         Numbers made = new Numbers(seed, node, run);
         numbers.add(made);
         return made;
+    }
+
+    /** Returns the latest stack overflow of a thread of this world. */
+    public Optional<StackOverflowError> overflow() {
+        return Optional.ofNullable(world).map(attached -> attached.overflow);
     }
 
     /** How many there were so far. */
@@ -114,6 +123,7 @@ public final class Threads {
         DetsimThreads.bind(facade, t);
         long stackSize = DetsimThreads.stackSizeOf(facade);
         t.stackSize = stackSize > PooledCarrier.STACK ? stackSize : 0;
+        t.stack.size = Math.max(stackSize, PooledCarrier.STACK);
         t.process.platformThreads().start();
         if (!facade.isDaemon()) {
             t.process.userStarted();

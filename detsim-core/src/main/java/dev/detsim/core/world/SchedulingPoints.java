@@ -24,6 +24,7 @@ final class SchedulingPoints {
         SimThread thread = threads.running();
         if (thread != null) {
             stepper.unwinder.endIfDead(thread);
+            thread.stack.check();
             if (at == Point.NETWORK) {
                 mayWait();
             }
@@ -39,7 +40,11 @@ final class SchedulingPoints {
     void afterRelease(Point at) {
         SimThread thread = threads.running();
         if (thread != null && !thread.dead) {
-            stepper.point(thread, at);
+            try {
+                stepper.point(thread, at);
+            } catch (StackOverflowError e) {
+                // Only counts are lost, because a preemption or delay checks the stack first.
+            }
         } else {
             countDeadSpin(thread);
         }
@@ -53,6 +58,7 @@ final class SchedulingPoints {
     private void spin(int nanos) {
         SimThread thread = threads.running();
         if (thread != null && !thread.dead) {
+            thread.stack.checkExcess();
             stepper.spin(thread, nanos);
         } else {
             countDeadSpin(thread);
@@ -62,7 +68,7 @@ final class SchedulingPoints {
     /** Passes a call that may poll for the work of other threads. Repeated calls count as a spin loop. */
     void mayWait() {
         SimThread thread = threads.running();
-        if (thread != null && thread.state.repeatsVainCall()) {
+        if (thread != null && repeatsVainCall(thread)) {
             spin(CpuTime.YIELD_NANOS);
         }
     }
@@ -70,9 +76,14 @@ final class SchedulingPoints {
     /** Passes a check of an open socket. Getters make it too, so repeated checks count as work and not as a spin loop. */
     void checkOpenSocket() {
         SimThread thread = threads.running();
-        if (thread != null && thread.state.repeatsVainCall()) {
+        if (thread != null && repeatsVainCall(thread)) {
             call(thread, CpuTime.ACCESS_NANOS);
         }
+    }
+
+    /** Only the first run of a JVM makes the calls of a shared initializer, so they have their own count. */
+    private static boolean repeatsVainCall(SimThread thread) {
+        return thread.initializer() == null ? thread.state.repeatsVainCall() : thread.initializer().repeatsVainCall();
     }
 
     /** Passes a short call that is no scheduling point unless the thread's time slice is over. */
@@ -80,6 +91,7 @@ final class SchedulingPoints {
         if (thread.dead) {
             countDeadSpin(thread);
         } else {
+            thread.stack.checkExcess();
             stepper.call(thread, nanos);
         }
     }

@@ -70,6 +70,11 @@ final class WorldHooks extends DetsimWorld implements HasInbox {
     }
 
     @Override
+    public void unparkFromOutside(DetsimContinuation thread) {
+        stepper.external.unpark((SimThread) thread);
+    }
+
+    @Override
     public void ready(DetsimContinuation thread) {
         stepper.ready((SimThread) thread);
     }

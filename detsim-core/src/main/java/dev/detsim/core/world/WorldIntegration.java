@@ -45,9 +45,12 @@ final class WorldIntegration implements Integration {
         threads.checkInside("Integration");
         DetsimMode.enterReal();
         calls.incrementAndGet();
+        DetsimCarrier.current().integrationCalls++;
         try {
             return call.call();
         } finally {
+            DetsimCarrier.current().integrationCalls--;
+            DetsimCarrier.current().keepRandomState();
             calls.decrementAndGet();
             DetsimMode.exitReal();
         }

@@ -15,16 +15,20 @@ final class ReplayStatus {
         return failure.again().run().filter(_ -> !failure.isDeterministic())
                 .map(replay -> """
                         DOES NOT REPRODUCE: seed %d diverged when it was replayed %s. The failure is real, and this report describes the run that \
-                        failed. Something that detsim does not control affected the run. That is a bug in detsim, unless your code leaves the \
-                        simulation.
+                        failed. %s
                           first run: %s
                           replay:    %s
                         %s"""
-                        .formatted(first.seed(), where(failure), outcome(first), outcome(replay),
+                        .formatted(first.seed(), where(failure), cause(first), outcome(first), outcome(replay),
                                 Parting.of(failure.again().divergence(), first, replay, frames))
                         + failure.again().third().map(
                                 _ -> "\nThe failure repeats in the JVM of the sweep, so it depends on that JVM's state.")
                                 .orElse(""));
+    }
+
+    private static String cause(RunResult run) {
+        return OverflowNotice.of(run).isPresent() ? "The likely cause is the depth of the stack overflow."
+                : "Something that detsim does not control affected the run. That is a bug in detsim, unless your code leaves the simulation.";
     }
 
     /** Returns the line with the result of the replay and the identity of the run. */

@@ -106,7 +106,7 @@ final class ReportText {
         var input = failure.first().recording().input().filter(generated -> !generated.text().isEmpty())
                 .map(generated -> "Input: " + Plain.line(generated.text()));
         return Stream
-                .of(input, Optional.of("reproduce: " + command), classification(),
+                .of(input, Optional.of("reproduce: " + command), OverflowNotice.of(failure.first()), classification(),
                         ReplayStatus.divergence(failure, frames),
                         MissingServers.of(failure), OldTools.of(failure.shown().failure()),
                         story.decisiveMoments(Math.clamp(frames, RACING_FRAMES, MOST_RACING_FRAMES)),

@@ -24,7 +24,9 @@ final class SweepWarnings {
                 NeverHeld.line(tally), noEffects(tally),
                 escapes(tally), outsideWakeups(tally)).flatMap(Optional::stream);
         var containers = suffixes(tally, CounterNames.CONTAINER_NOTICE, _ -> true).stream();
-        return Stream.concat(Stream.of(impossible, others, containers).flatMap(lines -> lines).map(PREFIX::concat),
+        var overflows = suffixes(tally, CounterNames.STACK_OVERFLOW, _ -> true).stream().map(OverflowNotice::line);
+        return Stream.concat(
+                Stream.of(impossible, others, containers, overflows).flatMap(lines -> lines).map(PREFIX::concat),
                 GapNotice.lines().stream());
     }
 

@@ -10,6 +10,7 @@ import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Moment;
 import dev.detsim.core.trace.ProbedTrace;
 import dev.detsim.core.trace.Recording;
+import dev.detsim.core.trace.Recursion;
 import dev.detsim.core.trace.Trace;
 import dev.detsim.core.trace.Witness;
 import dev.detsim.core.vm.SimThread;
@@ -109,6 +110,8 @@ public final class RunLog {
         if (episode > 0) {
             copy.put(CounterNames.UNFINISHED_EPISODE, (long) episode);
         }
+        threads.overflow().flatMap(Recursion::methodOf)
+                .ifPresent(method -> copy.put(CounterNames.STACK_OVERFLOW + method, 1L));
         return copy;
     }
 

@@ -1,0 +1,33 @@
+package dev.detsim.runner.report;
+
+import dev.detsim.RunResult;
+import dev.detsim.core.trace.CounterNames;
+import dev.detsim.core.trace.ProgramFrames;
+import dev.detsim.core.trace.Recursion;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The line of a report that names a stack overflow, which the program may have swallowed. */
+final class OverflowNotice {
+    private OverflowNotice() {
+    }
+
+    /** Returns the line for a run; empty if no stack overflowed. */
+    static Optional<String> of(RunResult run) {
+        return run.counters().keySet().stream().filter(name -> name.startsWith(CounterNames.STACK_OVERFLOW))
+                .map(name -> name.substring(CounterNames.STACK_OVERFLOW.length())).findFirst()
+                .or(() -> run.failure().flatMap(OverflowNotice::amongCauses)).map(OverflowNotice::line);
+    }
+
+    /** Returns the line for an overflow in this method. */
+    static String line(String method) {
+        return "StackOverflowError in " + Plain.line(method)
+                + ": its depth depends on the JIT compiler, so a replay may diverge";
+    }
+
+    private static Optional<String> amongCauses(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(ProgramFrames.MOST_CAUSES + 1)
+                .filter(StackOverflowError.class::isInstance).findFirst().flatMap(Recursion::methodOf);
+    }
+}

@@ -1,0 +1,74 @@
+package dev.detsim.programs.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The first run of a static initializer in a JVM equals the second. {@code -Dfirstrun.jars='.*'} selects all libraries. */
+@Tag("slow")
+class FirstRunTest {
+    private static final String JARS = System.getProperty("firstrun.jars", "(netty-buffer|HikariCP|spring-core)-.*");
+    private static final long SEED = Long.getLong("firstrun.seed", 0);
+
+    /** State that the test shares between runs, so that the comparison has a difference to find. */
+    static class Cache {
+        static final AtomicBoolean IS_FILLED = new AtomicBoolean();
+    }
+
+    static class Leak {
+        static final long FILLED_AT = Cache.IS_FILLED.getAndSet(true) ? 0 : System.nanoTime();
+    }
+
+    @ParameterizedTest(name = "JaCoCo and assertions: {0}")
+    @ValueSource(booleans = {false, true})
+    void onlyThePlantedLeakDiffers(boolean isInstrumented, @TempDir Path directory) throws Exception {
+        var libraries = new ArrayList<>(Initializers.groups(JARS));
+        Collections.shuffle(libraries, new Random(SEED));
+        var groups = new ArrayList<>(OneTimeWork.classes());
+        groups.add(Leak.class.getName());
+        groups.addAll(libraries);
+
+        List<String> results = compareInNewJvm(groups, isInstrumented, directory);
+
+        assertThat(results).hasSameSizeAs(groups).filteredOn(line -> !line.startsWith(FirstRuns.SAME)).singleElement()
+                .asString().contains(Leak.class.getName());
+        assertThat(results.subList(0, OneTimeWork.classes().size())).containsOnly(FirstRuns.SAME + 1);
+        int classes = groups.stream().mapToInt(group -> group.split(" ").length).sum();
+        int initialized = results.stream().filter(line -> line.startsWith(FirstRuns.SAME))
+                .mapToInt(line -> Integer.parseInt(line.substring(FirstRuns.SAME.length()))).sum();
+        System.out.println(initialized + " of " + classes + " classes were initialized alike, without an error");
+        assertThat(libraries).isNotEmpty();
+        assertThat(initialized).isGreaterThan(classes / 2);
+    }
+
+    private static List<String> compareInNewJvm(List<String> groups, boolean isInstrumented, Path directory)
+            throws IOException, InterruptedException {
+        Path results = directory.resolve("results");
+        Path log = directory.resolve("log");
+        var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx3g", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Djava.awt.headless=true",
+                "--sun-misc-unsafe-memory-access=allow", "-Ddetsim.share=" + Cache.class.getName()));
+        if (isInstrumented) {
+            command.add("-ea");
+            command.add("-javaagent:" + Initializers.jars("org\\.jacoco\\.agent.*").getFirst() + "=output=none");
+        }
+        command.addAll(List.of("-javaagent:" + System.getProperty("agent"), "-cp",
+                System.getProperty("java.class.path"), FirstRuns.class.getName(),
+                Files.write(directory.resolve("groups"), groups).toString(), results.toString(), Long.toString(SEED)));
+        int status = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true)
+                .redirectOutput(log.toFile()).start().waitFor();
+        assertThat(status).as("%s", Files.readString(log)).isZero();
+        return Files.readAllLines(results);
+    }
+}
