@@ -54,7 +54,7 @@ class GeneratedProgramsTest {
 
     @Test
     void runsReachOnlyPossibleOutcomesAndASearchReachesAllThatItClaims(@TempDir Path directory) throws Exception {
-        CompiledProgram.forEach(programs(140), directory, compiled -> {
+        CompiledProgram.forEach(programs(150), directory, compiled -> {
             var search = compiled.search(Integer.getInteger("generated.schedules", 200));
             var reached = compiled.sweep(10);
             reached.addAll(search.outcomes());
@@ -84,7 +84,7 @@ class GeneratedProgramsTest {
 
     @Test
     void aThousandSeedsReachTheOutcomesWithFewPreemptions(@TempDir Path directory) throws Exception {
-        CompiledProgram.forEach(programs(14), directory, compiled -> {
+        CompiledProgram.forEach(programs(15), directory, compiled -> {
             var reached = compiled.sweep(1000);
             checkPossible(compiled.program(), reached);
             var counted = new TreeSet<String>();
@@ -94,6 +94,9 @@ class GeneratedProgramsTest {
                 Interpreter.outcomes(compiled.program(), freedoms).forEach((outcome, preemptions) -> {
                     if (preemptions <= 2 && counted.add(outcome)) {
                         count(freedom + (reached.contains(outcome) ? " reached" : " missed"));
+                        if (!reached.contains(outcome)) {
+                            System.out.println("no seed of " + compiled.program().name() + " reaches " + outcome + ", which needs " + freedom);
+                        }
                     }
                 });
             }
@@ -106,7 +109,7 @@ class GeneratedProgramsTest {
 
     @Test
     void aKilledThreadReleasesItsLocks(@TempDir Path directory) throws Exception {
-        CompiledProgram.forEach(programs(280).stream().filter(Program::hasLock).toList(), directory,
+        CompiledProgram.forEach(programs(300).stream().filter(Program::hasLock).toList(), directory,
                 compiled -> report(compiled.program(), "the lock stays held in the seeds",
                         IntStream.range(0, 30).filter(compiled::keepsLockAfterKill).boxed().toList()));
     }

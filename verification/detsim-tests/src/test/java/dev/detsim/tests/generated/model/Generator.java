@@ -14,7 +14,7 @@ public final class Generator {
                     Waits::monitor, Waits::condition, Waits::parking, Coordinators::semaphore, Coordinators::latch,
                     Coordinators::barrier,
                     Coordinators::phaser, Handoffs::blockingQueue, Handoffs::synchronousQueue, Handoffs::future,
-                    g -> new Synchronizer("", g::threadOperation));
+                    g -> new Synchronizer("", g::threadOperation), Callbacks::update);
 
     private final SplittableRandom random;
     private final int threads;
