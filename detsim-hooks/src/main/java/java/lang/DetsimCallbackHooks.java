@@ -112,6 +112,7 @@ public final class DetsimCallbackHooks {
     /** Returns the number of accesses that the calling thread has made, or 0 unless its world has points in plain memory. */
     private static long accesses() {
         return DetsimAccessPoints.plainWorlds != 0 && Thread.currentCarrierThread() instanceof DetsimCarrier c
-                && c.inside != null && c.inside.hasPlainPoints && c.current != null ? c.current.granted - c.current.accesses : 0;
+                && c.inside != null && c.inside.hasPlainPoints && c.current != null
+                        ? c.current.granted - c.current.accesses : 0;
     }
 }

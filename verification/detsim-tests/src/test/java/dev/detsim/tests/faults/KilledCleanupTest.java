@@ -40,7 +40,8 @@ class KilledCleanupTest {
     @Test
     void anUnlockAfterAFinallyBlockDoesNotMakeItRun() {
         killAfterASecond(() -> {
-            assertThat(lock.tryLock() && lock.tryLock()).isTrue();
+            assertThat(lock.tryLock()).isTrue();
+            assertThat(lock.tryLock()).isTrue();
             try {
                 Thread.sleep(60_000);
             } finally {

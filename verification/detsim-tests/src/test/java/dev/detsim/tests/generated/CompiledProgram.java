@@ -73,7 +73,7 @@ record CompiledProgram(Program program, Class<?> type) {
     static void forEach(List<Program> programs, Path directory, Consumer<CompiledProgram> check)
             throws IOException, ClassNotFoundException {
         var softly = new SoftAssertions();
- for (int from = 0; from < programs.size(); from += BATCH) {
+        for (int from = 0; from < programs.size(); from += BATCH) {
             var batch = programs.subList(from, Math.min(from + BATCH, programs.size()));
             var classes = Files.createTempDirectory(directory, "classes");
             var arguments = new ArrayList<>(List.of("-proc:none", "-XDstringConcat=inline", "-cp", classes.toString()));
@@ -87,13 +87,13 @@ record CompiledProgram(Program program, Class<?> type) {
                     new URLClassLoader(new URL[] {classes.toUri().toURL()}, CompiledProgram.class.getClassLoader())) {
                 for (var program : batch) {
                     var compiled = new CompiledProgram(program, loader.loadClass(program.name()));
- softly.check(() -> check.accept(compiled));
+                    softly.check(() -> check.accept(compiled));
                 }
             }
             System.out.printf("checked %d of %d programs%n", from + batch.size(), programs.size());
-}
-softly.assertAll();
-}
+        }
+        softly.assertAll();
+    }
 
     /** Returns the outcomes of the first seeds, with the default settings. */
     Set<String> sweep(int seeds) {
@@ -127,6 +127,7 @@ softly.assertAll();
     }
 
     /** Kills the program's process at a moment that the seed chooses, and returns whether its lock stays held. */
+    @SuppressWarnings("ThreadPriorityCheck") // The yields only let the program advance.
     boolean keepsLockAfterKill(int seed) {
         var isLocked = new AtomicBoolean();
         run(RunOptions.of(RunPlan.of(seed)), sim -> {

@@ -95,7 +95,8 @@ class GeneratedProgramsTest {
                     if (preemptions <= 2 && counted.add(outcome)) {
                         count(freedom + (reached.contains(outcome) ? " reached" : " missed"));
                         if (!reached.contains(outcome)) {
-                            System.out.println("no seed of " + compiled.program().name() + " reaches " + outcome + ", which needs " + freedom);
+                            System.out.println("no seed of " + compiled.program().name() + " reaches " + outcome
+                                    + ", which needs " + freedom);
                         }
                     }
                 });

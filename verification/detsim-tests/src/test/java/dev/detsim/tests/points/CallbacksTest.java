@@ -45,12 +45,19 @@ class CallbacksTest {
     static Stream<Named<Update>> updates() {
         return Stream.of(
                 named("update an int", new Update(s -> s.small.updateAndGet(_ -> s.write()), s -> s.small.get() == 1)),
-                named("accumulate an int", new Update(s -> s.small.accumulateAndGet(0, (_, _) -> s.write()), s -> s.small.get() == 1)),
+                named("accumulate an int",
+                        new Update(s -> s.small.accumulateAndGet(0, (_, _) -> s.write()), s -> s.small.get() == 1)),
                 named("update a long", new Update(s -> s.large.updateAndGet(_ -> s.write()), s -> s.large.get() == 1)),
-                named("accumulate a long", new Update(s -> s.large.accumulateAndGet(0, (_, _) -> s.write()), s -> s.large.get() == 1)),
-                named("update a reference", new Update(s -> s.reference.updateAndGet(_ -> s.write()), s -> Integer.valueOf(1).equals(s.reference.get()))),
-                named("accumulate a reference", new Update(s -> s.reference.accumulateAndGet(0, (_, _) -> s.write()), s -> Integer.valueOf(1).equals(s.reference.get()))),
-                named("computeIfAbsent", new Update(s -> s.map.computeIfAbsent(1, _ -> s.write()), s -> s.map.containsKey(1))),
+                named("accumulate a long",
+                        new Update(s -> s.large.accumulateAndGet(0, (_, _) -> s.write()), s -> s.large.get() == 1)),
+                named("update a reference",
+                        new Update(s -> s.reference.updateAndGet(_ -> s.write()),
+                                s -> Integer.valueOf(1).equals(s.reference.get()))),
+                named("accumulate a reference",
+                        new Update(s -> s.reference.accumulateAndGet(0, (_, _) -> s.write()),
+                                s -> Integer.valueOf(1).equals(s.reference.get()))),
+                named("computeIfAbsent",
+                        new Update(s -> s.map.computeIfAbsent(1, _ -> s.write()), s -> s.map.containsKey(1))),
                 named("compute", new Update(s -> s.map.compute(1, (_, _) -> s.write()), s -> s.map.containsKey(1))),
                 named("removeIf", new Update(s -> s.queue.removeIf(_ -> s.write() == 1), s -> s.queue.isEmpty())));
     }
@@ -95,8 +102,10 @@ class CallbacksTest {
     @TwinTest
     void theHooksAreHiddenFromStackTraces() {
         var callers = new ArrayList<String>();
-        new ConcurrentSkipListMap<>(Map.of(1, 1)).forEach((_, _) -> callers.add(new Throwable().getStackTrace()[1].getMethodName()));
-        new ConcurrentLinkedQueue<>(List.of(1)).forEach(_ -> callers.add(new Throwable().getStackTrace()[1].getMethodName()));
+        new ConcurrentSkipListMap<>(Map.of(1, 1))
+                .forEach((_, _) -> callers.add(new Throwable().getStackTrace()[1].getMethodName()));
+        new ConcurrentLinkedQueue<>(List.of(1))
+                .forEach(_ -> callers.add(new Throwable().getStackTrace()[1].getMethodName()));
         assertThat(callers).containsExactly("forEach", "forEachFrom");
     }
 }

@@ -22,20 +22,25 @@ final class Callbacks {
     }
 
     private static Update ofAtomic(Generator g) {
-        return new Update("%1$s shared = new %1$s(0)".formatted(g.oneOf("AtomicInteger", "AtomicLong", "AtomicReference<Integer>")),
+        return new Update(
+                "%1$s shared = new %1$s(0)"
+                        .formatted(g.oneOf("AtomicInteger", "AtomicLong", "AtomicReference<Integer>")),
                 g.oneOf("updateAndGet(_ -> { %s return 1; })", "getAndAccumulate(1, (_, _) -> { %s return 1; })"),
                 "shared.get() == 1");
     }
 
     private static Update ofMap(Generator g) {
-        return new Update("java.util.Map<Integer, Integer> shared = new %s<>()".formatted(g.oneOf("ConcurrentHashMap", "ConcurrentSkipListMap")),
+        return new Update(
+                "java.util.Map<Integer, Integer> shared = new %s<>()"
+                        .formatted(g.oneOf("ConcurrentHashMap", "ConcurrentSkipListMap")),
                 g.oneOf("computeIfAbsent(1, _ -> { %s return 1; })", "compute(1, (_, _) -> { %s return 1; })"),
                 "shared.containsKey(1)");
     }
 
     private static Update ofCollection(Generator g) {
         return new Update("java.util.Collection<Integer> shared = new %s<>(java.util.List.of(1))".formatted(
-                g.oneOf("CopyOnWriteArrayList", "ConcurrentLinkedQueue", "ConcurrentSkipListSet", "LinkedBlockingQueue", "LinkedTransferQueue")),
+                g.oneOf("CopyOnWriteArrayList", "ConcurrentLinkedQueue", "ConcurrentSkipListSet", "LinkedBlockingQueue",
+                        "LinkedTransferQueue")),
                 "removeIf(_ -> { %s return true; })", "shared.isEmpty()");
     }
 }

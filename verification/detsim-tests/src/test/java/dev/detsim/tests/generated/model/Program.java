@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.StringJoiner;
 
 /** A generated program. Its first thread starts the others. */
+@SuppressWarnings("InlineFormatString") // The templates are longer than the code that fills them in.
 public final class Program {
     /** The threads log to stream builders, because a scheduling point at a log call would hide a missing one next to it. */
     private static final String CLASS = """
