@@ -82,6 +82,7 @@ public final class DetsimAccessPoints {
             plainCall(null, 0);
             ownCall(null, 0);
             DetsimCallPoints.plainCall(null, 0);
+            DetsimCallPoints.rare(0);
             DetsimPlainHooks.adds(null, null, null, 0);
             DetsimPlainHooks.puts(null, 0, null, null, null);
         }

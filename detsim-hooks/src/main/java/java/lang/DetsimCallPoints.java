@@ -41,12 +41,46 @@ public final class DetsimCallPoints {
         DetsimContinuation thread = running();
         if (thread != null && !thread.dead) {
             try {
-                DetsimAccessPoints.access(site);
+                passSecondary(site, false);
             } catch (Error e) {
                 if (!thread.dead) {
                     throw e;
                 }
             }
+        }
+    }
+
+    /** Called before an action whose moment few programs can observe. It is a point in the worlds that have points in plain memory. */
+    @ForceInline
+    public static void rare(int site) {
+        if (DetsimAccessPoints.plainWorlds != 0) {
+            passSecondary(site, true);
+        }
+    }
+
+    /** Like {@link #rare}, in code that has points in plain memory in all worlds. */
+    @ForceInline
+    public static void memoryRare(int site) {
+        if (DetsimMode.active != 0) {
+            passSecondary(site, false);
+        }
+    }
+
+    @DontInline
+    private static void passSecondary(int site, boolean isPlain) {
+        DetsimContinuation thread = running();
+        if (thread == null) {
+            return;
+        }
+        thread.isAtSecondaryPoint = true;
+        try {
+            if (isPlain) {
+                DetsimAccessPoints.plain(site);
+            } else {
+                DetsimAccessPoints.access(site);
+            }
+        } finally {
+            thread.isAtSecondaryPoint = false;
         }
     }
 

@@ -17,7 +17,7 @@ public final class DetsimCompletionHooks {
 
     /** Called after a task of a thread pool has returned, while its worker still counts as active. */
     public static void taskEnds() {
-        DetsimAccessPoints.plain(SITE);
+        DetsimCallPoints.rare(SITE);
     }
 
     /** Called before a virtual thread terminates. */

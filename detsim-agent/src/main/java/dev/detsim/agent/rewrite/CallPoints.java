@@ -98,7 +98,7 @@ public final class CallPoints {
         } else if (kind == Kind.RELEASE) {
             before(call, hook("release", "(I)V"));
         } else if (kind == Kind.RARE && scope != Scope.NO_SEEDS) {
-            before(call, accessHook(scope == Scope.ALL_SEEDS ? "access" : "plain"));
+            before(call, hook(scope == Scope.ALL_SEEDS ? "memoryRare" : "rare", "(I)V"));
         } else if (kind == Kind.OBJECT && !isStatic) {
             onReceiver(call, scope.call);
         } else if (kind == Kind.PLAIN && scope != Scope.NO_SEEDS) {

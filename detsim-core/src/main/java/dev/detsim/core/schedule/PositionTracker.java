@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 public final class PositionTracker {
     private static final int[] KINDS = Stream.of(Point.values()).map(Site::of).mapToInt(Site::id).toArray();
     private static final int COLLECTION = Site.COLLECTION.id();
-    private static final int COMPLETION = Site.COMPLETION.id();
 
     private final NodeVisits node;
     private final IntUnaryOperator formerIds;
@@ -35,12 +34,18 @@ public final class PositionTracker {
     /** Counts a visit to the point before an instruction, and returns whether the plan lists a delay for it. */
     public boolean atAccess(int id) {
         visit(id & ~1);
-        instruction = site == COLLECTION || site == COMPLETION ? previous : site; // points inside the JDK are no instructions
+        instruction = site == COLLECTION ? previous : site; // that point is inside the JDK, so it is no instruction
         if (node.hasSiteNumbers()) {
             int former = formerIds.applyAsInt(site);
             visitNumbered(former);
             formerInstruction = former;
         }
+        return isDue();
+    }
+
+    /** Like {@link #atAccess}, for a point that does not become the thread's last instruction. */
+    public boolean atSecondaryPoint(int id) {
+        visit(id & ~1);
         return isDue();
     }
 

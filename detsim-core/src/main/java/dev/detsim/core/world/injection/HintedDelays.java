@@ -45,7 +45,7 @@ final class HintedDelays {
 
     /** Counts the scheduling point that a thread has reached, and returns its delays. */
     List<Delay> at(SimThread t) {
-        if (isOver()) {
+        if (isOver() || t.isAtSecondaryPoint) {
             return List.of();
         }
         List<Delay> due = new ArrayList<>();

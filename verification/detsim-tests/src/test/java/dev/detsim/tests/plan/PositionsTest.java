@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,7 +73,7 @@ class PositionsTest {
                 "write plain #1" + touch + ": 1", "call AtomicInteger.get #2" + touch + ": 1",
                 "call AtomicInteger.get #3" + touch + ": 1", "call List.addAll #1" + touch + ": 1",
                 "collection after call List.add #1" + touch + ": 1",
-                "unlock after call ReentrantLock.unlock #1" + touch + ": 1",
+                "unlock after call List.add #1" + touch + ": 1",
                 "call AtomicInteger.get #1 in " + DESKS + "$Everything.<clinit>(): 1",
                 "initialize #1 in " + DESKS + "$Base.<clinit>(): 1");
     }
@@ -85,6 +86,28 @@ class PositionsTest {
             assertThat(Worlds.run(calm(delay.line()).recorded(), EVERYTHING).recording().strikes()).singleElement()
                     .matches(strike -> strike.listed().equals(delay));
         });
+    }
+
+    /** Plans that were saved before releases and waits had scheduling points must keep their meaning. */
+    @ParameterizedTest
+    @ValueSource(strings = {"before call ReentrantLock.isLocked #1 in %1$s() after call ReentrantLock.lock #1 in %1$s() visit 1",
+        "before access 2 in %1$s"})
+    void afterClausesAndHintsSkipReleasesAndWaits(String place) throws IOException {
+        var line = "delay test " + place.formatted(PositionsTest.class.getName() + ".releaseAndWait") + " for 1ms";
+
+        assertThat(delays(planOf(calm(line), _ -> releaseAndWait()))).singleElement().extracting(Delay::line).asString()
+                .startsWith("delay test before call ReentrantLock.isLocked #1");
+    }
+
+    private static boolean releaseAndWait() throws InterruptedException {
+        var lock = new ReentrantLock();
+        lock.lock();
+        try {
+            Thread.sleep(1);
+        } finally {
+            lock.unlock();
+        }
+        return lock.isLocked();
     }
 
     @Test
