@@ -80,12 +80,17 @@ final class WatchedFields {
         List<Class<?>> classes = new ArrayList<>();
         for (Class<?> loaded : instrumentation.getAllLoadedClasses()) {
             if (!loaded.isArray() && !loaded.isHidden() && !CachedModules.isOfJdk(loaded.getModule())
-                    && instrumentation.isModifiableClass(loaded)
+                    && instrumentation.isModifiableClass(loaded) && !isRecorderEvent(loaded)
                     && !Exclusions.contains(loaded.getName().replace('.', '/')) && which.test(loaded)) {
                 classes.add(loaded);
             }
         }
         return classes;
+    }
+
+    /** The JVM adds members to a Flight Recorder event when it loads the class, and then rejects its retransformation. */
+    private static boolean isRecorderEvent(@Nullable Class<?> type) {
+        return type != null && (type.getName().equals("jdk.jfr.Event") || isRecorderEvent(type.getSuperclass()));
     }
 
     /** A class whose class file cannot be had is looked at by the transformer. */

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.detsim.SimBody;
 import dev.detsim.Simulator;
 import dev.detsim.api.Detsim;
+import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.run.Worlds;
+import dev.detsim.core.trace.RecordingPlan;
+import dev.detsim.core.trace.Watch;
 import java.awt.EventQueue;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -43,6 +47,22 @@ class OneTimeWorkTest {
             assertThat(Inner.LOADED_AT).isBetween(before, System.nanoTime());
         };
         assertThat(Simulator.seed(0).run(body).nanos()).isEqualTo(Simulator.seed(0).run(body).nanos());
+    }
+
+    private static class Counted extends Event {
+        static int countedEvents;
+    }
+
+    @Test
+    void aLoadedEventClassDoesNotPreventRecording() {
+        SimBody body = _ -> {
+            new Counted().commit();
+            assertThat(++Counted.countedEvents).isOne();
+        };
+        Simulator.seed(0).run(body);
+        var watch = new Watch(List.of(Counted.class.getName() + ".countedEvents"), List.of());
+
+        assertThat(Worlds.run(RunOptions.of(0).recorded(RecordingPlan.WHOLE.watching(watch)), body).failure()).isEmpty();
     }
 
     @Test
