@@ -62,7 +62,8 @@ class OneTimeWorkTest {
         Simulator.seed(0).run(body);
         var watch = new Watch(List.of(Counted.class.getName() + ".countedEvents"), List.of());
 
-        assertThat(Worlds.run(RunOptions.of(0).recorded(RecordingPlan.WHOLE.watching(watch)), body).failure()).isEmpty();
+        assertThat(Worlds.run(RunOptions.of(0).recorded(RecordingPlan.WHOLE.watching(watch)), body).failure())
+                .isEmpty();
     }
 
     @Test

@@ -90,7 +90,8 @@ class PositionsTest {
 
     /** Plans that were saved before releases and waits had scheduling points must keep their meaning. */
     @ParameterizedTest
-    @ValueSource(strings = {"before call ReentrantLock.isLocked #1 in %1$s() after call ReentrantLock.lock #1 in %1$s() visit 1",
+    @ValueSource(strings = {
+        "before call ReentrantLock.isLocked #1 in %1$s() after call ReentrantLock.lock #1 in %1$s() visit 1",
         "before access 2 in %1$s"})
     void afterClausesAndHintsSkipReleasesAndWaits(String place) throws IOException {
         var line = "delay test " + place.formatted(PositionsTest.class.getName() + ".releaseAndWait") + " for 1ms";
