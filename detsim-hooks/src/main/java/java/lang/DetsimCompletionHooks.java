@@ -6,6 +6,7 @@ package java.lang;
  */
 public final class DetsimCompletionHooks {
     private static final int SITE = "completion".hashCode() << 1;
+    private static final int START_SITE = "start".hashCode() << 1;
 
     private DetsimCompletionHooks() {
     }
@@ -18,6 +19,14 @@ public final class DetsimCompletionHooks {
     /** Called after a task of a thread pool has returned, while its worker still counts as active. */
     public static void taskEnds() {
         DetsimCallPoints.rare(SITE);
+    }
+
+    /** Called before a virtual thread becomes alive. The start of a platform thread is a point in all worlds. */
+    public static void virtualThreadStarts(Object vehicle) {
+        DetsimContinuation started = DetsimMode.inWorld() ? DetsimVirtualThreads.get().continuationOf((Thread) vehicle) : null;
+        if (started != null && started.facade() == null) {
+            DetsimCallPoints.rare(START_SITE);
+        }
     }
 
     /** Called before a virtual thread terminates. */

@@ -33,6 +33,14 @@ class CompletionTest {
     static Stream<Named<Start>> starts() {
         return Stream.of(named("platform thread", task -> hasEnded(Thread.ofPlatform().start(task))),
                 named("virtual thread", task -> hasEnded(Thread.ofVirtual().start(task))),
+                named("start of a virtual thread", task -> {
+                    var next = Thread.ofVirtual().unstarted(() -> {});
+                    THREADS.execute(() -> {
+                        task.run();
+                        next.start();
+                    });
+                    return () -> next.getState() != Thread.State.NEW;
+                }),
                 named("FutureTask", task -> started(new FutureTask<>(task, 1))),
                 named("failed FutureTask", task -> started(new FutureTask<>(failing(task), 1))),
                 named("ForkJoinTask", task -> ForkJoinPool.commonPool().submit(task)::isDone),
