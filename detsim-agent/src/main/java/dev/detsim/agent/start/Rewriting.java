@@ -75,7 +75,7 @@ final class Rewriting implements ClassFileTransformer {
             return null;
         }
         try {
-            return CachedModules.contains(module) ? ofJdk(name, redefined != null, classFile)
+            return CachedModules.contains(module) ? ofJdk(name, loader == null, redefined != null, classFile)
                     : ofApplication(Origins.of(loader, domain), name, redefined != null,
                             classFile);
         } catch (Throwable e) {
@@ -114,13 +114,13 @@ final class Rewriting implements ClassFileTransformer {
 
     /**
      * The class file of a class loaded earlier is put together by the JVM and not the one in the image, but means the
-     * same, as long as nobody else redefines classes.
+     * same, as long as nobody else redefines classes. JaCoCo adds members to the classes of all loaders but the boot loader.
      */
-    private byte @Nullable [] ofJdk(String name, boolean redefined, byte[] classFile) {
+    private byte @Nullable [] ofJdk(String name, boolean isOfBootLoader, boolean redefined, byte[] classFile) {
         if (cache.knows(name)) {
             seen.add(name);
         }
-        boolean original = redefined ? redefining == Thread.currentThread() && cache.knows(name)
+        boolean original = redefined ? isOfBootLoader && redefining == Thread.currentThread() && cache.knows(name)
                 : cache.isOriginal(name, classFile);
         if (original) {
             return log.changed(name, cache.rewritten(name));

@@ -66,8 +66,12 @@ class FirstRunTest {
         command.addAll(List.of("-javaagent:" + System.getProperty("agent"), "-cp",
                 System.getProperty("java.class.path"), FirstRuns.class.getName(),
                 Files.write(directory.resolve("groups"), groups).toString(), results.toString(), Long.toString(SEED)));
-        int status = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true)
-                .redirectOutput(log.toFile()).start().waitFor();
+        var jvm = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).redirectOutput(log.toFile());
+        if (isInstrumented) {
+            // To fill an empty cache, the agent loads classes of the JDK that JaCoCo instruments.
+            jvm.environment().put("DETSIM_AGENT_CACHE", directory.resolve("cache").toString());
+        }
+        int status = jvm.start().waitFor();
         assertThat(status).as("%s", Files.readString(log)).isZero();
         return Files.readAllLines(results);
     }
