@@ -35,7 +35,7 @@ class GeneratedProgramsTest {
     /** The words with which the output of a search names each gap. */
     private static final Map<Freedom, String> GAPS =
             Map.of(Freedom.TIMEOUT, "timers:", Freedom.SPURIOUS_WAKEUP, "spurious wakeups",
-                    Freedom.MONITOR_ORDER, "for one monitor", Freedom.SPIN, "spin loop");
+                    Freedom.MONITOR_ORDER, "for one monitor", Freedom.SPIN, "spin loop", Freedom.MONITOR_EXIT, "leaves a monitor");
 
     private final List<String> defects = new ArrayList<>();
     private final Map<String, Integer> counts = new TreeMap<>();
@@ -74,7 +74,8 @@ class GeneratedProgramsTest {
                 search.output().contains("no schedule has more") || search.output().contains("can vary no more");
         int bound = isComplete ? Integer.MAX_VALUE : Integer.parseInt(Objects.requireNonNullElse(claim.group(1), "0"));
         count(isComplete ? "complete searches" : "searches to bound " + bound);
-        var varied = GAPS.keySet().stream().filter(gap -> !search.output().contains(GAPS.get(gap)))
+        // The gap at a monitor exit excuses only a higher number of preemptions, and never a missing outcome.
+        var varied = GAPS.keySet().stream().filter(gap -> !search.output().contains(GAPS.get(gap)) || (isComplete && gap == Freedom.MONITOR_EXIT))
                 .collect(Collectors.toSet());
         var missed = Interpreter.outcomes(program, varied);
         missed.entrySet()
@@ -88,7 +89,7 @@ class GeneratedProgramsTest {
             var reached = compiled.sweep(1000);
             checkPossible(compiled.program(), reached);
             var counted = new TreeSet<String>();
-            var freedoms = EnumSet.of(Freedom.SPIN);
+            var freedoms = EnumSet.of(Freedom.SPIN, Freedom.MONITOR_EXIT);
             for (var freedom : List.of(Freedom.NONE, Freedom.MONITOR_ORDER, Freedom.TIMEOUT, Freedom.SPURIOUS_WAKEUP)) {
                 freedoms.add(freedom);
                 Interpreter.outcomes(compiled.program(), freedoms).forEach((outcome, preemptions) -> {

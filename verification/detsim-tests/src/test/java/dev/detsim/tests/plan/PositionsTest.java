@@ -91,13 +91,13 @@ class PositionsTest {
     /** Plans that were saved before releases and waits had scheduling points must keep their meaning. */
     @ParameterizedTest
     @ValueSource(strings = {
-        "before call ReentrantLock.isLocked #1 in %1$s() after call ReentrantLock.lock #1 in %1$s() visit 1",
+        "at call ReentrantLock.isLocked #1 in %1$s() after call ReentrantLock.lock #1 in %1$s() visit 1",
         "before access 2 in %1$s"})
     void afterClausesAndHintsSkipReleasesAndWaits(String place) throws IOException {
-        var line = "delay test " + place.formatted(PositionsTest.class.getName() + ".releaseAndWait") + " for 1ms";
+        var line = "delay test " + place.formatted(PositionsTest.class.getName() + ".releaseAndWait") + " for 1000ns";
 
         assertThat(delays(planOf(calm(line), _ -> releaseAndWait()))).singleElement().extracting(Delay::line).asString()
-                .startsWith("delay test before call ReentrantLock.isLocked #1");
+                .startsWith("delay test at call ReentrantLock.isLocked #1");
     }
 
     private static boolean releaseAndWait() throws InterruptedException {

@@ -12,6 +12,8 @@ public enum Freedom {
     MONITOR_ORDER,
     /** A thread keeps running although it spins or yields. */
     SPIN,
+    /** A thread is preempted just before it leaves a monitor. That saves a later preemption if the next thread blocks on the monitor. */
+    MONITOR_EXIT,
     /** The result depends on the JDK's implementation. It is allowed, but may be unreachable. */
     UNSPECIFIED
 }

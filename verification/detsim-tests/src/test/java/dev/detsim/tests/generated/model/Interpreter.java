@@ -41,7 +41,7 @@ public final class Interpreter {
                 boolean preempts = thread.thread != visit.state().thread && visit.state().isRunnable();
                 for (var rule : thread.enabled()) {
                     var needs = rule.needs() == Freedom.TIMEOUT && live == 1 ? Freedom.NONE : rule.needs();
-                    if (needs != Freedom.NONE && !freedoms.contains(needs)) {
+                    if (!allows(freedoms, needs) || (preempts && !allows(freedoms, visit.state().nextStep().preemptionNeeds()))) {
                         continue;
                     }
                     if (preempts || needs == Freedom.TIMEOUT || needs == Freedom.SPURIOUS_WAKEUP) {
@@ -53,5 +53,9 @@ public final class Interpreter {
             }
         }
         return outcomes;
+    }
+
+    private static boolean allows(Set<Freedom> freedoms, Freedom needs) {
+        return needs == Freedom.NONE || freedoms.contains(needs);
     }
 }

@@ -49,8 +49,12 @@ final class State {
     /** Returns the rules that the thread can execute now. */
     List<Step.Rule> enabled() {
         return !is(Slot.STARTED) || is(Slot.ENDED) ? List.of()
-                : code.get(thread - 1).get(get(Slot.PC)).rules().stream().filter(rule -> rule.guard().test(this))
+                : nextStep().rules().stream().filter(rule -> rule.guard().test(this))
                         .toList();
+    }
+
+    Step nextStep() {
+        return code.get(thread - 1).get(get(Slot.PC));
     }
 
     boolean isRunnable() {
