@@ -27,7 +27,7 @@ final class Handoffs {
         var take = Code.call("r = queue.take()",
                 Step.when(s -> s.is(Slot.INTERRUPTED), s -> s.throwsInterrupted().skip(1))
                         .or(Freedom.NONE, s -> !s.is(Slot.INTERRUPTED),
-                                s -> s.enqueue(Slot.WAITERS).set(Slot.WAITING, 1)),
+                                s -> s.enqueue(Slot.WAITERS).set(Slot.WAITING, State.AFTER_SPINNING)),
                 Step.when(s -> s.is(Slot.SAVED), s -> s.returns(s.getAndSet(Slot.SAVED, 0)))
                         .or(Freedom.NONE, s -> !s.is(Slot.SAVED) && s.is(Slot.INTERRUPTED),
                                 s -> s.leave(Slot.WAITERS).throwsInterrupted()));

@@ -12,6 +12,8 @@ final class State {
     /** The results of a call that throws an {@code InterruptedException}, and any other exception. */
     static final int INTERRUPTED = 9;
     static final int THROWN = 8;
+    /** The value of {@link Slot#WAITING} in a call that spins before it parks. */
+    static final int AFTER_SPINNING = 2;
     private static final int SLOTS = Slot.values().length;
 
     final int thread;
