@@ -23,7 +23,8 @@ public final class DetsimCompletionHooks {
 
     /** Called before a virtual thread becomes alive. The start of a platform thread is a point in all worlds. */
     public static void virtualThreadStarts(Object vehicle) {
-        DetsimContinuation started = DetsimMode.inWorld() ? DetsimVirtualThreads.get().continuationOf((Thread) vehicle) : null;
+        DetsimContinuation started =
+                DetsimMode.inWorld() ? DetsimVirtualThreads.get().continuationOf((Thread) vehicle) : null;
         if (started != null && started.facade() == null) {
             DetsimCallPoints.rare(START_SITE);
         }

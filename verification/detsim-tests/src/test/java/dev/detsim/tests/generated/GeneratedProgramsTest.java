@@ -35,7 +35,8 @@ class GeneratedProgramsTest {
     /** The words with which the output of a search names each gap. */
     private static final Map<Freedom, String> GAPS =
             Map.of(Freedom.TIMEOUT, "timers:", Freedom.SPURIOUS_WAKEUP, "spurious wakeups",
-                    Freedom.MONITOR_ORDER, "for one monitor", Freedom.SPIN, "spin loop", Freedom.MONITOR_EXIT, "leaves a monitor");
+                    Freedom.MONITOR_ORDER, "for one monitor", Freedom.SPIN, "spin loop", Freedom.MONITOR_EXIT,
+                    "leaves a monitor");
 
     private final List<String> defects = new ArrayList<>();
     private final Map<String, Integer> counts = new TreeMap<>();
@@ -75,7 +76,8 @@ class GeneratedProgramsTest {
         int bound = isComplete ? Integer.MAX_VALUE : Integer.parseInt(Objects.requireNonNullElse(claim.group(1), "0"));
         count(isComplete ? "complete searches" : "searches to bound " + bound);
         // The gap at a monitor exit excuses only a higher number of preemptions, and never a missing outcome.
-        var varied = GAPS.keySet().stream().filter(gap -> !search.output().contains(GAPS.get(gap)) || (isComplete && gap == Freedom.MONITOR_EXIT))
+        var varied = GAPS.keySet().stream()
+                .filter(gap -> !search.output().contains(GAPS.get(gap)) || (isComplete && gap == Freedom.MONITOR_EXIT))
                 .collect(Collectors.toSet());
         var missed = Interpreter.outcomes(program, varied);
         missed.entrySet()

@@ -66,7 +66,8 @@ class FirstRunTest {
         command.addAll(List.of("-javaagent:" + System.getProperty("agent"), "-cp",
                 System.getProperty("java.class.path"), FirstRuns.class.getName(),
                 Files.write(directory.resolve("groups"), groups).toString(), results.toString(), Long.toString(SEED)));
-        var jvm = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).redirectOutput(log.toFile());
+        var jvm = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true)
+                .redirectOutput(log.toFile());
         if (isInstrumented) {
             // To fill an empty cache, the agent loads classes of the JDK that JaCoCo instruments.
             jvm.environment().put("DETSIM_AGENT_CACHE", directory.resolve("cache").toString());

@@ -40,7 +40,8 @@ record Code(String source, List<Step> steps) {
     /** Appends statements that run if the latest result is 1. */
     Code onSuccess(Code body) {
         // The branch is local, so a preemption before it is the same as one before the next step.
-        var branch = Step.always(s -> s.skip(s.get(Slot.RESULT) == 1 ? 0 : body.steps.size())).preemptedOnlyWith(Freedom.UNSPECIFIED);
+        var branch = Step.always(s -> s.skip(s.get(Slot.RESULT) == 1 ? 0 : body.steps.size()))
+                .preemptedOnlyWith(Freedom.UNSPECIFIED);
         return then(new Code("", List.of(branch))).then(body.within("if (r == 1) { %s} "));
     }
 

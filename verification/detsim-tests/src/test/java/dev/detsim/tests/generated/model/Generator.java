@@ -88,7 +88,8 @@ public final class Generator {
         int other = otherThread();
         // A thread in a blocking call can also be runnable, before it parks and after each wakeup.
         var isWaiting = Step.when(s -> !s.of(other).is(Slot.WAITING), s -> s.returns(0))
-                .or(Freedom.NONE, s -> s.of(other).get(Slot.WAITING) == 1 && !s.of(other).isRunnable(), s -> s.returns(1))
+                .or(Freedom.NONE, s -> s.of(other).get(Slot.WAITING) == 1 && !s.of(other).isRunnable(),
+                        s -> s.returns(1))
                 .or(Freedom.SPIN, s -> s.of(other).is(Slot.WAITING) && !s.of(other).isRunnable(), s -> s.returns(1))
                 .or(Freedom.UNSPECIFIED, s -> s.of(other).is(Slot.WAITING), s -> s.returns(0))
                 .or(Freedom.UNSPECIFIED, s -> s.of(other).is(Slot.WAITING), s -> s.returns(1));

@@ -41,7 +41,8 @@ public final class Interpreter {
                 boolean preempts = thread.thread != visit.state().thread && visit.state().isRunnable();
                 for (var rule : thread.enabled()) {
                     var needs = rule.needs() == Freedom.TIMEOUT && live == 1 ? Freedom.NONE : rule.needs();
-                    if (!allows(freedoms, needs) || (preempts && !allows(freedoms, visit.state().nextStep().preemptionNeeds()))) {
+                    if (!allows(freedoms, needs)
+                            || (preempts && !allows(freedoms, visit.state().nextStep().preemptionNeeds()))) {
                         continue;
                     }
                     if (preempts || needs == Freedom.TIMEOUT || needs == Freedom.SPURIOUS_WAKEUP) {

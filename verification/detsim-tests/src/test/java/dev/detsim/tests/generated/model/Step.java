@@ -23,7 +23,8 @@ record Step(List<Rule> rules, Freedom preemptionNeeds) {
     }
 
     Step or(Freedom needs, Predicate<State> guard, Consumer<State> effect) {
-        return new Step(Stream.concat(rules.stream(), Stream.of(new Rule(needs, guard, effect))).toList(), preemptionNeeds);
+        return new Step(Stream.concat(rules.stream(), Stream.of(new Rule(needs, guard, effect))).toList(),
+                preemptionNeeds);
     }
 
     Step preemptedOnlyWith(Freedom needs) {

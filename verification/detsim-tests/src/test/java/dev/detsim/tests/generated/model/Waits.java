@@ -18,7 +18,8 @@ final class Waits {
                 s.set(Slot.OWNER, s.thread).skip(1);
             }
         }), entering(_ -> {})));
-        var exit = new Code("", List.of(Step.always(s -> s.set(Slot.OWNER, 0)).preemptedOnlyWith(Freedom.MONITOR_EXIT)));
+        var exit =
+                new Code("", List.of(Step.always(s -> s.set(Slot.OWNER, 0)).preemptedOnlyWith(Freedom.MONITOR_EXIT)));
         // A thread that is both notified and interrupted may return or throw (JLS 17.2.4).
         var reenter = entering(Waits::finish).or(Freedom.UNSPECIFIED, s -> !s.is(Slot.OWNER) && s.is(Slot.INTERRUPTED),
                 s -> own(s).throwsInterrupted());
