@@ -46,6 +46,10 @@ class SpringReplayTest {
     private static List<String> inNewJvm(Path plan) {
         var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        // Spring reads all system properties, including those that Maven has set.
+        System.getProperties().stringPropertyNames().stream()
+                .filter(name -> !name.matches("(java|jdk|sun|surefire)\\..*"))
+                .forEach(name -> command.add("-D" + name + "=" + System.getProperty(name)));
         command.addAll(List.of("-ea", "-cp", System.getProperty("java.class.path"), SpringReplayTest.class.getName(),
                 plan.toString()));
         try {
