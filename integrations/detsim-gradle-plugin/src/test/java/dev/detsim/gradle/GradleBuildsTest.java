@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -153,8 +152,6 @@ class GradleBuildsTest {
                 Files.copy(file, copy);
             }
         }
-        // The daemon ends before C2 would pay off. The JVMs of the tests keep their defaults.
-        Files.writeString(folder.resolve("gradle.properties"), "\norg.gradle.jvmargs=-Xmx1g -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m\n", StandardOpenOption.APPEND);
         var wrapper =
                 "#!/bin/sh\nexec '%s' --console=plain '-Dmaven.repo.local=%s' \"$@\"\n".formatted(gradle, REPOSITORY);
         Files.writeString(folder.resolve("gradlew"), wrapper);

@@ -66,10 +66,7 @@ class ProjectsTest {
 
     private static String run(Path project, List<String> command) throws IOException, InterruptedException {
         var output = Files.createTempFile(folder, "maven", ".txt");
-        var builder = new ProcessBuilder(command);
-        // Maven ends before C2 would pay off. The JVMs of the tests keep their defaults.
-        builder.environment().merge("MAVEN_OPTS", " -XX:TieredStopAtLevel=1", String::concat);
-        builder.directory(project.toFile()).redirectErrorStream(true)
+        new ProcessBuilder(command).directory(project.toFile()).redirectErrorStream(true)
                 .redirectOutput(output.toFile()).start().waitFor();
         return Files.readString(output);
     }
