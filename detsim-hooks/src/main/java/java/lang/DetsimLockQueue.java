@@ -82,6 +82,22 @@ final class DetsimLockQueue {
         return waiter != null && DetsimForeignLocks.isOf(world, waiter);
     }
 
+    /** Returns whether a thread is in the queue of any {@code AbstractQueuedSynchronizer}, and has not been signaled. */
+    static boolean awaitsSignal(Object synchronizer, Thread thread) {
+        for (Object node = U.getReferenceVolatile(synchronizer, TAIL); node != null; node = previous(node)) {
+            if (isUnsignaled(node, thread)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns whether a node is this thread's, and still asks for a signal. The JDK clears the request before it unparks the thread. */
+    @SuppressWarnings("ReferenceEquality")
+    static boolean isUnsignaled(Object node, Thread thread) {
+        return waiter(node) == thread && (U.getIntVolatile(node, STATUS) & WAITING) != 0;
+    }
+
     static @Nullable Object next(@Nullable Object node) {
         return node == null ? null : U.getReferenceVolatile(node, NEXT);
     }

@@ -22,17 +22,20 @@ public final class DetsimPermitHooks {
         DetsimCarrier caller = DetsimCarrier.current();
         boolean isSimulated =
                 caller != null && caller.home == target.world && (caller.real == 0 || caller.current != target);
-        return !isSimulated && unparkReal(target, caller != null);
+        return !isSimulated && unparkReal(target, caller != null && (caller.real == 0 || caller.current == target));
     }
 
     /** Interrupts always reach a simulated wait. So do other worlds, for which {@link DetsimForeignLocks} has decided. */
     private static boolean unparkReal(DetsimContinuation target, boolean isFromWorld) {
+        // Decide first: once it has the permit, the target can leave real mode at any time.
+        boolean isOnlyReal = DetsimVirtualThreads.get().carrierOf(target) instanceof DetsimCarrier before
+                && before.real > 0 && !before.wasParking && before.current == target;
         target.realPermit = true;
         if (DetsimVirtualThreads.get().carrierOf(target) instanceof DetsimCarrier carrier && carrier.real > 0) {
             U.unpark(carrier);
-            if (!carrier.wasParking && carrier.current == target) {
-                return true;
-            }
+        }
+        if (isOnlyReal) {
+            return true;
         }
         if (isFromWorld || target.vehicle.isInterrupted()) {
             return false;

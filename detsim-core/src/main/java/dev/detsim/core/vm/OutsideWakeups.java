@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 /**
  * The wakeups that threads outside a world send to its threads. Any thread may add one, and the world's loop delivers them between steps.
  *
- * <p>An {@code unpark} may be left over from a real wait that has ended. It is dropped if the thread's next wait cannot need it: a pause, or a
- * wait for a simulated device. Any other wait may be for the real thread, so it ends, and the sweep warns.
+ * <p>An {@code unpark} may be left over from a real wait that has ended. It is dropped if the thread's next wait cannot need it: a pause, a
+ * wait for a simulated device, or a wait for a synchronizer that has not released it. Any other wait may be for the real thread, so it ends, and the sweep warns.
  */
 public final class OutsideWakeups {
     private final DetsimVirtualThreads kernel = DetsimVirtualThreads.get();
@@ -48,7 +48,7 @@ public final class OutsideWakeups {
         }
         boolean isPause = thread.vehicle().getState() == Thread.State.TIMED_WAITING
                 && LockSupport.getBlocker(thread.vehicle()) == null;
-        if (!isPause && !thread.awaitsDevice) {
+        if (!isPause && !thread.awaitsDevice && !DetsimBlockers.wouldParkAgain(thread)) {
             course.wokenFromOutside();
             kernel.unpark(thread);
         }

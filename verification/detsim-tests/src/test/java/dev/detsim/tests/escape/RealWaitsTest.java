@@ -6,12 +6,17 @@ import dev.detsim.RunResult;
 import dev.detsim.Sim;
 import dev.detsim.SimBody;
 import dev.detsim.Simulator;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Real and simulated waits of one thread have separate parking permits. */
 class RealWaitsTest {
@@ -97,6 +102,55 @@ class RealWaitsTest {
         });
         assertThat(run.nanos()).isLessThan(MINUTE);
         assertThat(run.counters()).containsEntry(WAKEUPS, 1L);
+    }
+
+    /** A wait of up to a minute, and the action that ends it. */
+    private record Wait(Callable<?> await, Runnable release) {
+        static Wait of(String kind) {
+            var latch = new CountDownLatch(1);
+            var queue = new ArrayBlockingQueue<Integer>(1);
+            var task = new FutureTask<>(() -> 1);
+            var future = new CompletableFuture<Integer>();
+            return switch (kind) {
+                case "latch" -> new Wait(() -> latch.await(1, TimeUnit.MINUTES), latch::countDown);
+                case "condition" -> new Wait(() -> queue.poll(1, TimeUnit.MINUTES), () -> queue.add(1));
+                case "task" -> new Wait(() -> task.get(1, TimeUnit.MINUTES), task);
+                default -> new Wait(() -> future.get(1, TimeUnit.MINUTES), () -> future.complete(1));
+            };
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"latch,true", "latch,false", "condition,true", "condition,false", "task,true", "task,false",
+        "future,true", "future,false"})
+    void aLateUnparkEndsOnlyAWaitThatWasReleased(String kind, boolean isReleased) {
+        RunResult run = Simulator.seed(0).run(sim -> {
+            Thread caller = Thread.currentThread();
+            Wait wait = Wait.of(kind);
+            later(sim, isReleased ? wait.release() : () -> LockSupport.unpark(caller));
+            new FutureTask<>(wait.await()).run();
+        });
+
+        assertThat(run.nanos() < MINUTE).isEqualTo(isReleased);
+        assertThat(run.counters().containsKey(WAKEUPS)).isEqualTo(isReleased);
+    }
+
+    /** The woken thread often runs before its waker has returned from {@code unpark}. */
+    @Test
+    void theEndOfARealWaitNeverReachesTheNextSimulatedWait() {
+        RunResult run = Simulator.seed(0).run(sim -> {
+            for (int i = 0; i < 50; i++) {
+                sim.integration().call(() -> {
+                    var task = new FutureTask<>(() -> 1);
+                    Thread.ofPlatform().start(task);
+                    return task.get();
+                });
+                later(sim, Thread::onSpinWait);
+                assertThat(new CountDownLatch(1).await(10, TimeUnit.SECONDS)).isFalse();
+            }
+        });
+
+        assertThat(run.counters()).doesNotContainKey(WAKEUPS);
     }
 
     @Test
