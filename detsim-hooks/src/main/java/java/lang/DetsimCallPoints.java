@@ -1,6 +1,5 @@
 package java.lang;
 
-import dev.detsim.hooks.Nullable;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 
@@ -38,7 +37,7 @@ public final class DetsimCallPoints {
     /** Passes a point at which a kill takes effect only later. */
     @DontInline
     static void accessWithoutDying(int site) {
-        DetsimContinuation thread = running();
+        DetsimContinuation thread = DetsimCarrier.running();
         if (thread != null && !thread.dead) {
             try {
                 passSecondary(site, false);
@@ -68,8 +67,8 @@ public final class DetsimCallPoints {
 
     @DontInline
     private static void passSecondary(int site, boolean isPlain) {
-        DetsimContinuation thread = running();
-        if (thread == null) {
+        DetsimContinuation thread = DetsimCarrier.running();
+        if (thread == null || isPlain && !thread.world.hasPlainPointsAt(site)) {
             return;
         }
         thread.isAtSecondaryPoint = true;
@@ -142,7 +141,7 @@ public final class DetsimCallPoints {
 
     @DontInline
     private static void countInPlainWorld(Object target, int site) {
-        DetsimContinuation thread = running();
+        DetsimContinuation thread = DetsimCarrier.running();
         if (thread != null && thread.world.hasPlainPointsAt(site)) {
             ownCall(target, site);
         }
@@ -151,7 +150,7 @@ public final class DetsimCallPoints {
     /** Counts a call on a thread-safe object. Returns the object's kind, or {@code NONE} outside a world. */
     @DontInline
     private static int count(Object target, int site) {
-        DetsimContinuation thread = running();
+        DetsimContinuation thread = DetsimCarrier.running();
         int kind = thread == null ? DetsimObjectKinds.NONE : DetsimObjectKinds.of(target);
         if (kind == DetsimObjectKinds.THREAD_SAFE) {
             DetsimAccessPoints.access(site);
@@ -164,17 +163,10 @@ public final class DetsimCallPoints {
     /** Calls in an initialiser that only the first world runs must not shift the count of later calls. */
     @DontInline
     private static void countFrequent(int site) {
-        DetsimContinuation thread = running();
+        DetsimContinuation thread = DetsimCarrier.running();
         if (thread != null && !thread.isInSharedInitializer()
                 && (thread.world.hasPlainPoints || ++thread.frequentCalls % FREQUENT_CALLS == 0)) {
             DetsimAccessPoints.access(site);
         }
-    }
-
-    /** Returns the calling thread if it is in a world, else null. */
-    @ForceInline
-    private static @Nullable DetsimContinuation running() {
-        return Thread.currentCarrierThread() instanceof DetsimCarrier c && c.inside != null
-                ? c.current : null;
     }
 }

@@ -1,7 +1,9 @@
 package java.lang;
 
+import dev.detsim.hooks.Nullable;
 import jdk.internal.misc.TerminatingThreadLocal;
 import jdk.internal.misc.Unsafe;
+import jdk.internal.vm.annotation.ForceInline;
 
 /**
  * A platform thread that carries the simulated threads of one world at a time, and of that world one thread at a time. Its
@@ -95,6 +97,13 @@ public final class DetsimCarrier extends Thread {
     /** The carrier of the caller, or null outside worlds. */
     public static DetsimCarrier current() {
         return Thread.currentCarrierThread() instanceof DetsimCarrier c ? c : null;
+    }
+
+    /** Returns the calling thread if it is in a world, else null. */
+    @ForceInline
+    static @Nullable DetsimContinuation running() {
+        return DetsimMode.active != 0 && Thread.currentCarrierThread() instanceof DetsimCarrier c && c.inside != null
+                ? c.current : null;
     }
 
     /** The mounted thread has left: what follows is the scheduler's own. */

@@ -32,7 +32,7 @@ public final class DetsimCompletionHooks {
 
     /** Called before a virtual thread terminates. */
     public static void virtualThreadEnds() {
-        DetsimContinuation thread = DetsimMode.inWorld() ? DetsimCarrier.current().current : null;
+        DetsimContinuation thread = DetsimCarrier.running();
         if (thread != null && thread.facade() == null) {
             threadEnds(thread);
         }

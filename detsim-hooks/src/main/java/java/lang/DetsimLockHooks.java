@@ -21,7 +21,7 @@ public final class DetsimLockHooks {
     /** Head of the method that queues for a synchronizer. */
     public static void acquiring(Object synchronizer, @Nullable Object node, int holds, boolean isShared,
             boolean isInterruptible, boolean isTimed, long deadline) {
-        DetsimContinuation me = running();
+        DetsimContinuation me = DetsimCarrier.running();
         if (me != null) {
             me.awaitedLock = DetsimLockQueue.isLock(synchronizer) ? synchronizer : null;
             me.awaitedHolds = holds;
@@ -38,7 +38,7 @@ public final class DetsimLockHooks {
 
     /** Result of {@code tryAcquire} for a thread that is queued, or is about to be. */
     public static boolean triedInQueue(boolean isAcquired, Object synchronizer) {
-        DetsimContinuation me = isAcquired ? null : running();
+        DetsimContinuation me = isAcquired ? null : DetsimCarrier.running();
         if (me == null || me.awaitedLock != synchronizer) {
             return isAcquired;
         }
@@ -51,13 +51,13 @@ public final class DetsimLockHooks {
 
     /** Result of the first attempt of a timed {@code tryLock}, which would read the virtual clock if it queued. */
     public static boolean triedBeforeTimeout(boolean isAcquired, Object lock) {
-        DetsimContinuation me = isAcquired ? null : running();
+        DetsimContinuation me = isAcquired ? null : DetsimCarrier.running();
         return isAcquired || me != null && !mustYield(lock, me) && acquire(lock, me, 1, false);
     }
 
     /** Result of {@code tryLock()}, which ignores fairness. */
     public static boolean tried(boolean isAcquired, Object lock) {
-        DetsimContinuation me = isAcquired ? null : running();
+        DetsimContinuation me = isAcquired ? null : DetsimCarrier.running();
         return isAcquired || me != null && acquire(lock, me, 1, false);
     }
 
@@ -98,7 +98,7 @@ public final class DetsimLockHooks {
 
     /** Before a timed park returns. Each further round of the JDK's loop would read the virtual clock. */
     public static void parkedWithTimeout(@Nullable Object blocker, long nanos) {
-        DetsimContinuation me = running();
+        DetsimContinuation me = DetsimCarrier.running();
         if (me != null && blocker != null && blocker == me.awaitedLock) {
             awaitTurn(blocker, me);
         }
@@ -153,7 +153,7 @@ public final class DetsimLockHooks {
 
     /** Head of {@code setExclusiveOwnerThread}. */
     public static void ownerChanges(Object synchronizer, @Nullable Thread owner) {
-        DetsimContinuation me = running();
+        DetsimContinuation me = DetsimCarrier.running();
         if (me != null && owner != null) {
             me.view.locks.add(synchronizer);
         } else if (me != null) {
@@ -191,11 +191,6 @@ public final class DetsimLockHooks {
     private static @Nullable DetsimContinuation waiterOf(Object node) {
         Thread waiter = DetsimLockQueue.waiter(node);
         return waiter == null ? null : DetsimForeignLocks.continuationOf(waiter);
-    }
-
-    /** Returns the calling simulated thread, or null outside worlds and in real mode. */
-    private static @Nullable DetsimContinuation running() {
-        return DetsimMode.inWorld() ? DetsimCarrier.current().current : null;
     }
 
     /** Returns the world that the caller works for, also in real mode. */

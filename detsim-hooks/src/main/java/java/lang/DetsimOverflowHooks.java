@@ -1,6 +1,5 @@
 package java.lang;
 
-import dev.detsim.hooks.Nullable;
 import jdk.internal.vm.annotation.DontInline;
 
 /** The hooks that check a simulated thread's {@linkplain DetsimStack stack}, and that note the overflows which a program catches. */
@@ -10,7 +9,7 @@ public final class DetsimOverflowHooks {
 
     /** Head of {@code sleep}. */
     public static void sleeping(Object receiver) {
-        DetsimContinuation thread = running();
+        DetsimContinuation thread = DetsimCarrier.running();
         if (thread != null) {
             thread.stack.check();
             thread.stack.hasWaited = true;
@@ -19,7 +18,7 @@ public final class DetsimOverflowHooks {
 
     /** Head of {@code Object.wait}. */
     public static void waiting(Object monitor) {
-        DetsimContinuation thread = running();
+        DetsimContinuation thread = DetsimCarrier.running();
         if (thread != null) {
             thread.stack.check();
             thread.stack.hasWaited = true;
@@ -30,7 +29,7 @@ public final class DetsimOverflowHooks {
     /** Head of {@code yield}. A virtual thread gets a new stack as on a real JVM, even if the scheduler lets it continue. */
     public static void yielding(Object vehicle) {
         sleeping(vehicle);
-        DetsimContinuation thread = running();
+        DetsimContinuation thread = DetsimCarrier.running();
         if (thread != null && thread.facade() == null) {
             thread.stack.spill();
         }
@@ -38,7 +37,7 @@ public final class DetsimOverflowHooks {
 
     /** Head of {@code park}, whose caller may already be in the queue of a lock. */
     public static void parking(Object vehicle) {
-        DetsimContinuation thread = running();
+        DetsimContinuation thread = DetsimCarrier.running();
         if (thread != null) {
             thread.stack.checkLate();
             thread.stack.hasWaited = true;
@@ -52,7 +51,7 @@ public final class DetsimOverflowHooks {
 
     /** Calls {@link DetsimStack#checkLate} if the caller is a simulated thread. */
     static void checkLate() {
-        DetsimContinuation thread = running();
+        DetsimContinuation thread = DetsimCarrier.running();
         if (thread != null) {
             thread.stack.checkLate();
         }
@@ -82,10 +81,5 @@ public final class DetsimOverflowHooks {
     /** Called by the stack probe, because compiled code checks its stack only if it makes a call. */
     @DontInline
     static void probed() {
-    }
-
-    private static @Nullable DetsimContinuation running() {
-        return DetsimMode.active != 0 && Thread.currentCarrierThread() instanceof DetsimCarrier c && c.inside != null
-                ? c.current : null;
     }
 }

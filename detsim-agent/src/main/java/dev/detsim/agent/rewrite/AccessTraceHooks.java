@@ -118,21 +118,12 @@ public final class AccessTraceHooks {
             box(after, operands.result);
         }
         report(after, operands, base, number);
-        clear(after, operands, base);
+        HookCode.clear(after, OBJECT, base);
+        for (int i = 0; i < operands.arguments.size(); i++) {
+            HookCode.clear(after, operands.arguments.get(i), operands.argument(Opcodes.ISTORE, i, base).var);
+        }
         method.instructions.insertBefore(instruction, before);
         method.instructions.insert(instruction, after);
-    }
-
-    /** Clears the variables that hold objects, which would otherwise stay reachable until the method returns. */
-    private static void clear(InsnList code, Operands operands, int base) {
-        code.add(new InsnNode(Opcodes.ACONST_NULL));
-        code.add(new VarInsnNode(Opcodes.ASTORE, base));
-        for (int i = 0; i < operands.arguments.size(); i++) {
-            if (operands.arguments.get(i).getSort() >= Type.ARRAY) {
-                code.add(new InsnNode(Opcodes.ACONST_NULL));
-                code.add(operands.argument(Opcodes.ISTORE, i, base));
-            }
-        }
     }
 
     /** Calls the hook; the result is on the stack already. */

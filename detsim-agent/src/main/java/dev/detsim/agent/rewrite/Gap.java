@@ -42,7 +42,9 @@ public enum Gap {
     TOO_MANY_CONSTANTS("no scheduling points in %s, which would exceed 65,535 constants with them: races there cannot"
             + " be found. Split the class"),
     /** The method cannot take the hooks for watched fields. */
-    UNWATCHED("writes to watched fields are not recorded in %s, which would exceed 64 KB. Split the method");
+    UNWATCHED("writes to watched fields are not recorded in %s, which would exceed 64 KB. Split the method"),
+    /** The JVM rejects the retransformation, as it does for a Flight Recorder event. */
+    UNTRACED("reports omit the reads and writes in %s, which the JVM does not let detsim change after loading");
 
     private final String text;
 

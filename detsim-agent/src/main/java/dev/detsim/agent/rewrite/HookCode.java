@@ -189,11 +189,16 @@ final class HookCode {
     private static InsnList take(Type value, int variable) {
         InsnList code = new InsnList();
         code.add(new VarInsnNode(value.getOpcode(Opcodes.ILOAD), variable));
+        clear(code, value, variable);
+        return code;
+    }
+
+    /** Clears a variable that holds an object, which would otherwise stay reachable until the method returns. */
+    static void clear(InsnList code, Type value, int variable) {
         if (value.getSort() >= Type.ARRAY) {
             code.add(new InsnNode(Opcodes.ACONST_NULL));
             code.add(new VarInsnNode(Opcodes.ASTORE, variable));
         }
-        return code;
     }
 
     private void call(AbstractInsnNode place, AbstractInsnNode hook, Object... constants) {

@@ -6,7 +6,10 @@ import dev.detsim.agent.cache.JdkCache;
 import dev.detsim.agent.classfile.Relevance;
 import java.lang.instrument.Instrumentation;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
 
 /** Rewrites the classes that were loaded before the agent. */
 final class Retransformation implements Runnable {
@@ -56,28 +59,35 @@ final class Retransformation implements Runnable {
         }
     }
 
-    /** In bulk, which is many times faster; if the JVM refuses, halves show which class is refused. */
+    /** Retransforms the classes, and throws if the JVM rejects one. */
     void retransform(List<Class<?>> classes) {
-        try {
-            instrumentation.retransformClasses(classes.toArray(Class<?>[]::new));
-        } catch (Exception | LinkageError | InternalError e) {
-            if (classes.size() == 1) {
-                refused(classes.getFirst(), e);
-                return;
-            }
-            int half = classes.size() / 2;
-            retransform(classes.subList(0, half));
-            retransform(classes.subList(half, classes.size()));
+        Map.Entry<Class<?>, Throwable> first = tryRetransform(classes).firstEntry();
+        if (first != null) {
+            throw new IllegalStateException("class [" + first.getKey().getName()
+                    + "] cannot be rewritten, because the JVM rejected the change: " + first.getValue(),
+                    first.getValue());
         }
     }
 
-    /** A class whose initialiser has failed can be used by nobody any more, and the JVM changes none of those. */
-    private static void refused(Class<?> type, Throwable why) {
-        if (!(why instanceof InternalError) || !String.valueOf(why.getMessage()).endsWith("invalid class")) {
-            throw new IllegalStateException(
-                    "class [" + type.getName() + "] cannot be rewritten, because the JVM rejected the change: "
-                            + why,
-                    why);
+    /** Retransforms the classes in bulk, which is many times faster. Returns those that the JVM rejects, found by bisection. */
+    SequencedMap<Class<?>, Throwable> tryRetransform(List<Class<?>> classes) {
+        SequencedMap<Class<?>, Throwable> rejected = new LinkedHashMap<>();
+        try {
+            instrumentation.retransformClasses(classes.toArray(Class<?>[]::new));
+        } catch (Exception | LinkageError | InternalError e) {
+            int half = classes.size() / 2;
+            if (half > 0) {
+                rejected.putAll(tryRetransform(classes.subList(0, half)));
+                rejected.putAll(tryRetransform(classes.subList(half, classes.size())));
+            } else if (!isUnusable(e)) {
+                rejected.put(classes.getFirst(), e);
+            }
         }
+        return rejected;
+    }
+
+    /** Returns whether the JVM rejected a class because its initializer has failed. No code can use such a class. */
+    private static boolean isUnusable(Throwable why) {
+        return why instanceof InternalError && String.valueOf(why.getMessage()).endsWith("invalid class");
     }
 }

@@ -69,7 +69,14 @@ final class Rewriting implements ClassFileTransformer {
     public byte @Nullable [] transform(@Nullable Module module, @Nullable ClassLoader loader, @Nullable String name,
             @Nullable Class<?> redefined, @Nullable ProtectionDomain domain, byte[] classFile) {
         if (name == null) { // A class loader need not name the class that it defines.
-            return transform(module, loader, ClassOutline.of(classFile).name(), redefined, domain, classFile);
+            try {
+                return transform(module, loader, ClassOutline.of(classFile).name(), redefined, domain, classFile);
+            } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
+                return null; // The JVM rejects the class file too.
+            } catch (Throwable e) {
+                Failure.record("a class without a name", e);
+                return null;
+            }
         }
         if (module == null || Exclusions.contains(name) || ClassPath.isForeign(module)) {
             return null;

@@ -5,6 +5,7 @@ import dev.detsim.agent.cache.CachedModules;
 import dev.detsim.agent.classfile.ClassOutline;
 import dev.detsim.agent.classfile.Relevance;
 import dev.detsim.agent.rewrite.AccessTraceHooks;
+import dev.detsim.agent.rewrite.Gap;
 import dev.detsim.agent.rewrite.WriteHooks;
 import dev.detsim.agent.statics.JdkPackages;
 import dev.detsim.agent.statics.StaticsTransformer.Origin;
@@ -55,7 +56,7 @@ final class WatchedFields {
             wanted = new Wanted(all,
                     new TreeSet<>(all.stream().map(field -> field.substring(field.lastIndexOf('.') + 1)).toList()),
                     wanted.holdObjects || more.stream().anyMatch(WatchedFields::holdsObject));
-            retransformation.retransform(loaded(this::isConcerned));
+            addHooks(loaded(this::isConcerned));
         }
     }
 
@@ -65,7 +66,7 @@ final class WatchedFields {
         Set<String> all = new TreeSet<>(libraryClasses);
         all.addAll(before == null ? Set.of() : before);
         traced = all;
-        retransformation.retransform(loaded(type -> OwnClasses.contain(type.getProtectionDomain()) ? before == null
+        addHooks(loaded(type -> OwnClasses.contain(type.getProtectionDomain()) ? before == null
                 : all.contains(type.getName()) && (before == null || !before.contains(type.getName()))));
     }
 
@@ -80,7 +81,7 @@ final class WatchedFields {
         List<Class<?>> classes = new ArrayList<>();
         for (Class<?> loaded : instrumentation.getAllLoadedClasses()) {
             if (!loaded.isArray() && !loaded.isHidden() && !CachedModules.isOfJdk(loaded.getModule())
-                    && instrumentation.isModifiableClass(loaded) && !isRecorderEvent(loaded)
+                    && instrumentation.isModifiableClass(loaded)
                     && !Exclusions.contains(loaded.getName().replace('.', '/')) && which.test(loaded)) {
                 classes.add(loaded);
             }
@@ -88,9 +89,10 @@ final class WatchedFields {
         return classes;
     }
 
-    /** The JVM adds members to a Flight Recorder event when it loads the class, and then rejects its retransformation. */
-    private static boolean isRecorderEvent(@Nullable Class<?> type) {
-        return type != null && (type.getName().equals("jdk.jfr.Event") || isRecorderEvent(type.getSuperclass()));
+    /** These hooks change no result, so a class that cannot get them is only reported. */
+    private void addHooks(List<Class<?>> classes) {
+        retransformation.tryRetransform(classes).keySet()
+                .forEach(type -> DetsimClasses.gaps.add(Gap.UNTRACED.in(type.getName())));
     }
 
     /** A class whose class file cannot be had is looked at by the transformer. */

@@ -160,7 +160,12 @@ final class PlanReader {
 
     /** Returns a name as one word of a plan. Kotlin and Groovy allow spaces in the names of classes and methods. */
     static String word(String name) {
-        return SPACES.matcher(name).replaceAll(spaces -> "_".repeat(spaces.group().length()));
+        for (int i = 0; i < name.length(); i++) {
+            if (name.charAt(i) <= ' ' || name.charAt(i) > '~') {
+                return SPACES.matcher(name).replaceAll(spaces -> "_".repeat(spaces.group().length()));
+            }
+        }
+        return name;
     }
 
     /** Replaces the keywords that earlier releases wrote. Names of tests, nodes and operations stay as they are. */

@@ -6,6 +6,7 @@ import dev.detsim.SimBody;
 import dev.detsim.Simulator;
 import dev.detsim.api.Detsim;
 import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.run.RewriteGaps;
 import dev.detsim.core.run.Worlds;
 import dev.detsim.core.trace.RecordingPlan;
 import dev.detsim.core.trace.Watch;
@@ -64,6 +65,7 @@ class OneTimeWorkTest {
 
         assertThat(Worlds.run(RunOptions.of(0).recorded(RecordingPlan.WHOLE.watching(watch)), body).failure())
                 .isEmpty();
+        assertThat(RewriteGaps.all()).anyMatch(gap -> gap.endsWith(Counted.class.getName()));
     }
 
     @Test
