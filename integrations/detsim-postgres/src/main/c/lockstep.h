@@ -6,7 +6,7 @@
  *
  *   to the postmaster: struct ends, once for each connection
  *   to the backend:    struct go, then the bytes that the client has sent
- *   from the backend:  any number of OUTPUT, SIGNALED and KEEP_ALIVE reports, then PARKED, ASKS_FOR_DELAY, EXITED or FAILED
+ *   from the backend:  any number of OUTPUT, SIGNALED, KEEP_ALIVE and ABORTED reports, then PARKED, ASKS_FOR_DELAY, EXITED or FAILED
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
@@ -41,8 +41,8 @@ __asm__(".symver dlsym, dlsym@GLIBC_2.17");
 #define REPLACES __attribute__((visibility("default")))
 #define NEVER (-1)
 
-enum report_kind { OUTPUT, SIGNALED, PARKED, EXITED, FAILED, KEEP_ALIVE, ASKS_FOR_DELAY };
-enum go_flag { END_OF_INPUT = 1, TERMINATE = 2, MAY_BE_SLOW = 4 };
+enum report_kind { OUTPUT, SIGNALED, PARKED, EXITED, FAILED, KEEP_ALIVE, ASKS_FOR_DELAY, ABORTED };
+enum go_flag { END_OF_INPUT = 1, TERMINATE = 2, MAY_BE_SLOW = 4, DEADLOCKS = 8, FAILS_TO_SERIALIZE = 16 };
 enum preemption { NOWHERE, AFTER_SNAPSHOT, INSIDE, BEFORE_COMMIT };
 
 /* The IPv6 or IPv4-mapped addresses of a simulated connection, and the client's port. */
@@ -79,6 +79,9 @@ _Noreturn void fail(const char *why);
 void share_helper_state(void);
 void await_helpers(void);
 void install_statement_hooks(void);
+
+/* aborts.c */
+void abort_if_asked(int is_commit);
 
 /* clock.c */
 /* The library's own setting for client_connection_check_interval, in milliseconds. Its timer never rings. */

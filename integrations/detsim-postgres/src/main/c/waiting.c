@@ -169,12 +169,14 @@ static void on_run(void *query, int direction, uint64_t count, _Bool once) {
     run_executor(query, direction, count, once);
     if (counts) end_checks();
     if (now.flags & MAY_BE_SLOW) delay_statement();
+    abort_if_asked(0);
 }
 
 /* A transaction that has written something holds its locks, and its changes are still invisible. */
 static void on_transaction(int event, void *unused) {
     (void)unused;
     end_checks(); /* an error skips the end of on_run */
+    if (event == XACT_EVENT_PRE_COMMIT) abort_if_asked(1);
     if (event != XACT_EVENT_PRE_COMMIT || now.preemption != BEFORE_COMMIT) return;
     if (((uint32_t(*)(void))postgres_symbol("GetTopTransactionIdIfAny"))()) sleep_for(now.pause);
 }

@@ -54,5 +54,10 @@ public enum FaultKind {
      * The targets are restarted one after another, as in a deployment. Each gets {@code SIGTERM}, and is killed if it has not ended after 30 s.
      * The next one is stopped when this one listens on its ports again. {@link Faults#swarm} leaves it out.
      */
-    ROLLING_RESTART
+    ROLLING_RESTART,
+    /**
+     * HTTP/1.1 calls from or to a node get 429 or 503 before they have taken effect, or 504 afterwards. A database server aborts transactions with a
+     * deadlock error or a serialization failure. {@link Faults#swarm} leaves it out.
+     */
+    ERROR_REPLY
 }

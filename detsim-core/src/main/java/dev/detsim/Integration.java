@@ -2,6 +2,8 @@ package dev.detsim;
 
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 
@@ -63,6 +65,33 @@ public interface Integration {
     /** Returns the virtual time after which the run fails. */
     Duration timeLimit();
 
+    /**
+     * Lets the current random faults include a long outage early in a workload, which must then last that much longer.
+     *
+     * @param duration how long the workload lasts without an outage
+     * @param recovery how long it may wait after that
+     * @param isDurationSet whether the test has set the duration, so that only {@link Faults#withLongOutages} allows an outage
+     * @return gives the latest long outage, once it has begun
+     */
+    Supplier<Optional<Outage>> allowLongOutage(Duration duration, Duration recovery, boolean isDurationSet);
+
+    /**
+     * The virtual times of a long outage, as in {@link Sim#now}.
+     *
+     * @param start when it began
+     * @param end   when it ends
+     */
+    record Outage(Duration start, Duration end) {
+    }
+
+    /**
+     * Skips the minutes or hours after which TCP would give up on the connections that faults have broken. A socket that only waits for data,
+     * without keep-alive, never times out.
+     *
+     * @return gives a description of each socket that is still open on such a connection
+     */
+    Supplier<List<String>> timeOutBrokenConnections();
+
     /** Returns whether a node has a program to run, which {@link Node#main} has set. */
     boolean hasMain(Node node);
 
@@ -71,6 +100,12 @@ public interface Integration {
 
     /** Declares that a node is a database server, so that {@link FaultKind#SLOW_STATEMENT} can be injected into it, and returns its faults. */
     SlowStatements slowStatements(Node server);
+
+    /** Returns the SQLSTATE with which a database server must abort its next transaction that could really get this error. */
+    Optional<String> pendingAbort(Node server);
+
+    /** Reports that a database server has aborted a transaction, as {@link #pendingAbort} asked. */
+    void aborted(Node server);
 
     /** The faults that make the statements of one database server slow. */
     interface SlowStatements {

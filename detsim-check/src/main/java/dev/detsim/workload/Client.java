@@ -43,15 +43,14 @@ final class Client<C extends WorkloadClient, I, O> {
         return options.episode == 0 ? name : "episode" + options.episode + "/" + name;
     }
 
-    /** Takes the turns of a workload that began at {@code start}, in virtual nanoseconds. */
-    boolean takeTurns(long start) throws Exception {
-        long interval = options.interval();
+    /** Takes the turns at their times. */
+    boolean takeTurns(Timetable times) throws Exception {
         for (int round = 0; round < options.operations; round++) {
-            if (!workload.isLocal() && now() >= start + (round + 1) * interval) {
+            if (!workload.isLocal() && now() >= times.timeOf(round + 1)) {
                 continue;
             }
             var turn = turn(round);
-            long due = start + (long) (interval * workload.start(turn));
+            long due = times.timeOf(workload.start(turn));
             var task = workload.next(turn);
             boolean hasRun = sim.operation(nameInPlans() + "/" + (round + 1) + " " + task.text(), () -> {
                 TimeUnit.NANOSECONDS.sleep(due - now());

@@ -17,6 +17,7 @@ final class Options {
     List<Node> nodes = List.of();
     int operations = 100;
     Duration duration = Duration.ofSeconds(10);
+    boolean hasFixedDuration;
     Duration timeout = Duration.ofSeconds(5);
     Duration recovery = Duration.ofSeconds(60);
     OptionalInt minimumSuccesses = OptionalInt.empty();

@@ -16,6 +16,8 @@ import java.util.function.Supplier;
  * the search spends no preemptions or delays there, and the recorded intervals are as short as possible.
  */
 final class Recorder<I, O> {
+    final Unlocks unlocks = new Unlocks();
+
     private final String client;
     private final History<I, O> history;
     private final Predicate<? super Exception> neverHappened;

@@ -61,7 +61,7 @@ final class Tally {
     }
 
     /** Returns the failure of a run in which {@code waiting} clients have not finished within the time for recovery. */
-    AssertionError tooFew(List<String> waiting, Duration recovery) {
+    AssertionError tooFew(List<String> waiting, Duration recovery, List<String> brokenConnections) {
         var never = kinds.entrySet().stream().filter(kind -> !kind.getValue()).map(Map.Entry::getKey).toList();
         var noLonger = unrecovered.stream().filter(kind -> !never.contains(kind)).toList();
         return new AssertionError("too few operations succeeded: " + succeeded + " of " + (succeeded + unsuccessful)
@@ -73,6 +73,9 @@ final class Tally {
                 + "\n  still waiting " + recovery.toMillis() + " ms after the faults ended: "
                 + String.join(", ", waiting)
                 + ". If the system needs longer, raise Workload.recovery"
+                + (brokenConnections.isEmpty() ? "" : "\n  " + brokenConnections.get(0)
+                        + (brokenConnections.size() > 1 ? ", among others," : "")
+                        + " is still silent. TCP never reports that to a socket that only reads; use a read timeout, a heartbeat or keep-alive")
                 + (lastException == null ? "" : "\n  last exception: " + lastException), lastException);
     }
 }

@@ -122,13 +122,15 @@ public abstract class Workload<C extends WorkloadClient, I, O> {
     }
 
     /**
-     * Sets the virtual time over which the operations are spread, and after which the faults end; 10 s by default.
+     * Sets the virtual time over which the operations are spread, and after which the faults end. By default it is 10 s, and in half of the
+     * seeds the workload also continues through a {@linkplain dev.detsim.Faults#withLongOutages long outage}.
      *
      * @param duration the time
      * @return this workload
      */
     public final Workload<C, I, O> duration(Duration duration) {
         options.duration = Options.positive(duration, "the duration of the workload");
+        options.hasFixedDuration = true;
         return this;
     }
 

@@ -7,6 +7,7 @@ import dev.detsim.check.History;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -57,12 +58,15 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
 
     History<I, O> run() throws Exception {
         createClients();
-        long start = now();
-        var turns = start(client -> client.takeTurns(start));
+        var times = new Timetable(options, now(), workload.isLocal() ? Optional::empty
+                : sim.integration().allowLongOutage(options.duration, options.recovery, options.hasFixedDuration));
+        var turns = start(client -> client.takeTurns(times));
         TimeUnit.NANOSECONDS.sleep(options.duration.toNanos());
+        TimeUnit.NANOSECONDS.sleep(times.end() - now());
         sim.heal();
+        var broken = sim.integration().timeOutBrokenConnections();
         await(turns);
-        long deadline = newDeadline();
+        long deadline = Math.max(now(), times.afterBackoff()) + options.recovery.toNanos();
         if (!workload.isLocal() || !tally.isEnough()) {
             tally.startRecovery();
             await(start(client -> client.recover(deadline)));
@@ -70,7 +74,7 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
         var anomalies = finalCheck(deadline);
         if (anomalies.isEmpty() && waiting.isEmpty() && workload.forbidsRedelivery()) {
             // The wait must not use up the time that the rest of the test needs.
-            long end = Math.min(deadline, sim.integration().timeLimit().toNanos() / 4);
+            long end = Math.min(deadline, sim.integration().timeLimit().toNanos() / 4 + times.added());
             await(start(client -> client.watch(end)));
             anomalies = finalCheck(newDeadline());
         }
@@ -78,7 +82,7 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
         anomalies.forEach(this::highlight);
         Anomaly.assertNone(anomalies);
         if (!waiting.isEmpty()) {
-            throw tally.tooFew(waiting, options.recovery);
+            throw tally.tooFew(waiting, options.recovery, broken.get());
         }
         workload.countEffects(history, sim);
         await(start(Client::close));

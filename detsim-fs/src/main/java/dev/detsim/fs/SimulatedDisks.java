@@ -11,6 +11,7 @@ import dev.detsim.core.driver.Owner;
 import dev.detsim.fs.jdk.SystemCalls;
 import dev.detsim.fs.model.HostTree;
 import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -94,6 +95,21 @@ public final class SimulatedDisks implements DiskDriver {
     @Override
     public Fault fail(Host host, DiskError error, double rate, @Nullable Predicate<Path> files) {
         return calls.disks().faults().fail(host, error, rate, files);
+    }
+
+    @Override
+    public Fault failOnce(Host host, BooleanSupplier isCaller) {
+        return calls.disks().faults().failOnce(host, isCaller);
+    }
+
+    @Override
+    public DiskProfile profileOf(Host host) {
+        return calls.disks().profileOf(host);
+    }
+
+    @Override
+    public boolean hasMappedForWriting(Host host) {
+        return calls.disks().hasMappedForWriting(host);
     }
 
     @Override

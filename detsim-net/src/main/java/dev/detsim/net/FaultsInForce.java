@@ -76,24 +76,42 @@ final class FaultsInForce {
 
     /** Silences up to {@code most} of the connections that carry {@code picked} packets, and returns how many. */
     int silence(Predicate<Journey> picked, int most) {
-        return silence(Shapes.shuffled(sockets.carrying(picked), victims), picked, most);
-    }
-
-    /** Silences up to {@code most} of these connections, if they still carry {@code picked} packets. */
-    int silence(List<Endpoint> ends, Predicate<Journey> picked, int most) {
         context.fold(Kind.FAULT, SILENT.hashCode());
         int silenced = 0;
-        for (Endpoint end : ends) {
+        for (Endpoint end : Shapes.shuffled(sockets.carrying(picked), victims)) {
             // The other end of the same connection may have come first.
             if (silenced < most && end.carries(context.now(), picked)) {
-                end.silence();
+                drop(end);
                 silenced++;
-                context.effective(SILENT);
-                context.event(Kind.FAULT, () -> "the connection between " + name(end.local()) + " and "
-                        + name(end.remote()) + " goes silent for good");
             }
         }
         return silenced;
+    }
+
+    /** Silences one connection. It may be within a node only if that is the test's. */
+    void silence(Endpoint end) {
+        context.fold(Kind.FAULT, SILENT.hashCode());
+        if (end.carries(context.now(), _ -> true) || (context.plan().settings().targetsStubs() && end.isWithinHost())) {
+            drop(end);
+        }
+    }
+
+    private void drop(Endpoint end) {
+        end.silence();
+        context.effective(SILENT);
+        context.event(Kind.FAULT, () -> name(end) + " goes silent for good");
+    }
+
+    /** Resets both ends of one connection. */
+    void reset(Endpoint end) {
+        context.effective("reset");
+        context.event(Kind.FAULT, () -> name(end) + " is reset");
+        end.resetBothEnds();
+        sockets.arm();
+    }
+
+    String name(Endpoint end) {
+        return "the connection between " + name(end.local()) + " and " + name(end.remote());
     }
 
     private String name(InetSocketAddress socket) {

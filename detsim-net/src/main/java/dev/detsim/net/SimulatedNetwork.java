@@ -179,7 +179,23 @@ public final class SimulatedNetwork extends PickedTraffic implements NetworkDriv
 
     @Override
     public void silenceCurrent(Node node) {
-        sockets.current().ifPresentOrElse(end -> faults.silence(List.of(end), _ -> true, 1), () -> silenceOne(node));
+        sockets.current().ifPresentOrElse(end -> faults.silence(end), () -> silenceOne(node));
+    }
+
+    @Override
+    public void resetCurrent() {
+        sockets.current().ifPresent(faults::reset);
+    }
+
+    @Override
+    public void timeOutBroken() {
+        sockets.broken().forEach(end -> end.timeOut(faults.context.now()));
+        sockets.arm();
+    }
+
+    @Override
+    public List<String> broken() {
+        return sockets.broken().stream().map(faults::name).toList();
     }
 
     @Override

@@ -18,7 +18,7 @@ class TicketServerTest {
         Node server = sim.node("server").main(TicketServer.class).start().awaitPort(7000, Duration.ofSeconds(10));
         List<Node> clients = sim.nodes("client", 3);
 
-        sim.faults(Faults.swarm(), List.of(server, clients.get(0))); // chosen from the seed
+        sim.faults(Faults.swarm().withLongOutages(), List.of(server, clients.get(0))); // chosen from the seed
         new UniqueIdWorkload(client -> TicketServerTest::ask).clients(clients).run(sim);
     }
 

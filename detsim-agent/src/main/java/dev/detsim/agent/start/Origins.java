@@ -1,5 +1,6 @@
 package dev.detsim.agent.start;
 
+import dev.detsim.agent.OwnClasses;
 import dev.detsim.agent.statics.StaticsTransformer.Origin;
 import java.io.File;
 import java.net.URL;

@@ -1,6 +1,7 @@
 package dev.detsim.agent.start;
 
 import dev.detsim.agent.ClassFileReader;
+import dev.detsim.agent.OwnClasses;
 import dev.detsim.agent.cache.CachedModules;
 import dev.detsim.agent.classfile.ClassOutline;
 import dev.detsim.agent.classfile.Relevance;

@@ -2,6 +2,7 @@ package dev.detsim.agent.start;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.agent.OwnClasses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,6 +5,7 @@ import dev.detsim.DiskProfile;
 import dev.detsim.DiskSpeed;
 import dev.detsim.Fault;
 import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -39,4 +40,13 @@ public interface DiskDriver extends DetsimFiles {
 
     /** The disk of {@code host} is so fast from now on. */
     void speed(Host host, DiskSpeed speed);
+
+    /** Fails the next read, write or fsync on the disk of {@code host} by a thread that {@code isCaller} accepts. */
+    Fault failOnce(Host host, BooleanSupplier isCaller);
+
+    /** Returns the rules that the disk of {@code host} follows. */
+    DiskProfile profileOf(Host host);
+
+    /** Returns whether a process of {@code host} has ever mapped a file for writing. */
+    boolean hasMappedForWriting(Host host);
 }

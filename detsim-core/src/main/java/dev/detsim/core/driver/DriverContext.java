@@ -56,6 +56,11 @@ public interface DriverContext {
     /** All hosts in the order of their numbers. */
     List<Host> hosts();
 
+    /** Returns the faults on single calls. */
+    default Calls calls() {
+        return Calls.NONE;
+    }
+
     /** Returns the ports that containers have published. */
     PublishedPorts publishedPorts();
 

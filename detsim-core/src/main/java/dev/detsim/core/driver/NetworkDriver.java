@@ -48,4 +48,13 @@ public interface NetworkDriver extends DetsimNetwork, Network {
 
     /** {@code host} has its power back, and knows nothing of its former connections. */
     void powerReturned(Host host);
+
+    /** Resets both ends of the connection that is about to be written to. Call before the writer resumes. */
+    void resetCurrent();
+
+    /** Makes TCP give up at once where it would later, on the connections that are silent or whose other end is gone. */
+    void timeOutBroken();
+
+    /** Describes the sockets that are still open on such connections. */
+    List<String> broken();
 }

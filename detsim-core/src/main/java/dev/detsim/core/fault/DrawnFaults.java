@@ -2,8 +2,10 @@ package dev.detsim.core.fault;
 
 import dev.detsim.FaultKind;
 import dev.detsim.Faults;
+import dev.detsim.core.plan.ErrorReply;
 import dev.detsim.core.plan.FaultEvent;
 import dev.detsim.core.random.Draws;
+import dev.detsim.core.world.injection.Outages;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.Iterator;
@@ -18,7 +20,7 @@ import java.util.stream.IntStream;
  * targets alone, whatever the run makes of them. At any time enough targets are untouched by kills, pauses and partitions.
  */
 public final class DrawnFaults implements Iterator<FaultEvent> {
-    private static final long SHORTEST = 20_000_000;
+    private static final long SHORTEST = Outages.SHORTEST;
     private static final long LEAST_QUIET = 1_000_000;
     private static final double OVERLAP = 0.3;
     /**
@@ -32,9 +34,18 @@ public final class DrawnFaults implements Iterator<FaultEvent> {
     private static final int MOST_EFFECTS = 9;
     /** With 4 more a power of two: a clock jumps by two hours at most. */
     private static final int MOST_JUMP = 20;
+    /** The kinds of long outage. Partitions and pauses are more likely, because their nodes come back with outdated beliefs. */
+    private static final List<FaultKind> OUTAGES =
+            List.of(FaultKind.PARTITION, FaultKind.PARTITION, FaultKind.PARTITION,
+                    FaultKind.PAUSE, FaultKind.PAUSE, FaultKind.PARTITION_ONE_WAY, FaultKind.BRIDGE,
+                    FaultKind.MAJORITIES_RING, FaultKind.KILL, FaultKind.POWER_OFF);
+    /** The share of the disk errors that fail a single call. */
+    private static final double SINGLE_ERRORS = 0.25;
+
     private final Draws draws;
     private final Faults wishes;
     private final Quorum quorum;
+    private final Downtime downtime;
     private final List<String> names;
     private final List<String> databases;
     private final int targets;
@@ -55,6 +66,7 @@ public final class DrawnFaults implements Iterator<FaultEvent> {
         this.names = names;
         targets = names.size();
         time = begin;
+        downtime = new Downtime(wishes.meanFault().toNanos());
         quorum = Quorum.of(wishes, targets);
         kinds = subset(quorum.possible(wishes.kinds()));
     }
@@ -66,8 +78,22 @@ public final class DrawnFaults implements Iterator<FaultEvent> {
 
     /** Chooses a fault of this seed's kinds that comes before all others. */
     Optional<EarlyFault> early(Draws own) {
-        return EarlyFault.of(own, kinds, kind -> kind == FaultKind.SLOW_STATEMENT ? databases : names,
-                Math.max(SHORTEST, wishes.meanFault().toNanos()));
+        Optional<EarlyFault> early =
+                EarlyFault.of(own, kinds, kind -> kind == FaultKind.SLOW_STATEMENT ? databases : names,
+                        Math.max(SHORTEST, wishes.meanFault().toNanos()));
+        // An early crash ends before the first timed fault, which must leave it the time to restart.
+        time += early.map(chosen -> downtime.least(chosen.fault().kind())).orElse(0L);
+        return early.map(chosen -> new EarlyFault(withError(chosen.fault(), own), chosen.counted()));
+    }
+
+    /** Chooses the error of an error reply, and whether a disk error is a single one. */
+    private FaultEvent withError(FaultEvent fault, Draws from) {
+        if (fault.kind() == FaultKind.ERROR_REPLY) {
+            List<ErrorReply> errors = databases.containsAll(fault.targets()) ? ErrorReply.SQL : ErrorReply.HTTP;
+            return fault.withStrength(errors.get(from.below(errors.size())).number());
+        }
+        return fault.kind() == FaultKind.DISK_ERROR && from.chance(SINGLE_ERRORS) ? fault.withStrength(FaultEvent.ONCE)
+                : fault;
     }
 
     /** A seed that has some kinds only finds what a mix of all kinds hides. */
@@ -113,7 +139,21 @@ public final class DrawnFaults implements Iterator<FaultEvent> {
     private FaultEvent draw() {
         FaultKind kind = kinds.get(draws.below(kinds.size()));
         long duration = Math.max(SHORTEST, exponential(wishes.meanFault().toNanos()));
+        // A crash may spend half of its duration waiting for an effect.
+        return draw(kind, Math.max(duration, 2 * downtime.least(kind)));
+    }
+
+    /** Chooses an outage of any enabled kind, also one that this seed does not use otherwise; empty if the quorum allows none. */
+    Optional<FaultEvent> outage(long at, long duration) {
+        List<FaultKind> usable = OUTAGES.stream().filter(quorum.possible(wishes.kinds())::contains).toList();
+        time = at;
+        return usable.isEmpty() ? Optional.empty()
+                : Optional.of(draw(usable.get(draws.below(usable.size())), duration)).filter(this::keepsQuorum);
+    }
+
+    private FaultEvent draw(FaultKind kind, long duration) {
         return switch (kind) {
+            case ERROR_REPLY -> withError(new FaultEvent(kind, time, duration, some(1), 0), draws);
             case PAUSE, RESET, RESET_ONE_WAY -> new FaultEvent(kind, time, duration, some(1), 0).before(effect());
             case PARTITION_ONE_WAY, HOLD, SILENT_CONNECTION -> new FaultEvent(kind, time, duration, some(1), 0);
             // Several at once: what several processes lose together is what a quorum loses.
@@ -126,7 +166,7 @@ public final class DrawnFaults implements Iterator<FaultEvent> {
             case LOSS, CORRUPTION -> new FaultEvent(kind, time, duration, List.of(), 1 + draws.below(30));
             case REORDERING -> reordering(duration);
             case DISK_STALL -> new FaultEvent(kind, time, duration, some(1), 0);
-            case DISK_ERROR -> new FaultEvent(kind, time, duration, some(1), 10 + draws.below(91));
+            case DISK_ERROR -> withError(new FaultEvent(kind, time, duration, some(1), 10 + draws.below(91)), draws);
             case SLOW_STATEMENT -> new FaultEvent(kind, time, duration,
                     List.of(databases.get(draws.below(databases.size()))), 10 + draws.below(91));
             case CLOCK_JUMP -> new FaultEvent(kind, time, duration, some(1), jump());
@@ -195,6 +235,6 @@ public final class DrawnFaults implements Iterator<FaultEvent> {
     }
 
     private long exponential(long mean) {
-        return (long) Math.min(-Math.log(1 - draws.unit()) * mean, 4.0 * mean);
+        return (long) Math.min(-Math.log(1 - draws.unit()) * mean, (double) Outages.LONGEST_ORDINARY * mean);
     }
 }

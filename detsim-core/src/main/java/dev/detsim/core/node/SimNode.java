@@ -29,6 +29,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** A node: a machine and what is set about it. Its {@link Supervisor} has the processes that run there. */
@@ -207,6 +208,11 @@ public final class SimNode implements Node {
     public Fault fail(DiskError calls, double rate, Predicate<Path> files) {
         return disks().fail(host, checked(calls), rate,
                 requireNonNull(files, "file filter is [null]: expected a predicate that selects the files that fail"));
+    }
+
+    /** Fails the next read, write or fsync of a thread that {@code isCaller} accepts, unless the fault is closed first. */
+    public Fault failOnce(BooleanSupplier isCaller) {
+        return disks().failOnce(host, isCaller);
     }
 
     private static DiskError checked(DiskError calls) {

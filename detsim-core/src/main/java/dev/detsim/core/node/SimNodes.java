@@ -63,6 +63,11 @@ public final class SimNodes implements Nodes {
         return all.get(number);
     }
 
+    /** Returns the node on which the test itself runs. */
+    public SimNode test() {
+        return get(0);
+    }
+
     /** All nodes but the body's. */
     public List<SimNode> nodes() {
         return List.copyOf(all.subList(1, all.size()));

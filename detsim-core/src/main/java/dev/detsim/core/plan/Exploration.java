@@ -9,10 +9,11 @@ import java.util.Optional;
  * @param listsOperations whether the run lists the operations after its last fault
  * @param diskStates      the maximum number of disk states to list for a power failure whose state the plan does not name
  * @param variesAllDisks  whether that applies to each power failure after the last fault, and not only to the first
+ * @param listsErrorReplies whether error replies are among the kinds, even if the test does not enable them
  * @param schedule        the choices that differ from a non-preemptive schedule, in order; empty if the plan decides the schedule
  */
 public record Exploration(boolean listsOperations, int diskStates, boolean variesAllDisks,
-        Optional<List<Choice>> schedule) {
+        boolean listsErrorReplies, Optional<List<Choice>> schedule) {
     /** The default maximum number of states of one power failure, if all are asked for. */
     public static final int ALL_DISK_STATES = 20_000;
 
@@ -22,6 +23,6 @@ public record Exploration(boolean listsOperations, int diskStates, boolean varie
 
     /** Returns the exploration of one schedule. */
     public static Exploration ofSchedule(List<Choice> choices) {
-        return new Exploration(false, 0, false, Optional.of(choices));
+        return new Exploration(false, 0, false, false, Optional.of(choices));
     }
 }

@@ -39,7 +39,9 @@ final class FaultDescriptions {
             case CLOCK_JUMP -> "the clock of " + names + " jumps " + Durations.text(Math.abs(strength * 1_000_000L))
                     + (strength < 0 ? " back" : " ahead") + ", and is corrected " + time + " later";
             case DISK_STALL -> "the disk of " + names + " stalls" + lasts;
-            case DISK_ERROR -> strength + "% of disk reads, writes and fsyncs on " + names + " fail" + lasts;
+            case ERROR_REPLY -> errorReply(fault, names, fault.isTimed() ? lasts : "");
+            case DISK_ERROR -> strength == FaultEvent.ONCE ? "one disk read, write or fsync on " + names + " fails"
+                    : strength + "% of disk reads, writes and fsyncs on " + names + " fail" + lasts;
             case RESET -> "all connections of " + names + " are reset";
             case RESET_ONE_WAY -> "all connections of " + names + " are reset, but only its peers are notified";
             case SILENT_CONNECTION -> "one connection of " + names + " goes silent for good";
@@ -50,5 +52,14 @@ final class FaultDescriptions {
     private static String others(List<String> targets, List<String> nodes) {
         List<String> others = nodes.stream().filter(node -> !targets.contains(node)).toList();
         return others.isEmpty() ? "the other nodes" : others.toString();
+    }
+
+    private static String errorReply(FaultEvent fault, String node, String lasts) {
+        ErrorReply error = ErrorReply.numbered(fault.strength());
+        String which = fault.isTimed() ? "each" : "one";
+        return error.isHttp()
+                ? which + " HTTP call from or to " + node + " gets " + error.text()
+                        + (error == ErrorReply.GATEWAY_TIMEOUT ? " after it has taken effect" : "") + lasts
+                : node + " aborts " + which + " transaction with " + error.text() + lasts;
     }
 }

@@ -16,7 +16,7 @@ import java.util.Optional;
  *                 around a bridge or in a ring, or from the sender to the receiver of a slow link, who may be missing: then
  *                 all that the sender sends is slow
  * @param strength percent of packets, of statements or of calls on a disk that it strikes, milliseconds by which a link is slow or a
- *                 clock ahead, or kilobytes a second that fit through a link; 0 for other kinds
+ *                 clock ahead, or kilobytes a second that fit through a link; {@link #ONCE}, the number of an {@link ErrorReply}, or 0 for other kinds
  * @param effect   0 if it strikes at that time; else it waits for the so-many-th effect of its targets on network or disk after it,
  *                 and strikes just before that, or when half of its time is over
  * @param place    where the program is when it strikes, in place of its time and effect
@@ -24,6 +24,9 @@ import java.util.Optional;
  */
 public record FaultEvent(FaultKind kind, long at, long duration, List<String> targets, int strength,
         int effect, Optional<Place> place, Counting counting) implements Disturbance {
+    /** The strength of a disk error that fails a single call. */
+    public static final int ONCE = -1;
+
     /** What a fault counts while it waits. */
     public enum Counting {
         /** The network and disk calls of its targets after its time. */
@@ -53,6 +56,34 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
     /** Returns a copy that waits for so many of these. */
     public FaultEvent before(Counting counted, int number) {
         return new FaultEvent(kind, at, duration, targets, strength, number, Optional.empty(), counted);
+    }
+
+    /** Returns a copy with another duration, in nanoseconds. */
+    public FaultEvent lasting(long nanos) {
+        return new FaultEvent(kind, at, nanos, targets, strength, effect, place, counting);
+    }
+
+    /** Returns a copy with another strength. */
+    public FaultEvent withStrength(int other) {
+        return new FaultEvent(kind, at, duration, targets, other, effect, place, counting);
+    }
+
+    /** Returns whether it ends processes, which restart when it is over. */
+    public boolean isCrash() {
+        return kind == FaultKind.KILL || kind == FaultKind.POWER_OFF;
+    }
+
+    /** Returns whether its targets cannot be heard from while it lasts. */
+    public boolean isOutage() {
+        return isOutage(kind);
+    }
+
+    /** Returns whether faults of this kind are partitions, pauses or downtimes. */
+    public static boolean isOutage(FaultKind kind) {
+        return switch (kind) {
+            case KILL, POWER_OFF, PAUSE, PARTITION, PARTITION_ONE_WAY, BRIDGE, MAJORITIES_RING -> true;
+            default -> false;
+        };
     }
 
     /** Returns a copy with another time, in nanoseconds, if it has one. */
@@ -111,7 +142,7 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
                     DISK_ERROR, ROLLING_RESTART ->
                 true;
             case CLOCK_JUMP, SLOW_LINK, LOSS, REORDERING, CORRUPTION, BANDWIDTH, RESET, RESET_ONE_WAY,
-                    SILENT_CONNECTION, SLOW_STATEMENT ->
+                    SILENT_CONNECTION, SLOW_STATEMENT, ERROR_REPLY ->
                 false;
         };
     }
@@ -120,7 +151,8 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
     public static boolean suits(FaultKind kind, Operation operation) {
         return switch (kind) {
             case KILL, POWER_OFF -> operation != Operation.SEND;
-            case RESET, RESET_ONE_WAY, SILENT_CONNECTION -> operation == Operation.SEND || operation == Operation.REPLY;
+            case RESET, RESET_ONE_WAY, SILENT_CONNECTION, ERROR_REPLY ->
+                operation == Operation.SEND || operation == Operation.REPLY;
             case DISK_ERROR -> operation == Operation.TRANSFER || operation == Operation.FSYNC;
             case SLOW_STATEMENT -> operation == Operation.REPLY;
             default -> false;

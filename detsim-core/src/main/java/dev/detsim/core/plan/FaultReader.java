@@ -59,7 +59,10 @@ final class FaultReader {
         FaultKind kind = kind(m.group("kind"));
         List<String> targets = m.group("nodes") == null ? List.of() : List.of(m.group("nodes").split(",", -1));
         checkTargets(kind, targets);
-        int strength = strength(kind).of(kind, m.group("strength") == null ? "" : m.group("strength"));
+        String ending = m.group("strength") == null ? "" : m.group("strength");
+        int strength = kind == FaultKind.ERROR_REPLY ? ErrorReply.parse(ending).number()
+                : kind == FaultKind.DISK_ERROR && ending.equals("once") ? FaultEvent.ONCE
+                        : strength(kind).of(kind, ending);
         long duration = PlanReader.nanos(m.group("lasts"));
         if (m.group("operation") != null) {
             check(kind, targets, 1, 1, "one node, whose operations are counted");
@@ -101,7 +104,7 @@ final class FaultReader {
             case LOSS, REORDERING, CORRUPTION, DISK_ERROR, SLOW_STATEMENT -> Strength.SHARE;
             case BANDWIDTH -> Strength.RATE;
             case KILL, PAUSE, PARTITION, PARTITION_ONE_WAY, HOLD, BRIDGE, MAJORITIES_RING, POWER_OFF, DISK_STALL,
-                    RESET, RESET_ONE_WAY, SILENT_CONNECTION, ROLLING_RESTART ->
+                    RESET, RESET_ONE_WAY, SILENT_CONNECTION, ROLLING_RESTART, ERROR_REPLY ->
                 Strength.NONE;
         };
     }
@@ -112,7 +115,7 @@ final class FaultReader {
                 check(kind, targets, 0, 0, "no node, because this fault affects all packets");
             case REORDERING -> check(kind, targets, 0, Integer.MAX_VALUE, "the receivers, or no node for all packets");
             case PAUSE, HOLD, CLOCK_JUMP, DISK_STALL, DISK_ERROR, RESET, RESET_ONE_WAY, SILENT_CONNECTION,
-                    SLOW_STATEMENT ->
+                    SLOW_STATEMENT, ERROR_REPLY ->
                 check(kind, targets, 1, 1, "one node");
             case SLOW_LINK -> check(kind, targets, 1, 2, "the sender, or sender and receiver as in n1,n2");
             case KILL, POWER_OFF, PARTITION, PARTITION_ONE_WAY, ROLLING_RESTART ->

@@ -19,6 +19,8 @@ public record PlanSettings(Map<Option, String> options) {
     /** The default options. */
     public static final PlanSettings DEFAULT = new PlanSettings(Map.of());
 
+    private static final String DEPENDENCIES = "dependencies";
+
     /** An option that changes the course or the verdict of a run. */
     public enum Option {
         /** {@code detsim.races}, if reads may be stale or a data race fails the run. */
@@ -45,8 +47,10 @@ public record PlanSettings(Map<Option, String> options) {
         LOCALE("default"),
         /** The {@link DiskStates} that power failures leave, in place of those that the seed chooses. */
         DISKSTATES(DiskStates.EXPECTED),
-        /** The nodes of containers are the targets of faults while a test method runs, as if it had called {@code sim.faults}. */
-        TARGETS("containers"),
+        /** The nodes of containers are the targets of faults while a test method runs, as if it had called {@code sim.faults}. Dependencies include stubs. */
+        TARGETS("containers or dependencies"),
+        /** The test does not end until a node that has crashed before an operation has had time to restart. */
+        RESTARTS("awaited"),
         /** {@code detsim.after}: the plain tests that run first in the same simulation. */
         AFTER("test classes or methods, such as com.example.CacheTest#fills,com.example.ClockTest"),
         /** The plan does not record its options, so it takes those that it does not list from the JVM that runs it. */
@@ -63,7 +67,8 @@ public record PlanSettings(Map<Option, String> options) {
                 case RACES -> RaceRules.parse(value).filter(RaceRules::canFailARun).isPresent();
                 case MEMORY, SHARE -> !value.contains(" ");
                 case AFTER -> !value.isBlank();
-                case POINTS, STATICS, STRICT, LOCALE, TARGETS, OTHERS -> value.equals(expected);
+                case POINTS, STATICS, STRICT, LOCALE, RESTARTS, OTHERS -> value.equals(expected);
+                case TARGETS -> value.equals("containers") || value.equals(DEPENDENCIES);
                 case FAULTRATE -> isFaultRate(value);
                 case DISKSTATES -> DiskStates.isValid(value);
                 case SAMPLE -> Sample.parse(value).isPresent();
@@ -86,6 +91,16 @@ public record PlanSettings(Map<Option, String> options) {
     /** Returns whether the options that are not listed come from the JVM that runs the plan. */
     public boolean inheritsOptions() {
         return options.containsKey(Option.OTHERS);
+    }
+
+    /** Returns whether faults can be injected into the connections within the test's node. */
+    public boolean targetsStubs() {
+        return DEPENDENCIES.equals(options.get(Option.TARGETS));
+    }
+
+    /** Returns a copy in which containers and stubs are the targets. */
+    public PlanSettings targetingDependencies() {
+        return with(Option.TARGETS, DEPENDENCIES);
     }
 
     /** Returns the factor by which randomly chosen faults are more frequent than the test asks for. */

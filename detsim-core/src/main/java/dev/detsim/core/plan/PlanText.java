@@ -197,7 +197,9 @@ public final class PlanText {
         String targets = e.targets().isEmpty() ? "" : " " + String.join(",", e.targets());
         String strength = switch (e.kind()) {
             case SLOW_LINK, CLOCK_JUMP -> " by " + e.strength() + "ms";
-            case LOSS, REORDERING, CORRUPTION, DISK_ERROR, SLOW_STATEMENT -> " of " + e.strength() + "%";
+            case LOSS, REORDERING, CORRUPTION, DISK_ERROR, SLOW_STATEMENT ->
+                e.strength() == FaultEvent.ONCE ? " once" : " of " + e.strength() + "%";
+            case ERROR_REPLY -> " with " + ErrorReply.numbered(e.strength()).code();
             case BANDWIDTH -> " to " + e.strength() + "kB/s";
             case ROLLING_RESTART, KILL, PAUSE, PARTITION, PARTITION_ONE_WAY, HOLD, BRIDGE, MAJORITIES_RING, POWER_OFF,
                     DISK_STALL,

@@ -8,6 +8,8 @@ import dev.detsim.Integration;
 import dev.detsim.Network;
 import dev.detsim.Node;
 import dev.detsim.Sim;
+import dev.detsim.core.fault.FaultActions;
+import dev.detsim.core.fault.FaultReach;
 import dev.detsim.core.fault.Nemesis;
 import dev.detsim.core.node.SimNodes;
 import dev.detsim.core.plan.PlanText;
@@ -26,6 +28,7 @@ final class WorldSim implements Sim {
     private final World world;
     private final SimNodes nodes;
     private final Episodes episodes;
+    private final FaultReach reach;
     private @Nullable Nemesis nemesis;
     private boolean hasMissedFaults;
     private boolean hasHadFaults;
@@ -33,6 +36,7 @@ final class WorldSim implements Sim {
     WorldSim(World world) {
         this.world = world;
         nodes = world.nodes;
+        reach = new FaultReach(nodes, world.drivers, world.effects, world.log);
         episodes = new Episodes(world.choices, world.log, world::startEpisode, this::heal);
     }
 
@@ -102,8 +106,9 @@ final class WorldSim implements Sim {
             nemesis.stop();
         }
         requireNonNull(faults, "faults [null]: expected, for example, Faults.swarm()");
-        Nemesis next = new Nemesis(world.clock, world.choices, world.effects, world.drivers, world.log, nodes,
-                nodes.checked(requireNonNull(targets, "fault targets [null]: expected a list of nodes")));
+        var checked = nodes.checked(requireNonNull(targets, "fault targets [null]: expected a list of nodes"));
+        Nemesis next = new Nemesis(world.clock, world.choices, world.effects, world.log,
+                new FaultActions(world.effects, world.drivers, nodes, checked, reach), reach);
         next.start(world.options.plan(), faults, episodes.nextFaultStream());
         nemesis = next;
     }
@@ -120,6 +125,9 @@ final class WorldSim implements Sim {
     /** Ends a test body that has not thrown. */
     void end() {
         finishFaults();
+        world.effects.awaitRestart();
+        world.effects.outages.count();
+        reach.count();
         if (hasMissedFaults && !hasHadFaults) {
             world.log.count(CounterNames.ENDED_BEFORE_FAULTS, 1);
         }

@@ -15,6 +15,10 @@ public final class CounterNames {
     public static final String EFFECTIVE = "effective.";
     /** Prefix of a counter whose name lists the requested fault kinds that the nodes or the quorum rule out, with the reasons. */
     public static final String IMPOSSIBLE_FAULTS = "faults that can never strike ";
+    /** The milliseconds of the longest partition, pause or downtime; absent unless such faults are enabled and the test body has returned. */
+    public static final String LONGEST_OUTAGE = "longest outage in ms";
+    /** Prefix of what a run's faults have left out: the name of an {@link Omission}, a space, and what it applies to. */
+    public static final String LEFT_OUT = "left out: ";
     /** The calls of {@code System.gc()}, which collect nothing. */
     public static final String COLLECTIONS = "requests for a garbage collection";
     /** A condition of the test framework has disabled the test in this run. */

@@ -32,11 +32,21 @@ public record Survey(List<Target> targets, List<PowerFailure> powerFailures, Lis
      * @param first    the number of the first listed operation among all operations of the node, from 1
      * @param visits   its consecutive operations; those at the same code location share one object
      */
-    public record Target(String node, List<String> kinds, long duration, int first, List<Visit> visits) {
+    public record Target(String node, Role role, List<String> kinds, long duration, int first, List<Visit> visits) {
+    }
+
+    /** What a target runs. */
+    public enum Role {
+        /** Any program. */
+        PROGRAM,
+        /** A database server. */
+        DATABASE,
+        /** The test itself. Only the application's calls to stubs get faults there. */
+        STUBS
     }
 
     /** An operation at a code location, such as {@code fsync at Log.append(Log.java:12)}. */
-    public record Visit(Operation operation, String location) {
+    public record Visit(Operation operation, CallPart part, String location) {
     }
 
     /**

@@ -14,6 +14,7 @@ import dev.detsim.core.world.injection.Effects;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The nodes that stand for Testcontainers' containers in one world, and what happens to them around each test method. */
 public final class Containers {
@@ -27,18 +28,22 @@ public final class Containers {
     private final Runnable restartSearch;
     private final ContainerTimes times;
     private final boolean areTargets;
+    /** The test's own node, if the calls to its stubs get faults. */
+    private final List<Node> stubs;
     private final List<String> names = new ArrayList<>();
     private final List<Node> running = new ArrayList<>();
     private boolean isInTest = true;
     private boolean hasNewNode;
     private boolean hasFaults;
 
-    Containers(Sim sim, RunPlan plan, DriverContext context, Outcome outcome, Effects effects, Runnable restartSearch) {
+    Containers(Sim sim, Node test, DriverContext context, Outcome outcome, Effects effects, Runnable restartSearch) {
         this.sim = sim;
         this.context = context;
         this.outcome = outcome;
         this.effects = effects;
         this.restartSearch = restartSearch;
+        RunPlan plan = context.plan();
+        stubs = plan.settings().targetsStubs() && plan.faults().isPresent() ? List.of(test) : List.of();
         areTargets = plan.settings().get(PlanSettings.Option.TARGETS).isPresent();
         times = new ContainerTimes(plan.key(), areTargets);
     }
@@ -114,9 +119,10 @@ public final class Containers {
         if (hasFaults) {
             sim.heal();
         }
-        hasFaults = areTargets && isInTest && !running.isEmpty();
+        hasFaults = areTargets && isInTest && !(running.isEmpty() && stubs.isEmpty());
+        effects.calls.surveyStubs(hasFaults && !stubs.isEmpty() && effects.operations.isListing());
         if (hasFaults) {
-            sim.faults(ENUMERATED, nodes());
+            sim.faults(ENUMERATED, Stream.concat(running.stream(), stubs.stream()).toList());
             effects.target(List.of()); // the test checks nothing after its last operation
         }
     }

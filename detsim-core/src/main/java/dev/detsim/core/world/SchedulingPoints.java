@@ -9,12 +9,17 @@ import org.jspecify.annotations.Nullable;
 
 /** The scheduling points of the calling thread, where it may be preempted, and where it ends if its process was killed. */
 final class SchedulingPoints {
+    /** The JDK's queues and pools spin at most this often before they park. */
+    private static final int SHORT_SPIN = 1024;
     /** Spin limit for a killed thread. JDK locks spin less, so they are never interrupted. */
     private static final int MAX_DEAD_SPINS = 1 << 14;
     private final Threads threads;
     private final Stepper stepper;
+    /** Whether an idle worker parks before other threads run. Its next task then wakes it, which tells a search of stub calls whose task that is. */
+    private final boolean finishesShortSpins;
 
-    SchedulingPoints(Threads threads, Stepper stepper) {
+    SchedulingPoints(Threads threads, Stepper stepper, boolean finishesShortSpins) {
+        this.finishesShortSpins = finishesShortSpins;
         this.threads = threads;
         this.stepper = stepper;
     }
@@ -52,7 +57,13 @@ final class SchedulingPoints {
 
     /** Passes one iteration of a spin loop. */
     void spin() {
-        spin(CpuTime.SPIN_WAIT_NANOS);
+        SimThread thread = finishesShortSpins ? threads.running() : null;
+        if (thread != null && thread.initializer() == null
+                && thread.unbrokenSpins < SHORT_SPIN) {
+            thread.unbrokenSpins++;
+        } else {
+            spin(CpuTime.SPIN_WAIT_NANOS);
+        }
     }
 
     private void spin(int nanos) {

@@ -1,6 +1,7 @@
 package dev.detsim.core.world;
 
 import dev.detsim.Node;
+import dev.detsim.core.driver.Calls;
 import dev.detsim.core.driver.DiskStateLog;
 import dev.detsim.core.driver.DriverContext;
 import dev.detsim.core.driver.Host;
@@ -83,6 +84,11 @@ final class WorldContext implements DriverContext {
     @Override
     public DiskStateLog diskStates() {
         return effects.diskStates;
+    }
+
+    @Override
+    public Calls calls() {
+        return effects.calls;
     }
 
     @Override

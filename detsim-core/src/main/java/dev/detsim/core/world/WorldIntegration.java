@@ -5,17 +5,22 @@ import static java.util.Objects.requireNonNull;
 import dev.detsim.Integration;
 import dev.detsim.Node;
 import dev.detsim.core.driver.Host;
+import dev.detsim.core.driver.InstalledDrivers;
 import dev.detsim.core.node.SimNode;
 import dev.detsim.core.node.SimNodes;
 import dev.detsim.core.node.StatementFaults;
+import dev.detsim.core.plan.ErrorReply;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Threads;
 import dev.detsim.core.world.diagnostics.EventLog;
+import dev.detsim.core.world.injection.Effects;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -26,17 +31,19 @@ final class WorldIntegration implements Integration {
     private final Threads threads;
     private final EventLog events;
     private final SimNodes nodes;
-    private final Duration timeLimit;
+    private final Effects effects;
+    private final InstalledDrivers drivers;
     private final Function<String, StatementFaults> newStatementFaults;
     /** The number of calls in progress, which the watchdog reads from another thread. */
     private final AtomicInteger calls = new AtomicInteger();
 
-    WorldIntegration(Threads threads, EventLog events, SimNodes nodes, Duration timeLimit,
+    WorldIntegration(Threads threads, EventLog events, SimNodes nodes, Effects effects, InstalledDrivers drivers,
             Function<String, StatementFaults> newStatementFaults) {
         this.threads = threads;
         this.events = events;
         this.nodes = nodes;
-        this.timeLimit = timeLimit;
+        this.effects = effects;
+        this.drivers = drivers;
         this.newStatementFaults = newStatementFaults;
     }
 
@@ -113,7 +120,35 @@ final class WorldIntegration implements Integration {
 
     @Override
     public Duration timeLimit() {
-        return timeLimit;
+        return Duration.ofNanos(effects.outages.timeLimit());
+    }
+
+    @Override
+    public Supplier<Optional<Outage>> allowLongOutage(Duration duration, Duration recovery, boolean isDurationSet) {
+        threads.checkInside("Integration");
+        effects.outages.workloadStarts(duration.toNanos(), recovery.toNanos(), isDurationSet);
+        return effects.outages::latest;
+    }
+
+    @Override
+    public Supplier<List<String>> timeOutBrokenConnections() {
+        threads.checkInside("Integration");
+        var network = drivers.network();
+        if (network == null) {
+            return List::of;
+        }
+        network.timeOutBroken();
+        return network::broken;
+    }
+
+    @Override
+    public Optional<String> pendingAbort(Node server) {
+        return effects.calls.pendingAbort(server.name()).map(ErrorReply::code);
+    }
+
+    @Override
+    public void aborted(Node server) {
+        effects.calls.aborted(server.name());
     }
 
     @Override

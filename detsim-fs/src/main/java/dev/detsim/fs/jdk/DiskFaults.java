@@ -13,10 +13,13 @@ import dev.detsim.fs.fault.DiskErrors;
 import dev.detsim.fs.fault.DiskErrors.Rule;
 import dev.detsim.fs.model.OpenFile;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What goes wrong with the disks of one world, as its test has asked for. */
@@ -86,6 +89,19 @@ public final class DiskFaults {
                 stalled.signalAll();
             }
         };
+    }
+
+    /** Fails the next read, write or fsync on the disk of a host by a thread that {@code isCaller} accepts. */
+    public Fault failOnce(Host host, BooleanSupplier isCaller) {
+        DiskErrors here = errors(host);
+        boolean[] isUsed = {false};
+        List<Rule> rules =
+                Stream.of(DiskError.READ, DiskError.WRITE, DiskError.FORCE).map(error -> here.add(error, 1, _ -> {
+                    boolean fails = !isUsed[0] && isCaller.getAsBoolean();
+                    isUsed[0] |= fails;
+                    return fails;
+                })).toList();
+        return () -> rules.forEach(here::remove);
     }
 
     private boolean isPicked(Predicate<Path> files, OpenFile file) {

@@ -74,6 +74,7 @@ final class MappedFiles {
         Mapped m = mapped(file, position + length);
         m.memory.resized(file.inode().size());
         if (protection == WRITABLE) {
+            disks.mapsForWriting();
             m.file = file;
             m.from = Math.min(m.from, position);
             m.to = Math.max(m.to, position + length);

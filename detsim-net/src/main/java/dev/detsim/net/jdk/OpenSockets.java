@@ -5,6 +5,7 @@ import dev.detsim.core.driver.Host;
 import dev.detsim.core.driver.Owner;
 import dev.detsim.core.driver.Reason;
 import dev.detsim.core.time.TimerEntry;
+import dev.detsim.core.trace.CallPart;
 import dev.detsim.core.trace.Operation;
 import dev.detsim.core.trace.Point;
 import dev.detsim.net.model.Errno;
@@ -16,6 +17,7 @@ import dev.detsim.net.model.tcp.Endpoint;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -42,7 +44,10 @@ public final class OpenSockets {
      * stands still while somebody sends without end.
      */
     private static final LongSupplier SENDING = () -> 5_000;
-    private final DriverContext context;
+    final DriverContext context;
+    /** The location of the application's latest call to a stub, by the two ports of its connection. */
+    final Map<List<Integer>, String> stubCallers = new HashMap<>(); // never iterated
+
     private final Network network;
     private final KernelTimers timers;
     private final Map<Owner, Set<OpenSocket>> open = new IdentityHashMap<>();
@@ -123,13 +128,15 @@ public final class OpenSockets {
     }
 
     /** Passes the operations of both ends before a process writes to a connection. */
-    void sending(Owner process, Endpoint end) {
+    void sending(Owner process, Endpoint end, CallPart part, String caller) {
         current = end;
         try {
+            context.calls().writes(part, caller);
             context.operation(process.host(), Operation.SEND, () -> "send");
             Host peer = hostAt(end.remote().getAddress());
             if (peer != null && !peer.equals(process.host())) {
                 current = end;
+                context.calls().writes(part, caller);
                 context.operation(peer, Operation.REPLY, reply);
             }
         } finally {
@@ -250,6 +257,12 @@ public final class OpenSockets {
     public List<Endpoint> carrying(Predicate<Journey> picked) {
         return inOrder().flatMap(each -> each.getValue().stream()).flatMap(OpenSocket::connections)
                 .filter(end -> end.carries(now(), picked)).toList();
+    }
+
+    /** Returns the open ends of {@linkplain Endpoint#isBroken broken} connections. */
+    public List<Endpoint> broken() {
+        return inOrder().flatMap(each -> each.getValue().stream()).flatMap(OpenSocket::connections)
+                .filter(Endpoint::isBroken).toList();
     }
 
     private Stream<Map.Entry<Owner, Set<OpenSocket>>> inOrder() {

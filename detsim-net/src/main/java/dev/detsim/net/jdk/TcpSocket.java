@@ -2,6 +2,7 @@ package dev.detsim.net.jdk;
 
 import dev.detsim.core.driver.Owner;
 import dev.detsim.core.driver.Reason;
+import dev.detsim.core.plan.ErrorReply;
 import dev.detsim.net.model.Binding;
 import dev.detsim.net.model.Check;
 import dev.detsim.net.model.Errno;
@@ -31,6 +32,9 @@ final class TcpSocket implements InetSocket, StreamSocket {
     private @Nullable Binding binding;
     private @Nullable Listener listener;
     private @Nullable Endpoint endpoint;
+    private @Nullable CallTracker calls;
+    /** Null unless a request on this connection gets an error reply. */
+    private @Nullable FailingGateway gateway;
     /** Whether the other side has opened the connection. */
     private boolean accepted;
     private boolean inputClosed;
@@ -91,6 +95,7 @@ final class TcpSocket implements InetSocket, StreamSocket {
         TcpSocket accepted = new TcpSocket(sockets, new TcpOptions(options));
         accepted.endpoint = next;
         accepted.accepted = true;
+        accepted.calls = new CallTracker(sockets, accepted.process, next, true);
         return accepted;
     }
 
@@ -104,6 +109,7 @@ final class TcpSocket implements InetSocket, StreamSocket {
         Binding from = binding != null ? binding : host().bindFor(sockets.now(), remote);
         endpoint = Endpoint.connect(sockets.now(), from, remote, options.settings());
         binding = null;
+        calls = new CallTracker(sockets, process, endpoint, false);
         endpoint.watch(watcher);
         sockets.arm();
     }
@@ -119,29 +125,42 @@ final class TcpSocket implements InetSocket, StreamSocket {
         return endpoint != null ? Stream.of(endpoint) : listener != null ? listener.connections() : Stream.empty();
     }
 
+    private CallTracker calls() {
+        return Check.present(calls, "only a connected socket reads and writes");
+    }
+
     private Endpoint connected() {
         return Check.present(endpoint, "only a connected socket reads and writes");
     }
 
     @Override
     public int available() {
-        return connected().available();
+        return gateway == null ? connected().available() : gateway.available();
     }
 
     @Override
     public int tryRead(byte[] to, int offset, int length) throws ErrnoException {
-        int n = connected().read(sockets.now(), to, offset, length);
+        int n = gateway == null ? connected().read(sockets.now(), to, offset, length)
+                : gateway.read(to, offset, length);
+        if (n > 0) {
+            calls().read(to, offset, n);
+        }
         sockets.arm();
         return n == 0 && inputClosed ? -1 : n;
     }
 
     @Override
     public int tryWrite(byte[] from, int offset, int length) throws ErrnoException {
-        sockets.sending(process, connected());
+        Optional<ErrorReply> error = calls().beforeWrite(from, offset, length);
+        if (error.isPresent()) {
+            gateway = new FailingGateway(sockets.context, connected(), error.get(), () -> watcher.ready(READ));
+        }
         if (closed) {
             throw new ErrnoException(Errno.EPIPE); // Another thread has closed it while a fault was injected.
         }
-        int n = connected().write(sockets.now(), from, offset, length);
+        byte[] bytes = calls().filtered(from, offset, length);
+        int n = gateway == null ? connected().write(sockets.now(), bytes, offset, length)
+                : gateway.write(bytes, offset, length);
         sockets.arm();
         return n;
     }
@@ -218,7 +237,8 @@ final class TcpSocket implements InetSocket, StreamSocket {
         if (asked == null) {
             return interest & WRITE | HANG_UP;
         }
-        return asked.ready(now, interest) | (inputClosed ? interest & READ : 0);
+        return asked.ready(now, interest)
+                | (inputClosed || (gateway != null && gateway.isAnswered()) ? interest & READ : 0);
     }
 
     @Override

@@ -25,6 +25,7 @@ final class HttpReader {
     private String transferEncoding = "";
     /** Number of body bytes before the next line. */
     private long toSkip;
+    private boolean hasExpectation;
 
     /** What a start line says about the body of its message. */
     enum Body {
@@ -62,6 +63,16 @@ final class HttpReader {
         return state != State.STOPPED;
     }
 
+    /** Returns whether no message is incomplete, or the stream is not HTTP. */
+    boolean isAtEnd() {
+        return state == State.STOPPED || (state == State.START_LINE && toSkip == 0 && line.isEmpty());
+    }
+
+    /** Returns whether the headers of a message with {@code Expect} have ended. */
+    boolean expectsContinue() {
+        return hasExpectation && state != State.HEADER;
+    }
+
     private void read(char next, Consumer<String> summaries) {
         if (next == '\n') {
             int end = line.length() - (!line.isEmpty() && line.charAt(line.length() - 1) == '\r' ? 1 : 0);
@@ -97,6 +108,7 @@ final class HttpReader {
 
     private State afterHeader(String header) {
         String value = header.substring(header.indexOf(':') + 1).strip();
+        hasExpectation |= header.startsWith("expect:");
         if (header.startsWith("transfer-encoding:")) {
             transferEncoding = value.substring(value.lastIndexOf(',') + 1).strip();
         } else if (header.startsWith("content-length:")) {

@@ -8,16 +8,17 @@ import java.util.Optional;
  *
  * @param faults     the number of faults in a run, from 0 to 2
  * @param diskStates whether each power failure leaves every disk state, and not a sample
+ * @param errorReplies whether the targets also get error replies
  * @param limit      the maximum number of first faults to try, and about that of second faults
  * @param schedules  the real time for the search of schedules; empty for no such search
  */
-public record Searches(int faults, boolean diskStates, int limit, Optional<Duration> schedules) {
+public record Searches(int faults, boolean diskStates, boolean errorReplies, int limit, Optional<Duration> schedules) {
     /** The form of the text, for messages. */
     public static final String EXPECTED =
-            "off, or a comma-separated list of faults, fault-pairs, disk-states, limit:COUNT, schedules and schedules:DURATION";
+            "off, or a comma-separated list of faults, fault-pairs, error-replies, disk-states, limit:COUNT, schedules and schedules:DURATION";
     private static final int DEFAULT_LIMIT = 10_000;
     /** No search. */
-    public static final Searches NONE = new Searches(0, false, DEFAULT_LIMIT, Optional.empty());
+    public static final Searches NONE = new Searches(0, false, false, DEFAULT_LIMIT, Optional.empty());
     private static final Duration DEFAULT_TIME = Duration.ofSeconds(10);
 
     /** Parses a value of {@code detsim.enumerate}; empty if it is malformed. */
@@ -36,16 +37,17 @@ public record Searches(int faults, boolean diskStates, int limit, Optional<Durat
         var value = word.substring(word.indexOf(':') + 1);
         if (word.startsWith("schedules:")) {
             return Durations.parse(value).filter(Duration::isPositive)
-                    .map(time -> new Searches(faults, diskStates, limit, Optional.of(time)));
+                    .map(time -> new Searches(faults, diskStates, errorReplies, limit, Optional.of(time)));
         }
         if (word.matches("limit:[1-9]\\d{0,8}")) {
-            return Optional.of(new Searches(faults, diskStates, Integer.parseInt(value), schedules));
+            return Optional.of(new Searches(faults, diskStates, errorReplies, Integer.parseInt(value), schedules));
         }
         return Optional.ofNullable(switch (word) {
-            case "faults" -> new Searches(Math.max(1, faults), diskStates, limit, schedules);
-            case "fault-pairs" -> new Searches(2, diskStates, limit, schedules);
-            case "disk-states" -> new Searches(faults, true, limit, schedules);
-            case "schedules" -> new Searches(faults, diskStates, limit, Optional.of(DEFAULT_TIME));
+            case "faults" -> new Searches(Math.max(1, faults), diskStates, errorReplies, limit, schedules);
+            case "fault-pairs" -> new Searches(2, diskStates, errorReplies, limit, schedules);
+            case "error-replies" -> new Searches(Math.max(1, faults), diskStates, true, limit, schedules);
+            case "disk-states" -> new Searches(faults, true, errorReplies, limit, schedules);
+            case "schedules" -> new Searches(faults, diskStates, errorReplies, limit, Optional.of(DEFAULT_TIME));
             default -> null;
         });
     }

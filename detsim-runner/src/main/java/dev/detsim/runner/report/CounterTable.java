@@ -26,6 +26,7 @@ final class CounterTable {
         var rows = tally.counters().entrySet().stream()
                 .filter(counter -> !counter.getKey().startsWith(CounterNames.IMPOSSIBLE_FAULTS))
                 .filter(counter -> !counter.getKey().startsWith(CounterNames.CONTAINER_NOTICE))
+                .filter(counter -> !counter.getKey().startsWith(CounterNames.LEFT_OUT))
                 .map(counter -> Map.entry(label(counter.getKey()), counter.getValue()))
                 .sorted(Comparator.comparing(Map.Entry::getKey)).toList();
         return rows.isEmpty() ? Stream.empty()

@@ -88,6 +88,9 @@ public final class IneffectiveFaults {
 
     /** Where nothing is written or sent, nothing can go wrong with disks or the network; and only connections are reset or silenced. */
     private static boolean hasWork(Tally tally, String kind) {
+        if (kind.equals("error-reply")) {
+            return false; // A test that enables all kinds may have no HTTP calls, so this is only a warning.
+        }
         String work = kind.startsWith(DISK) ? CounterNames.DISK_WRITES
                 : kind.startsWith(RESET) || kind.equals(SILENT) ? CounterNames.CONNECTIONS : CounterNames.PACKETS;
         return ALONE.contains(kind) || total(tally, work) > 0;

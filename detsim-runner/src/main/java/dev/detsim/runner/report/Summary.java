@@ -25,6 +25,9 @@ public final class Summary {
         text.add("detsim: %s: %s".formatted(test.spoken(), outcome(test, seeds, result, isLast)));
         text.add(pace(result));
         exploration(result).ifPresent(text::add);
+        if (result.passed()) {
+            Omissions.lines(result.tally()).forEach(text::add);
+        }
         FailureGroup.table(result.all().failed()).forEach(text::add);
         Novelty.line(result.tally()).ifPresent(text::add);
         if (showsCounters) {

@@ -3,7 +3,11 @@ package dev.detsim.runner.search;
 import static java.util.Objects.requireNonNull;
 
 import dev.detsim.FaultKind;
+import dev.detsim.core.plan.ErrorReply;
 import dev.detsim.core.plan.FaultEvent;
+import dev.detsim.core.plan.PlanText;
+import dev.detsim.core.trace.CallPart;
+import dev.detsim.core.trace.Operation;
 import dev.detsim.core.trace.Survey;
 import java.util.Collection;
 import java.util.Comparator;
@@ -24,9 +28,10 @@ final class FaultCases {
     private final Map<String, Long> leftOut = new TreeMap<>();
 
     /** A fault before the operation with this index in the list of a node. */
-    record Case(Survey.Target target, int index, FaultKind kind) {
+    record Case(Survey.Target target, int index, FaultKind kind, int strength) {
         FaultEvent fault() {
-            return FaultEvent.beforeOperation(kind, target.node(), target.first() + index, target.duration());
+            return FaultEvent.beforeOperation(kind, target.node(), target.first() + index, target.duration())
+                    .withStrength(strength);
         }
 
         Survey.Visit visit() {
@@ -35,7 +40,19 @@ final class FaultCases {
 
         /** Returns the kind and the code location, by which failures are grouped. */
         String location() {
-            return FaultCoverage.noun(kind) + " before " + visit().location();
+            return noun() + (kind == FaultKind.ERROR_REPLY ? " for " : " before ") + visit().location();
+        }
+
+        /** Returns the name of the fault in a sentence. */
+        String noun() {
+            return switch (kind) {
+                case POWER_OFF -> "power failure";
+                case RESET -> "connection reset";
+                case RESET_ONE_WAY -> "one-way connection reset";
+                case DISK_ERROR -> strength == FaultEvent.ONCE ? "single disk error" : "disk error";
+                case ERROR_REPLY -> "error reply " + ErrorReply.numbered(strength).code();
+                default -> PlanText.name(kind).replace('-', ' ');
+            };
         }
     }
 
@@ -68,14 +85,32 @@ final class FaultCases {
     }
 
     private static List<Object> key(Case each) {
-        return List.of(each.kind(), each.visit());
+        return List.of(each.kind(), each.strength(), each.visit());
     }
 
     private static Stream<Case> all(List<Survey.Target> targets) {
         return targets.stream().flatMap(target -> IntStream.range(0, target.visits().size()).boxed()
                 .flatMap(index -> target.kinds().stream().map(FaultKind::valueOf)
                         .filter(kind -> FaultEvent.suits(kind, target.visits().get(index).operation()))
-                        .map(kind -> new Case(target, index, kind))));
+                        .flatMap(kind -> strengths(target.role(), target.visits().get(index), kind)
+                                .map(strength -> new Case(target, index, kind, strength)))));
+    }
+
+    /** Returns a strength for each form of a fault that is tried before an operation. */
+    private static Stream<Integer> strengths(Survey.Role role, Survey.Visit visit, FaultKind kind) {
+        if (role == Survey.Role.STUBS && (!visit.part().isOfStub()
+                || (kind == FaultKind.SILENT_CONNECTION && visit.part() != CallPart.STUB_REPLY))) {
+            return Stream.empty();
+        }
+        return switch (kind) {
+            case DISK_ERROR -> Stream.of(100, FaultEvent.ONCE);
+            case SLOW_STATEMENT -> Stream.of(100);
+            case ERROR_REPLY -> (visit.part().isHttpRequest() ? ErrorReply.HTTP
+                    : role == Survey.Role.DATABASE && visit.operation() == Operation.REPLY ? ErrorReply.SQL
+                            : List.<ErrorReply>of())
+                    .stream().map(ErrorReply::number);
+            default -> Stream.of(0);
+        };
     }
 
     /** Gives all groups the same share, and passes on what the small ones do not need. */

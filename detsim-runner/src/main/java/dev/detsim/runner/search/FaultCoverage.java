@@ -2,11 +2,15 @@ package dev.detsim.runner.search;
 
 import dev.detsim.FaultKind;
 import dev.detsim.core.plan.PlanText;
+import dev.detsim.core.trace.CallPart;
+import dev.detsim.core.trace.Omission;
 import dev.detsim.core.trace.Operation;
 import dev.detsim.core.trace.Survey;
 import dev.detsim.runner.option.Searches;
 import dev.detsim.runner.report.Figures;
 import dev.detsim.runner.report.Plain;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,7 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** States what a fault search has covered, and what it has left out. */
-record FaultCoverage(Survey survey, FaultCases cases, Searches searches, FaultResults results, boolean wasStopped) {
+record FaultCoverage(Survey survey, FaultCases cases, Searches searches, FaultResults results, List<String> omissions,
+        boolean wasStopped) {
     /** The number of code locations that a list names. */
     private static final int MOST_NAMED = 5;
 
@@ -23,14 +28,16 @@ record FaultCoverage(Survey survey, FaultCases cases, Searches searches, FaultRe
         if (results.cases() == 0 && !results.findings().isEmpty() && results.runs().total() == 1) {
             return List.of("the test fails without an injected fault, so nothing was enumerated");
         }
-        var verdict = results.runs().text();
+        var verdict = results.runs().text() + (Omission.RESTART.subjects(results.unfinished().keySet()).isEmpty() ? ""
+                : " as far as they ran");
         if (wasStopped) {
             return List.of("the fault search was stopped after %s, in which it began %s of %s".formatted(
                     Figures.count(results.runs().total(), "run"),
                     Figures.count(results.cases()), Figures.count(cases.chosen().size(), "case")));
         }
         var details = Stream.of(kinds(), pairs(), states(), untried(), leftOut("first", cases.leftOut()),
-                leftOut("second", results.leftOut()), skippedKinds());
+                leftOut("second", results.leftOut()), skippedKinds(), unfinished(),
+                results.findings().isEmpty() ? omissions.stream() : Stream.<String>empty());
         return Stream.concat(
                 Stream.of("%s, %s: %s, under one schedule".formatted(subject(),
                         Figures.count(results.runs().total(), "run"),
@@ -50,16 +57,19 @@ record FaultCoverage(Survey survey, FaultCases cases, Searches searches, FaultRe
 
     /** Returns a line for each kind, such as {@code connection reset: before 12 sends, 12 replies}. */
     private Stream<String> kinds() {
-        var counts = cases.chosen().stream().collect(Collectors.groupingBy(FaultCases.Case::kind, TreeMap::new,
-                Collectors.groupingBy(FaultCoverage::category, TreeMap::new, Collectors.counting())));
+        var counts = cases.chosen().stream().sorted(Comparator.comparing(FaultCases.Case::kind))
+                .collect(Collectors.groupingBy(
+                        each -> each.noun() + (each.visit().part().isOfStub() ? " on calls to stubs" : ""),
+                        LinkedHashMap::new,
+                        Collectors.groupingBy(FaultCoverage::category, TreeMap::new, Collectors.counting())));
         return counts.entrySet().stream().filter(_ -> results.cases() == cases.chosen().size())
-                .map(kind -> noun(kind.getKey()) + ": "
+                .map(kind -> kind.getKey() + ": "
                         + kind.getValue().entrySet().stream().map(each -> moments(each.getKey(), each.getValue()))
                                 .collect(Collectors.joining(", ")));
     }
 
     private static Operation category(FaultCases.Case each) {
-        var operation = each.visit().operation();
+        var operation = each.visit().part() == CallPart.STUB_REPLY ? Operation.REPLY : each.visit().operation();
         return operation == Operation.TRANSFER || operation == Operation.FSYNC ? Operation.DISK : operation;
     }
 
@@ -115,7 +125,8 @@ record FaultCoverage(Survey survey, FaultCases cases, Searches searches, FaultRe
     private Stream<String> skippedKinds() {
         var used = cases.chosen().stream().map(FaultCases.Case::kind).collect(Collectors.toSet());
         var skipped =
-                survey.targets().stream().flatMap(target -> target.kinds().stream()).map(FaultKind::valueOf).distinct()
+                survey.targets().stream().filter(target -> target.role() != Survey.Role.STUBS)
+                        .flatMap(target -> target.kinds().stream()).map(FaultKind::valueOf).distinct()
                         .filter(kind -> !used.contains(kind))
                         .sorted().map(PlanText::name).collect(Collectors.joining(", "));
         return skipped.isEmpty() ? Stream.empty() : Stream.of("left to the seeds: " + skipped);
@@ -125,13 +136,16 @@ record FaultCoverage(Survey survey, FaultCases cases, Searches searches, FaultRe
         return counts.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** Returns the name of a kind in a sentence. */
-    static String noun(FaultKind kind) {
-        return switch (kind) {
-            case POWER_OFF -> "power failure";
-            case RESET -> "connection reset";
-            case RESET_ONE_WAY -> "one-way connection reset";
-            default -> PlanText.name(kind).replace('-', ' ');
-        };
+    private Stream<String> unfinished() {
+        return Stream.concat(
+                unfinished(Omission.RESTART,
+                        "%s ended before %s had restarted. To test its recovery, wait for it in the test"),
+                unfinished(Omission.UNUSED_ERROR, "%s had no fault, because no call on %s could get the error"));
+    }
+
+    private Stream<String> unfinished(Omission kind, String format) {
+        return kind.subjects(results.unfinished().keySet()).stream()
+                .map(node -> format.formatted(
+                        Figures.count(results.unfinished().getOrDefault(kind.counter(node), 0L), "run"), node));
     }
 }

@@ -1,5 +1,6 @@
 package dev.detsim.runner.search;
 
+import dev.detsim.core.trace.Omission;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -14,19 +15,21 @@ import java.util.function.BinaryOperator;
  * @param states   the number of disk states that were tried
  * @param sampled  the number of power failures of which only some states were tried
  * @param leftOut  the number of second faults that were not tried, by kind and code location
+ * @param unfinished the number of passing runs in which a fault did not run its course, by the counter of that {@link Omission}
  * @param findings the failures, by code location and symptom
  */
 public record FaultResults(RunCounts runs, long cases, long pairs, long states, long sampled,
         Map<String, Long> leftOut,
-        Map<String, FailingCases> findings) {
+        Map<String, Long> unfinished, Map<String, FailingCases> findings) {
     /** The results of no run. */
-    public static final FaultResults NONE = new FaultResults(RunCounts.NONE, 0, 0, 0, 0, Map.of(), Map.of());
+    public static final FaultResults NONE = new FaultResults(RunCounts.NONE, 0, 0, 0, 0, Map.of(), Map.of(), Map.of());
 
     /** Returns the results of both. */
     public FaultResults plus(FaultResults other) {
         return new FaultResults(runs.plus(other.runs), cases + other.cases, pairs + other.pairs, states + other.states,
                 sampled + other.sampled,
-                merged(leftOut, other.leftOut, Long::sum), merged(findings, other.findings, FailingCases::plus));
+                merged(leftOut, other.leftOut, Long::sum), merged(unfinished, other.unfinished, Long::sum),
+                merged(findings, other.findings, FailingCases::plus));
     }
 
     /** Returns the findings in the order of their first cases. */

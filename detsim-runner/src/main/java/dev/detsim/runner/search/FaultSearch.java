@@ -3,16 +3,17 @@ package dev.detsim.runner.search;
 import static java.util.Objects.requireNonNull;
 
 import dev.detsim.core.plan.DiskStates;
-import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.plan.SwitchRates;
+import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.Survey;
 import dev.detsim.runner.executor.Runs;
 import dev.detsim.runner.option.Searches;
 import dev.detsim.runner.report.Failure;
 import dev.detsim.runner.report.Figures;
+import dev.detsim.runner.report.Omissions;
 import dev.detsim.runner.report.Progress;
 import dev.detsim.runner.trial.UndisturbedRun;
 import dev.detsim.runner.verdict.Finding;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 
 /** Runs a test without faults, and then once for each of its operations and each kind of fault. */
 public final class FaultSearch {
@@ -33,11 +35,12 @@ public final class FaultSearch {
     private final Searches searches;
     private final RunPlan base;
     private final Survey survey;
+    private final List<String> omissions;
     private final FaultResults ofBase;
     private final FaultCases cases;
     private final List<RunPlan> ownStates;
 
-    /** Runs the test to list its operations and the states of its own power failures. If it names no targets, its containers are the targets. */
+    /** Runs the test to list its operations and the states of its own power failures. If it names no targets, its containers and stubs are the targets. */
     public FaultSearch(Runs runs) {
         this.runs = runs;
         searches = runs.trial().searches();
@@ -45,13 +48,15 @@ public final class FaultSearch {
         var plan = options.plan();
         var tree = new FaultTree(runs, options, BASE, 0);
         var found = tree.run(plan, List.of(), searches.faults() > 0);
-        if (searches.faults() > 0 && found.targets().isEmpty() && tree.hasContainers()
+        if (searches.faults() > 0 && found.targets().isEmpty()
+                && Stream.of(CounterNames.CONTAINERS, CounterNames.CONNECTIONS).anyMatch(tree.counters()::contains)
                 && tree.results().findings().isEmpty()) {
-            plan = plan.with(plan.settings().with(PlanSettings.Option.TARGETS, "containers"));
+            plan = plan.with(plan.settings().targetingDependencies());
             found = tree.run(plan, List.of(), true);
         }
         base = plan;
         survey = found;
+        omissions = Omissions.lines(tree.counters());
         ofBase = tree.results();
         cases = new FaultCases(survey.targets(), searches.limit(), false);
         ownStates = DiskStates.alternatives(base, survey.powerFailures()).toList();
@@ -70,10 +75,12 @@ public final class FaultSearch {
         }
         return Optional.of(searches.faults() == 0
                 ? "the test has no power failure. Call powerOff on a node, or enumerate faults as well: faults,disk-states"
-                : survey.targets().isEmpty()
+                : survey.targets().stream().allMatch(target -> target.role() == Survey.Role.STUBS)
                         ? "the test does not call sim.faults. Call it to name the nodes and the fault kinds"
+                                + (survey.targets().isEmpty() ? ""
+                                        : ". Calls to a stub get faults only if application code makes them")
                         : "no operation of the targets suits their fault kinds. Expected KILL or POWER_OFF, a RESET, RESET_ONE_WAY or"
-                                + " SILENT_CONNECTION of a node that uses TCP, a DISK_ERROR of a node that uses files, or a"
+                                + " SILENT_CONNECTION of a node that uses TCP, a DISK_ERROR of a node that uses files, an ERROR_REPLY to a plain HTTP/1.1 call, or a"
                                 + " SLOW_STATEMENT of a database server");
     }
 
@@ -116,7 +123,7 @@ public final class FaultSearch {
 
     /** Returns the lines that state what these results cover. */
     public List<String> summary(FaultResults results) {
-        return new FaultCoverage(survey, cases, searches, results, runs.wasStopped()).lines();
+        return new FaultCoverage(survey, cases, searches, results, omissions, runs.wasStopped()).lines();
     }
 
     /** Returns a text that is equal for all shards that run the same search. */

@@ -3,10 +3,11 @@ package dev.detsim.runner.search;
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.DiskStates;
 import dev.detsim.core.plan.Exploration;
+import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
-import dev.detsim.core.trace.CounterNames;
+import dev.detsim.core.trace.Omission;
 import dev.detsim.core.trace.Survey;
 import dev.detsim.runner.executor.Runs;
 import dev.detsim.runner.option.Searches;
@@ -31,7 +32,7 @@ final class FaultTree {
     private final int pairLimit;
     private FaultResults results = FaultResults.NONE;
     private boolean isFatal;
-    private boolean hasContainers;
+    private Map<String, Long> counters = Map.of();
 
     /** Creates the tree of the case with this index. After each state of its first fault, it tries about {@code pairLimit} second ones. */
     FaultTree(Runs runs, RunOptions base, int order, int pairLimit) {
@@ -51,16 +52,20 @@ final class FaultTree {
         return isFatal;
     }
 
-    /** Returns whether a run has started a node in place of a container. */
-    boolean hasContainers() {
-        return hasContainers;
+    /** Returns the counters of the latest run that are not zero. */
+    List<String> counters() {
+        return counters.entrySet().stream().filter(counter -> counter.getValue() > 0).map(Map.Entry::getKey).toList();
     }
 
     /** Runs a plan with one more fault, and everything below it. */
     void inject(RunPlan plan, List<FaultCases.Case> before, FaultCases.Case next) {
         var faults = Stream.concat(before.stream(), Stream.of(next)).toList();
-        count(new FaultResults(RunCounts.NONE, before.isEmpty() ? 1 : 0, before.size(), 0, 0, Map.of(), Map.of()));
-        visit(plan.struck(faults.stream().map(FaultCases.Case::fault).toList()), faults);
+        count(new FaultResults(RunCounts.NONE, before.isEmpty() ? 1 : 0, before.size(), 0, 0, Map.of(), Map.of(),
+                Map.of()));
+        // A container's recovery checks nothing of the application, so the test need not wait for it.
+        boolean awaitsRestart = next.fault().isCrash() && plan.settings().get(PlanSettings.Option.TARGETS).isEmpty();
+        visit(plan.with(plan.settings().with(PlanSettings.Option.RESTARTS, awaitsRestart ? "awaited" : ""))
+                .struck(faults.stream().map(FaultCases.Case::fault).toList()), faults);
     }
 
     /** Runs a plan, its other disk states and its second faults. */
@@ -69,7 +74,7 @@ final class FaultTree {
         var survey = run(plan, faults, hasSecond);
         if (hasSecond && isOpen()) {
             var seconds = new FaultCases(survey.targets(), pairLimit, true);
-            count(new FaultResults(RunCounts.NONE, 0, 0, 0, 0, seconds.leftOut(), Map.of()));
+            count(new FaultResults(RunCounts.NONE, 0, 0, 0, 0, seconds.leftOut(), Map.of(), Map.of()));
             seconds.chosen().stream().takeWhile(_ -> isOpen()).forEach(second -> inject(plan, faults, second));
         }
         DiskStates.alternatives(plan, survey.powerFailures()).takeWhile(_ -> isOpen())
@@ -80,15 +85,24 @@ final class FaultTree {
     Survey run(RunPlan plan, List<FaultCases.Case> faults, boolean listsOperations) {
         var outcome = runs.run(base.planned(plan).exploring(new Exploration(listsOperations,
                 searches.diskStates() ? Exploration.ALL_DISK_STATES : SAMPLED_STATES, searches.diskStates(),
+                searches.errorReplies(),
                 Optional.empty())), order, failed -> new Finding.Case(planText(plan, failed)));
         var run = outcome.run();
         var survey = run.recording().evidence().survey();
         long sampled = survey.powerFailures().stream().filter(failure -> !failure.isComplete()).count();
         count(new FaultResults(RunCounts.of(outcome), 0, 0, survey.powerFailures().isEmpty() ? 0 : 1, sampled,
-                Map.of(), outcome.hasFailed() ? finding(plan, faults, run) : Map.of()));
-        hasContainers |= run.counters().containsKey(CounterNames.CONTAINERS);
+                Map.of(), outcome.hasFailed() ? Map.of() : unfinished(run),
+                outcome.hasFailed() ? finding(plan, faults, run) : Map.of()));
+        counters = run.counters();
         isFatal |= run.tainted() || Sweep.isStuck(run);
         return survey;
+    }
+
+    private static Map<String, Long> unfinished(RunResult run) {
+        return Stream.of(Omission.RESTART, Omission.UNUSED_ERROR)
+                .flatMap(kind -> kind.subjects(run.counters().keySet()).stream().map(kind::counter))
+                .filter(name -> run.counters().getOrDefault(name, 0L) > 0)
+                .collect(Collectors.toMap(name -> name, _ -> 1L));
     }
 
     private Map<String, FailingCases> finding(RunPlan plan, List<FaultCases.Case> faults, RunResult run) {

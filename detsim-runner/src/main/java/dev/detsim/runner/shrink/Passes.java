@@ -52,6 +52,8 @@ final class Passes {
                 smallest = attempts.within(PASS_TIME_SHARE, () -> pass.apply(current, attempts))
                         .filter(found -> found.size() < current.size()).orElse(current);
             }
+            var fewest = smallest;
+            smallest = attempts.within(PASS_TIME_SHARE, () -> OutageShortener.apply(fewest, attempts));
             if (smallest.equals(before) && isMinimal(smallest, attempts)) {
                 break;
             }

@@ -93,7 +93,8 @@ class ProjectsTest {
     void aTestcontainersTestFindsALostUpdateAndPassesOnceItIsFixed() throws IOException, InterruptedException {
         var project = folder.resolve("containers");
         copy(MODULE.resolve("src/test/projects/containers"), project);
-        String[] arguments = {GOAL + "test", "-Ddetsim.seeds=10", "-Ddetsim.explain=0", "-Ddetsim.races=off"};
+        String[] arguments =
+                {GOAL + "test", "-Dtest=StockTest", "-Ddetsim.seeds=10", "-Ddetsim.explain=0", "-Ddetsim.races=off"};
         assertThat(maven(project, arguments)).contains("StockTest: seed ", "expected: 3", "BUILD FAILURE");
 
         var stock = project.resolve("src/main/java/shop/Stock.java");
@@ -101,6 +102,20 @@ class ProjectsTest {
                 Files.readString(stock).replace("where item = ?\", Integer", "where item = ? for update\", Integer"));
         assertThat(maven(project, arguments)).containsPattern("StockTest: ran 10 of 10 seeds .* 0 failed")
                 .contains("BUILD SUCCESS");
+    }
+
+    @Test
+    void faultsOnCallsToWireMockFindADoubleCharge() throws IOException, InterruptedException {
+        var project = folder.resolve("stubs");
+        copy(MODULE.resolve("src/test/projects/containers"), project);
+        String[] arguments = {GOAL + "test", "-Dtest=BillingTest", "-Ddetsim.enumerate=faults,error-replies",
+            "-Ddetsim.seeds=1", "-Ddetsim.explain=0", "-Ddetsim.races=off"};
+        assertThat(maven(project, arguments)).contains("6 cases, 8 runs: 3 failed", "a stub's reply to Billing.send(",
+                "BUILD FAILURE");
+
+        var billing = project.resolve("src/main/java/shop/Billing.java");
+        Files.writeString(billing, Files.readString(billing).replace("UUID.randomUUID().toString()", "order"));
+        assertThat(maven(project, arguments)).contains("6 cases, 8 runs: all pass", "BUILD SUCCESS");
     }
 
     @Test

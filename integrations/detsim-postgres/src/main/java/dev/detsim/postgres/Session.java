@@ -127,10 +127,15 @@ final class Session {
         if (node.slowStatements.arePossible()) {
             flags.add(Flag.MAY_BE_SLOW);
         }
+        node.real.world().pendingAbort(node.node)
+                .ifPresent(state -> flags.add(state.equals("40P01") ? Flag.DEADLOCKS : Flag.FAILS_TO_SERIALIZE));
         var go = new Go(ServerNode.wallMicros(), micros(), TimeUnit.MICROSECONDS.convert(delay),
                 Preemption.choose(ThreadLocalRandom.current()), flags);
         Step step = node.real.get(() -> backend.step(go, input.bytes));
         processId = step.processId();
+        if (step.hasAborted()) {
+            node.real.world().aborted(node.node);
+        }
         if (log != null) {
             show(node.real.get(() -> log.step(input.bytes, step.output(), step.awaitedLock())));
         }

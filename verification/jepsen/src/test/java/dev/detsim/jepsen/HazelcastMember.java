@@ -16,6 +16,9 @@ import java.util.concurrent.locks.Lock;
 
 /** Starts a cluster of three members. From version 3.12, the counter and the lock are those of the CP subsystem. */
 final class HazelcastMember {
+    /** Whether members wait for a heartbeat as long as their release does by default, which is five minutes in 3.8.3. */
+    static final boolean HAS_DEFAULT_HEARTBEAT = Boolean.getBoolean("jepsen.defaultHeartbeat");
+
     private static final boolean HAS_CP = Config.class.getResource("cp/CPSubsystemConfig.class") != null;
 
     private HazelcastMember() {
@@ -26,7 +29,8 @@ final class HazelcastMember {
         var joined = new CountDownLatch(nodes.size());
         nodes.forEach(node -> node.main(() -> join(joined)).start());
         joined.await();
-        sim.faults(Faults.swarm().only(FaultKind.PARTITION).pace(Duration.ofSeconds(5), Duration.ofSeconds(15)), nodes);
+        var faults = Faults.swarm().only(FaultKind.PARTITION).pace(Duration.ofSeconds(5), Duration.ofSeconds(15));
+        sim.faults(HAS_DEFAULT_HEARTBEAT ? faults.withLongOutages() : faults, nodes);
         return nodes;
     }
 
@@ -38,6 +42,8 @@ final class HazelcastMember {
                 "5",
                 "initial.min.cluster.size", "3")
                 .forEach((name, value) -> config.setProperty("hazelcast." + name, value));
+        config.getProperties().keySet()
+                .removeIf(name -> HAS_DEFAULT_HEARTBEAT && name.toString().contains("heartbeat"));
         config.getNetworkConfig().getJoin().getMulticastConfig().setEnabled(false);
         config.getNetworkConfig().getJoin().getTcpIpConfig().setEnabled(true).addMember("n1:5701,n2:5701,n3:5701");
         if (HAS_CP) {

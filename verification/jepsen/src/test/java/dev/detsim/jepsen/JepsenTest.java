@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("proof")
 class JepsenTest {
     private static final int MOST_SEEDS = 60;
+    private static final Duration TIME_LIMIT = Duration.ofMinutes(HazelcastMember.HAS_DEFAULT_HEARTBEAT ? 60 : 10);
     private static final int PASSING_SEEDS = Integer.getInteger("jepsen.seeds", 3);
 
     record Finding(String name, String anomaly, boolean isFixed, SimBody test) {
@@ -58,7 +59,8 @@ class JepsenTest {
 
     private static Optional<Throwable> firstFailure(Finding finding, int seeds) {
         var start = cpuTime();
-        var failed = LongStream.range(0, seeds).mapToObj(seed -> Simulator.seed(seed).result(finding.test))
+        var failed = LongStream.range(0, seeds)
+                .mapToObj(seed -> Simulator.seed(seed).timeLimit(TIME_LIMIT).result(finding.test))
                 .filter(run -> !run.passed()).findFirst();
         System.out.println("RESULT " + finding + ": "
                 + failed.map(run -> "seed " + run.seed() + " fails").orElse(seeds + " seeds pass")

@@ -1,7 +1,10 @@
 package dev.detsim.core.world.injection;
 
+import dev.detsim.FaultKind;
+import dev.detsim.Faults;
 import dev.detsim.core.plan.Exploration;
 import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.trace.CallPart;
 import dev.detsim.core.trace.Location;
 import dev.detsim.core.trace.Operation;
 import dev.detsim.core.trace.Survey;
@@ -17,14 +20,18 @@ import java.util.function.Supplier;
 /** Counts the {@link Operation}s of each node, and lists them for an exhaustive search. */
 public final class Operations {
     private final StackFinder stacks;
+    private final CallFaults calls;
     private final boolean isListing;
+    private final boolean listsErrorReplies;
     private final Map<String, int[]> counts = new HashMap<>(); // never iterated
     private final Map<Survey.Visit, Survey.Visit> shared = new HashMap<>(); // never iterated
     private final Map<String, Survey.Target> current = new HashMap<>(); // never iterated
     private final List<Survey.Target> targets = new ArrayList<>();
 
-    Operations(RunOptions options, StackFinder stacks) {
+    Operations(RunOptions options, StackFinder stacks, CallFaults calls) {
+        this.calls = calls;
         this.stacks = stacks;
+        listsErrorReplies = options.exploration().filter(Exploration::listsErrorReplies).isPresent();
         isListing = options.exploration().filter(Exploration::listsOperations).isPresent();
     }
 
@@ -44,9 +51,14 @@ public final class Operations {
         return isListing;
     }
 
+    /** Returns the faults of the test, plus those that a search adds. */
+    public Faults searched(Faults enabled) {
+        return isListing && listsErrorReplies ? enabled.with(FaultKind.ERROR_REPLY) : enabled;
+    }
+
     /** Lists the operations of a node from now on. */
-    public void watch(String node, List<String> kinds, long duration) {
-        var target = new Survey.Target(node, kinds, duration, reached(node) + 1, new ArrayList<>());
+    public void watch(String node, Survey.Role role, List<String> kinds, long duration) {
+        var target = new Survey.Target(node, role, kinds, duration, reached(node) + 1, new ArrayList<>());
         current.put(node, target);
         targets.add(target);
     }
@@ -60,14 +72,17 @@ public final class Operations {
     void restart() {
         var watched = targets.stream().filter(target -> current.get(target.node()) == target).toList();
         targets.clear();
-        watched.forEach(target -> watch(target.node(), target.kinds(), target.duration()));
+        watched.forEach(target -> watch(target.node(), target.role(), target.kinds(), target.duration()));
     }
 
     /** Lists the operation that has just been counted, if its node is watched. Without {@code isLocated}, it is only a placeholder. */
     void list(SimThread thread, String node, Operation operation, Supplier<String> what, boolean isLocated) {
         Survey.Target target = isListing ? current.get(node) : null;
         if (target != null) {
-            var visit = new Survey.Visit(operation, isLocated ? locate(thread, operation, what.get()) : "");
+            CallPart part = calls.part(operation);
+            String location = part.isOfStub() ? calls.location()
+                    : isLocated && target.role() != Survey.Role.STUBS ? locate(thread, operation, what.get()) : "";
+            var visit = new Survey.Visit(operation, part, location);
             target.visits().add(shared.computeIfAbsent(visit, same -> same));
         }
     }
@@ -85,7 +100,8 @@ public final class Operations {
 
     List<Survey.Target> surveyed() {
         return targets.stream()
-                .map(target -> new Survey.Target(target.node(), target.kinds(), target.duration(), target.first(),
+                .map(target -> new Survey.Target(target.node(), target.role(), target.kinds(), target.duration(),
+                        target.first(),
                         List.copyOf(target.visits())))
                 .toList();
     }

@@ -10,11 +10,12 @@ import dev.detsim.core.vm.ThreadReport;
 import dev.detsim.core.vm.Threads;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** The checks that a run makes the expected progress: it stays within its time limit, and reaches the places that its plan names. */
 public final class ProgressChecks {
-    private final long limitNanos;
+    private final LongSupplier limitNanos;
     private final Clock clock;
     private final Threads threads;
     private final InstalledDrivers drivers;
@@ -22,9 +23,9 @@ public final class ProgressChecks {
     private final Supplier<Optional<String>> missedPlace;
 
     /** Creates the checks. {@code missedPlace} describes a planned fault or delay whose place the run has not reached. */
-    public ProgressChecks(Duration limit, Clock clock, Threads threads, InstalledDrivers drivers,
+    public ProgressChecks(LongSupplier limitNanos, Clock clock, Threads threads, InstalledDrivers drivers,
             Livelock livelock, Supplier<Optional<String>> missedPlace) {
-        limitNanos = limit.toNanos();
+        this.limitNanos = limitNanos;
         this.clock = clock;
         this.threads = threads;
         this.drivers = drivers;
@@ -33,12 +34,13 @@ public final class ProgressChecks {
     }
 
     boolean isOverTime() {
-        return clock.now() > limitNanos;
+        return clock.now() > limitNanos.getAsLong();
     }
 
     TimeLimitError timeLimitError() {
         return ThreadReport.ofTimeLimit(threads.list(),
-                report -> new TimeLimitError(Duration.ofNanos(limitNanos), livelock.describe() + report + sockets()));
+                report -> new TimeLimitError(Duration.ofNanos(limitNanos.getAsLong()),
+                        livelock.describe() + report + sockets()));
     }
 
     DeadlockError deadlockError() {

@@ -25,6 +25,8 @@ final class ControlBlock {
     final InetSocketAddress local;
     final InetSocketAddress remote;
     TcpSettings settings;
+    /** Whether the first retransmission timeout ends the connection. */
+    boolean givesUpEarly;
     Pollable.Watcher watcher = Pollable.Watcher.NONE;
     private final HostStack host;
     private final int boots;

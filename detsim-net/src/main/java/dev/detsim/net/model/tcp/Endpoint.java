@@ -167,16 +167,48 @@ public final class Endpoint implements Pollable {
                 && (in.there.carries(now, picked) || in.back.carries(now, picked));
     }
 
-    /** Drops all packets of its connection from now on, in both directions. */
+    /** Drops all packets of its connection from now on, in both directions. A stub still sees its client close, so it never hangs. */
     public void silence() {
         Flow in = Check.present(block.incoming(), "only a connection can go silent");
-        in.there.drop();
+        if (!in.there.local()) {
+            in.there.drop();
+        }
         in.back.drop();
     }
 
     /** RST arrives, whoever has sent it. */
     public void reset() {
         block.reset();
+    }
+
+    /** Resets this end and that of its peer. */
+    public void resetBothEnds() {
+        Flow in = block.incoming();
+        block.reset();
+        if (in != null) {
+            in.from.reset();
+        }
+    }
+
+    /** Returns whether it is connected to a socket of its own host. */
+    public boolean isWithinHost() {
+        return isEstablished() && block.outgoing().there.local();
+    }
+
+    /** Returns whether it still seems connected, although its connection is silent or its peer is gone. */
+    public boolean isBroken() {
+        Flow in = block.incoming();
+        return in != null && isEstablished() && !block.ended()
+                && (in.there.isDropped() || in.from.isForgotten() || in.from.isDead());
+    }
+
+    /** Skips TCP's timeouts on a {@linkplain #isBroken broken} connection: that of keep-alive, and that of retransmission if it is silent. */
+    public void timeOut(long now) {
+        Flow out = block.outgoing();
+        block.givesUpEarly = out.there.isDropped();
+        if (block.settings.keepAlive() != null || (block.givesUpEarly && out.sender.unacknowledged(now) > 0)) {
+            block.fail(Errno.ETIMEDOUT);
+        }
     }
 
     /** Its state and what is under way, for people. */

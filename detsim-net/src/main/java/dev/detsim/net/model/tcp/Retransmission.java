@@ -67,7 +67,7 @@ final class Retransmission extends EventQueue.Event {
             retries = 0;
         } else if (probing) {
             again(now, false);
-        } else if (retries++ == (flow.from.isOrphan() ? ORPHAN_RETRIES : RETRIES)) {
+        } else if (flow.from.givesUpEarly || retries++ == (flow.from.isOrphan() ? ORPHAN_RETRIES : RETRIES)) {
             flow.from.fail(flow.there.isUnanswered() ? Errno.EHOSTUNREACH : Errno.ETIMEDOUT);
         } else {
             again(now, true);

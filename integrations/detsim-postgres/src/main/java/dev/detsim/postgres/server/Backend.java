@@ -29,6 +29,7 @@ public final class Backend {
     private static final int FAILED = 4;
     private static final int KEEP_ALIVE = 5;
     private static final int ASKS_FOR_DELAY = 6;
+    private static final int ABORTED = 7;
 
     private final Server server;
     private final InetAddress local;
@@ -52,7 +53,11 @@ public final class Backend {
         /** The server shuts down. */
         TERMINATE,
         /** Each statement must ask for its delay. */
-        MAY_BE_SLOW
+        MAY_BE_SLOW,
+        /** The next statement that could be in a deadlock must fail with that error. */
+        DEADLOCKS,
+        /** The next statement or commit that could have a serialization failure must have one. */
+        FAILS_TO_SERIALIZE
     }
 
     /** The keep-alive options of a TCP connection. The times are in seconds. */
@@ -67,10 +72,11 @@ public final class Backend {
      * @param awaitedLock the type of the lock for which it waits; empty if it waits for something else
      * @param keepAlive   the options of its connection, if it has set them
      * @param asksForDelay whether a statement waits to learn how much longer it takes
+     * @param hasAborted  whether it has aborted a transaction because a flag asked for that
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Step(int processId, byte[] output, List<Integer> signaled, long deadline, String awaitedLock,
-            Optional<KeepAlive> keepAlive, boolean asksForDelay, boolean hasExited) {
+            Optional<KeepAlive> keepAlive, boolean asksForDelay, boolean hasAborted, boolean hasExited) {
     }
 
     Backend(Server server, InetAddress local, InetSocketAddress client) {
@@ -125,6 +131,7 @@ public final class Backend {
         var output = new ByteArrayOutputStream();
         var signaled = new ArrayList<Integer>();
         Optional<KeepAlive> keepAlive = Optional.empty();
+        boolean hasAborted = false;
         while (true) {
             ByteBuffer header = read(open, REPORT_BYTES);
             long value = header.getLong();
@@ -135,6 +142,7 @@ public final class Backend {
             content.get(0, body);
             switch (kind) {
                 case OUTPUT -> output.write(body);
+                case ABORTED -> hasAborted = true;
                 case SIGNALED -> signaled.add((int) value);
                 case KEEP_ALIVE ->
                     keepAlive = Optional.of(new KeepAlive(content.getInt(), content.getInt(), content.getInt()));
@@ -145,7 +153,7 @@ public final class Backend {
                         server.disconnect(open);
                     }
                     return new Step(processId, output.toByteArray(), signaled, value, new String(body, UTF_8),
-                            keepAlive, kind == ASKS_FOR_DELAY, kind == EXITED);
+                            keepAlive, kind == ASKS_FOR_DELAY, hasAborted, kind == EXITED);
                 }
             }
         }

@@ -10,6 +10,7 @@ import dev.detsim.samples.raft.storage.ObservedStorage;
 class RaftSimulationTest {
     @Simulation(seeds = 20, timeLimit = "60s")
     void keepsPromises(Sim sim) throws Exception {
-        RaftScenario.run(sim, Faults.swarm().with(FaultKind.DISK_ERROR).quorum(3), ObservedStorage::open);
+        RaftScenario.run(sim, Faults.swarm().with(FaultKind.DISK_ERROR).quorum(3).withLongOutages(),
+                ObservedStorage::open);
     }
 }

@@ -38,7 +38,8 @@ class NemesisTest {
     private static final int QUORUM = 3;
     /** No node of a sweep runs statements. {@link SlowStatementsTest} covers that kind, and {@link RollingRestartTest} the other opt-in kind. */
     private static final Set<FaultKind> APPLICABLE =
-            EnumSet.complementOf(EnumSet.of(FaultKind.SLOW_STATEMENT, FaultKind.ROLLING_RESTART));
+            EnumSet.complementOf(
+                    EnumSet.of(FaultKind.SLOW_STATEMENT, FaultKind.ROLLING_RESTART, FaultKind.ERROR_REPLY));
     private static final int KINDS = APPLICABLE.size();
     private static final Duration FAULTY = Duration.ofSeconds(3);
     /** Threads that are held up at each turn have started and answered by then. */
@@ -94,7 +95,7 @@ class NemesisTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @EnumSource(names = "SLOW_STATEMENT", mode = EnumSource.Mode.EXCLUDE)
+    @EnumSource(names = {"SLOW_STATEMENT", "ERROR_REPLY"}, mode = EnumSource.Mode.EXCLUDE)
     void kindThatIsAskedForIsTheOnlyOneAndIsFelt(FaultKind kind) {
         List<RunResult> runs = sweep(10, Faults.swarm().only(kind).quorum(QUORUM));
         for (FaultKind other : FaultKind.values()) {

@@ -34,8 +34,8 @@ class GreeterTest {
     void recoversInEveryEpisode(Sim sim) throws Exception {
         Node server = sim.node("server").main(GreeterTest::serve).start();
         sim.episodes(5, number -> {
-            sim.faults(Faults.swarm().only(FaultKind.KILL, FaultKind.PAUSE), List.of(server));
-            Thread.sleep(3_000);
+            sim.faults(Faults.swarm().only(FaultKind.KILL, FaultKind.PAUSE).withLongOutages(), List.of(server));
+            Thread.sleep(60_000);
             sim.heal();
             sim.eventually("a greeting in episode " + number, Duration.ofSeconds(10), this::isGreeted);
         });

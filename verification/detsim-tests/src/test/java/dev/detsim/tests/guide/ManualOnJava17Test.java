@@ -21,7 +21,8 @@ class ManualOnJava17Test {
     private static final Pattern JAVA_BLOCK = Pattern.compile("(?s)```java\n(.*?)```");
     /** Libraries that this module lacks. The modules that have these tests compile them for Java 17. */
     private static final Pattern OTHER_MODULES = Pattern
-            .compile("import (org\\.(apache|springframework|testcontainers)|dev\\.detsim\\.postgres)|Payments\\.class");
+            .compile(
+                    "import (org\\.(apache|springframework|testcontainers)|com\\.github|dev\\.detsim\\.postgres)|Payments\\.class");
 
     private static Stream<String> blocks(Path page) {
         return JAVA_BLOCK.matcher(Repository.text(page)).results().map(block -> block.group(1));

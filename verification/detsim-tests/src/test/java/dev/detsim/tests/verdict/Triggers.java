@@ -8,6 +8,8 @@ import dev.detsim.Sim;
 import dev.detsim.api.Detsim;
 import java.io.File;
 import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -76,6 +78,22 @@ public final class Triggers {
         sim.heal();
         sim.eventually("the store has started", Duration.ofMinutes(1), isDone::get);
         return inFirstSeed(state.get());
+    }
+
+    /** Calls a stub, and returns state 1 for the status 429, and state 2 for 503. */
+    public static int rejectedCall() {
+        try (var stub = new ServerSocket(0);
+                var client = new Socket("localhost", stub.getLocalPort());
+                var server = stub.accept()) {
+            client.setSoTimeout(1000);
+            client.getOutputStream().write("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            Thread.sleep(10);
+            server.getOutputStream().write("HTTP/1.1 200".getBytes(StandardCharsets.US_ASCII));
+            return List.of("HTTP/1.1 429", "HTTP/1.1 503")
+                    .indexOf(new String(client.getInputStream().readNBytes(12), StandardCharsets.US_ASCII)) + 1;
+        } catch (IOException | InterruptedException otherFault) {
+            return 0;
+        }
     }
 
     /** Overwrites three pages before a power failure. In the rare states, old and new pages alternate. */

@@ -1,4 +1,4 @@
-package dev.detsim.agent.start;
+package dev.detsim.agent;
 
 import java.io.File;
 import java.net.URL;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Tells the classes of the project from those of its libraries: they come from directories. So do those of the other modules of a build,
  * unless it has packed them already; then the jar lies beside the directory, as Maven and Gradle leave it.
  */
-final class OwnClasses {
+public final class OwnClasses {
     private static final String CLASSES = "classes";
     private static final Map<String, Boolean> JARS = new ConcurrentHashMap<>();
 
@@ -22,7 +22,7 @@ final class OwnClasses {
     }
 
     /** Whether the project's own classes are in this domain. */
-    static boolean contain(@Nullable ProtectionDomain domain) {
+    public static boolean contain(@Nullable ProtectionDomain domain) {
         CodeSource source = domain == null ? null : domain.getCodeSource();
         URL location = source == null ? null : source.getLocation();
         if (location == null || !location.getProtocol().equals("file")) {

@@ -1,0 +1,52 @@
+package dev.detsim.core.driver;
+
+import dev.detsim.core.plan.ErrorReply;
+import dev.detsim.core.trace.CallPart;
+import java.util.Optional;
+
+/** The network's view of the faults on single calls. A call is a request on a TCP connection, and its reply. The defaults inject nothing. */
+public interface Calls {
+    /** The calls of a world without faults. */
+    Calls NONE = new Calls() {
+    };
+
+    /**
+     * The code on whose behalf a thread makes a call.
+     *
+     * @param isApplication false if it is the test's own call
+     * @param location      a line of that code
+     * @param isOnStack     false if the thread works for that code asynchronously
+     */
+    record Caller(boolean isApplication, String location, boolean isOnStack) {
+    }
+
+    /** Notes that the calling process connects to a node. */
+    default void connects(Host client, Host server) {
+    }
+
+    /** Returns the code for which the running thread works; empty unless a search is listing the calls to stubs. */
+    default Optional<Caller> caller() {
+        return Optional.empty();
+    }
+
+    /** Notes that the running thread has read a request. */
+    default void serves() {
+    }
+
+    /** Describes the write whose operation is passed next. {@code location} is that of its caller, if it belongs to a call to a stub. */
+    default void writes(CallPart part, String location) {
+    }
+
+    /** Notes that a call within the test's node gets no faults, because the test makes it. */
+    default void skips(Caller caller) {
+    }
+
+    /** Notes that a connection has a request that is not plain HTTP/1.1. */
+    default void usesOtherProtocol(Host client, Host server) {
+    }
+
+    /** Returns the error for the HTTP request that the running thread begins now, and counts it as injected. */
+    default Optional<ErrorReply> takeError(Host client, Host server) {
+        return Optional.empty();
+    }
+}

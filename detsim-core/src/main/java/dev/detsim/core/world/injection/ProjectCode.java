@@ -1,0 +1,95 @@
+package dev.detsim.core.world.injection;
+
+import dev.detsim.agent.OwnClasses;
+import dev.detsim.core.driver.Calls.Caller;
+import dev.detsim.core.trace.ProgramFrames;
+import java.io.File;
+import java.lang.StackWalker.StackFrame;
+import java.lang.reflect.Modifier;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Tells a project's application code from its test code. If the build compiles the two separately, the directory decides. Otherwise, only the
+ * test classes themselves are test code. All methods run in real mode.
+ */
+final class ProjectCode {
+    private static final StackWalker WALKER = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+    /** Matches names such as test-classes, test, integrationTest, testFixtures and shop-1.0-tests.jar. */
+    private static final Pattern TEST_OUTPUT = Pattern.compile("test([A-Z-].*)?|.*Test|.*-(tests|test-fixtures)\\.jar");
+    private static final Pattern FRAMEWORKS = Pattern.compile("(org\\.(junit|testng)|net\\.jqwik)\\..*");
+    /** The application's classes, relative to those of its tests, in the layouts of Maven, Gradle and IntelliJ IDEA. */
+    private static final List<String> MAIN_OUTPUT =
+            List.of("../classes", "../../java/main", "../../kotlin/main", "../../production");
+
+    private final List<Class<?>> testClasses = new ArrayList<>();
+    private final Map<String, Boolean> testOutputs = new HashMap<>(); // never iterated
+
+    /** Returns the innermost application code on the current stack, or else the innermost test code. */
+    Optional<Caller> onStack(boolean isTestThread) {
+        List<StackFrame> stack = WALKER.walk(Stream::toList);
+        List<StackFrame> own =
+                stack.stream().filter(frame -> OwnClasses.contain(frame.getDeclaringClass().getProtectionDomain())
+                        && ProgramFrames.isOfProgram(frame.getClassName())).toList();
+        if (own.isEmpty()) {
+            return Optional.empty();
+        }
+        Class<?> outermost = own.getLast().getDeclaringClass();
+        if (!testClasses.contains(outermost) && (isTestThread || stack.stream().skip(stack.indexOf(own.getLast()))
+                .anyMatch(frame -> FRAMEWORKS.matcher(frame.getClassName()).matches()))) {
+            testClasses.add(outermost);
+        }
+        Optional<StackFrame> application = own.stream().filter(frame -> !isTest(frame.getDeclaringClass())).findFirst();
+        StackFrame shown = application.orElse(own.getFirst());
+        return Optional.of(new Caller(application.isPresent(),
+                shown.getClassName().substring(shown.getClassName().lastIndexOf('.') + 1)
+                        + "." + shown.getMethodName() + "(" + shown.getFileName() + ":" + shown.getLineNumber() + ")",
+                true));
+    }
+
+    private boolean isTest(Class<?> type) {
+        String output = outputOf(type);
+        Class<?> outer = outerOf(type);
+        return testOutputs.computeIfAbsent(output, ProjectCode::hasOnlyTests)
+                || testClasses.stream().map(ProjectCode::outerOf)
+                        .anyMatch(test -> outputOf(test).equals(output)
+                                && (outer.isAssignableFrom(test) || test.isAssignableFrom(outer)));
+    }
+
+    private static String outputOf(Class<?> type) {
+        return type.getProtectionDomain().getCodeSource().getLocation().getPath();
+    }
+
+    /** Returns the top-level or static class that an inner class belongs to. */
+    private static Class<?> outerOf(Class<?> type) {
+        Class<?> enclosing = type.getEnclosingClass();
+        return enclosing == null || (type.isMemberClass() && Modifier.isStatic(type.getModifiers())) ? type
+                : outerOf(enclosing);
+    }
+
+    private static boolean hasOnlyTests(String urlPath) {
+        var output = new File(URLDecoder.decode(urlPath.replace("+", "%2B"), StandardCharsets.UTF_8));
+        return isNamedForTests(output) && Stream.concat(MAIN_OUTPUT.stream().map(path -> new File(output, path)),
+                Stream.of(System.getProperty("java.class.path", "").split(File.pathSeparator)).map(File::new))
+                .anyMatch(other -> !isNamedForTests(other) && hasClasses(other, ""));
+    }
+
+    private static boolean isNamedForTests(File output) {
+        return TEST_OUTPUT.matcher(output.getName()).matches()
+                || String.valueOf(output.getParent()).endsWith(File.separator + "out" + File.separator + "test");
+    }
+
+    private static boolean hasClasses(File directory, String prefix) {
+        File[] files = directory.listFiles();
+        return files != null && !prefix.equals("dev.detsim.") && Stream.of(files).anyMatch(file -> file.isDirectory()
+                ? hasClasses(file, prefix + file.getName() + ".")
+                : file.getName().endsWith(".class") && ProgramFrames.isOfProgram(prefix + file.getName()));
+    }
+}

@@ -1,0 +1,55 @@
+package dev.detsim.runner.report;
+
+import dev.detsim.core.trace.CounterNames;
+import dev.detsim.core.trace.Omission;
+import dev.detsim.runner.sweep.Tally;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The lines in which a passing sweep or fault search names what its faults have left out. */
+public final class Omissions {
+    /** The number of subjects that a line names. */
+    private static final int MOST_NAMED = 5;
+
+    private Omissions() {
+    }
+
+    /** Returns the lines of a sweep. It names a node only if no seed had faults there. */
+    static Stream<String> lines(Tally tally) {
+        var counters = tally.counters().entrySet().stream()
+                .filter(counter -> counter.getValue().total() > 0
+                        && (!counter.getKey().startsWith(Omission.NODE.counter(""))
+                                || counter.getValue().total() >= tally.seeds() - tally.aborted()))
+                .map(Map.Entry::getKey).toList();
+        var outage = Optional.ofNullable(tally.counters().get(CounterNames.LONGEST_OUTAGE))
+                .map(millis -> "longest outage: %s. For longer ones, %s".formatted(
+                        Figures.seconds(millis.most() * 1_000_000),
+                        String.join(", or ", Omission.LONGER_OUTAGES.subjects(counters))));
+        return Stream.concat(outage.stream(), lines(counters).stream()).map("  "::concat);
+    }
+
+    /** Returns the lines for the names of the counters that are not zero. */
+    public static List<String> lines(Collection<String> counters) {
+        return Stream.of(line("nodes without faults: ", Omission.NODE, counters),
+                line("connections without network faults: ", Omission.CONNECTION, counters),
+                line("no faults on the test's own calls: ", Omission.OWN_CALL, counters),
+                line("no error replies, because the calls are not plain HTTP/1.1: ", Omission.NOT_HTTP, counters),
+                line("upgrades to HTTP/2 were declined within: ", Omission.UPGRADE, counters),
+                line("no crashes aimed between stores to mapped files on: ", Omission.MAPPED_FILE, counters),
+                line("disk profile: only ", Omission.DISK_PROFILE, counters)
+                        .filter(_ -> counters.contains(CounterNames.DISK_WRITES))
+                        .map(line -> line + ". Node.disk selects another"))
+                .flatMap(Optional::stream).toList();
+    }
+
+    private static Optional<String> line(String start, Omission kind, Collection<String> counters) {
+        List<String> all = kind.subjects(counters);
+        return all.isEmpty() ? Optional.empty()
+                : Optional.of(all.stream().limit(MOST_NAMED).map(Plain::line).collect(Collectors.joining(", ", start,
+                        all.size() > MOST_NAMED ? " and " + (all.size() - MOST_NAMED) + " more" : "")));
+    }
+}
