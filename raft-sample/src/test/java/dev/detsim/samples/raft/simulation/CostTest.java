@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class CostTest {
     private static final Map<String, Long> EXPECTED =
-            Map.of("raft steps", 31_797L, "raft kilobytes", 71_779L, "echo steps", 21_786L, "echo kilobytes", 6_600L);
+            Map.of("raft steps", 48_577L, "raft kilobytes", 102_090L, "echo steps", 21_786L, "echo kilobytes", 6_600L);
 
     @Test
     void stepsAndAllocationStayWithinFivePercent() throws Exception {

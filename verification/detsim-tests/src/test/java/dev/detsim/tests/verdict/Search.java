@@ -12,7 +12,7 @@ enum Search {
     SEEDS(Suite.SIMULATIONS, "seeds", "off", "Triggers.earlySeeds()"),
     SAVED_PLAN(Suite.SIMULATIONS, "corpus", "off", "Triggers.lateSeed(hasSecondBug)"),
     FAULTS(Suite.SIMULATIONS, "faults", "faults", "Triggers.staleLock(sim)"),
-    ERROR_REPLIES(Suite.SIMULATIONS, "faults", "error-replies", "Triggers.rejectedCall()"),
+    ERROR_REPLIES(Suite.SIMULATIONS, "faults", "error-replies", "Triggers.rejectedCall(sim)"),
     DISK_STATES(Suite.SIMULATIONS, "faults", "disk-states", "Triggers.lostPages(sim)"),
     SCHEDULES(Suite.SIMULATIONS, "schedules", "schedules:1h", "Triggers.preemptedWriter()"),
     RACES(Suite.SIMULATIONS, "races", "off", "Triggers.inTwoThreads(this::race)"),

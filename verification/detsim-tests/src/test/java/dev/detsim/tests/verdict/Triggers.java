@@ -8,6 +8,7 @@ import dev.detsim.Sim;
 import dev.detsim.api.Detsim;
 import java.io.File;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.channels.FileChannel;
@@ -80,18 +81,23 @@ public final class Triggers {
         return inFirstSeed(state.get());
     }
 
-    /** Calls a stub, and returns state 1 for the status 429, and state 2 for 503. */
-    public static int rejectedCall() {
-        try (var stub = new ServerSocket(0);
-                var client = new Socket("localhost", stub.getLocalPort());
-                var server = stub.accept()) {
+    /** Calls a server, and returns state 1 for the status 429, and state 2 for 503. */
+    public static int rejectedCall(Sim sim) throws Exception {
+        Node web = sim.node("web").main(() -> {
+            try (var listener = new ServerSocket(80); var socket = listener.accept()) {
+                socket.getInputStream().readNBytes(1);
+                socket.getOutputStream().write("HTTP/1.1 200".getBytes(StandardCharsets.US_ASCII));
+            } catch (IOException reset) {
+                // The client gets no status.
+            }
+        }).start().awaitPort(80, Duration.ofSeconds(10));
+        sim.faults(Faults.swarm().only(FaultKind.RESET), List.of(web));
+        try (var client = new Socket(InetAddress.getAllByName("web")[0], 80)) {
             client.setSoTimeout(1000);
             client.getOutputStream().write("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-            Thread.sleep(10);
-            server.getOutputStream().write("HTTP/1.1 200".getBytes(StandardCharsets.US_ASCII));
             return List.of("HTTP/1.1 429", "HTTP/1.1 503")
                     .indexOf(new String(client.getInputStream().readNBytes(12), StandardCharsets.US_ASCII)) + 1;
-        } catch (IOException | InterruptedException otherFault) {
+        } catch (IOException otherFault) {
             return 0;
         }
     }
