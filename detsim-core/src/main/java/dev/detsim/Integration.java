@@ -48,6 +48,19 @@ public interface Integration {
      */
     void operation(int number, String client, Phase phase, Supplier<String> text);
 
+    /**
+     * Names operations that show the failure which is about to be thrown. Shrinking tries them first.
+     *
+     * @param operations their names, as in {@link Sim#operation}. Other names stand for operations that shrinking cannot remove
+     */
+    void suspect(List<String> operations);
+
+    /** Notes that the calling thread works on an operation, so that shrinking can keep the order of threads within it. */
+    void performs(String operation);
+
+    /** Notes what a thread waits for when its operation times out. The report shows that if the operation becomes a {@link #suspect}. */
+    void timedOut(String operation, Thread thread);
+
     /** What has happened to a client's operation. */
     enum Phase {
         /** The client is about to send it. */

@@ -31,6 +31,10 @@ public final class BankChecker {
      * @return at most one anomaly of each kind
      */
     public static List<Anomaly> check(History<BankOp, List<Long>> history, int accounts, long total) {
+        return Unobserved.call(() -> find(history, accounts, total));
+    }
+
+    private static List<Anomaly> find(History<BankOp, List<Long>> history, int accounts, long total) {
         var anomalies = new Anomalies(history, BankOp.Read.class::isInstance);
         var operations = history.operations();
         for (var read : operations) {

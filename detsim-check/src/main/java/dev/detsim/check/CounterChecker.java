@@ -49,6 +49,10 @@ public final class CounterChecker {
      * @return at most one anomaly of each kind
      */
     public static List<Anomaly> check(History<CounterOp, Long> history) {
+        return Unobserved.call(() -> find(history));
+    }
+
+    private static List<Anomaly> find(History<CounterOp, Long> history) {
         var anomalies = new Anomalies(history, CounterOp.Read.class::isInstance);
         var operations = history.operations();
         var adds = operations.stream().filter(each -> each.input() instanceof CounterOp.Add).toList();

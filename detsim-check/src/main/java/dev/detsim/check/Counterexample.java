@@ -39,15 +39,17 @@ final class Counterexample<S, I, O> {
                 () -> "no sequential order explains these results"
                         + (needed.size() >= OPERATIONS_SHOWN ? "\n  (only the last " + OPERATIONS_SHOWN + " of "
                                 + (needed.size() + 1) + " are shown)" : "")
-                        + (results.isEmpty() || results.size() > RESULTS_SHOWN ? ""
-                                : "\n  " + culprit.input() + " of " + culprit.client() + " returned "
-                                        + culprit.output() + ", but the model allows only "
-                                        + String.join(" or ", results)));
+                        + "\n  " + culprit.input() + " of " + culprit.client() + " returned " + culprit.output()
+                        + (results.isEmpty() || results.size() > RESULTS_SHOWN ? ", which the model does not allow"
+                                : ", but the model allows only " + String.join(" or ", results)));
     }
 
     /** Relaxes ever smaller ranges of the completed operations, as in delta debugging. */
     private List<Operation<I, O>> needed() {
         var needed = earlier.stream().filter(each -> each.end() < culprit.end()).toList();
+        if (!Unobserved.isReported()) {
+            return needed;
+        }
         int searches = 0;
         int undecided = 0;
         for (int length = Integer.highestOneBit(2 * needed.size()); length > 0; length /= 2) {

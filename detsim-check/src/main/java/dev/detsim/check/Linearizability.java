@@ -98,12 +98,12 @@ public final class Linearizability {
      * @return the verdict: a violation in any partition, else unknown if a search was given up, else ok
      */
     public static <S, I, O> Verdict<S, I, O> check(History<I, O> history, Model<S, I, O> model, long budget) {
-        return check(history.operations(), model, budget);
+        return Unobserved.call(() -> check(history.operations(), model, budget));
     }
 
     /**
      * Checks with {@link #BUDGET}, and reduces a violation to a few operations. No order explains their results, whether or not the other
-     * operations took effect.
+     * operations took effect. In a simulation, only the run that a report shows does that reduction, and the others list the last operations.
      *
      * @param history what happened
      * @param model what may happen
@@ -113,6 +113,10 @@ public final class Linearizability {
      * @return an anomaly {@code not linearizable}, or {@code undecided} if the search gave up; empty if the history is linearizable
      */
     public static <S, I, O> List<Anomaly> anomalies(History<I, O> history, Model<S, I, O> model) {
+        return Unobserved.call(() -> explain(history, model));
+    }
+
+    private static <S, I, O> List<Anomaly> explain(History<I, O> history, Model<S, I, O> model) {
         var operations = history.operations();
         var verdict = check(operations, model, BUDGET);
         var anomalies = new Anomalies(history, input -> true);

@@ -31,6 +31,10 @@ public final class ListAppendChecker {
      * @throws IllegalArgumentException if a number is appended to one list twice, or an output has the wrong number of lists
      */
     public static List<Anomaly> check(History<Transaction, List<List<Long>>> history, Isolation level) {
+        return Unobserved.call(() -> find(history, level));
+    }
+
+    private static List<Anomaly> find(History<Transaction, List<List<Long>>> history, Isolation level) {
         var anomalies = new Anomalies(history, input -> true);
         var transactions = TransactionNode.of(history);
         var lists = ListVersions.of(transactions, level, anomalies);

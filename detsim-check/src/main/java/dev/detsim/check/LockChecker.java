@@ -30,6 +30,10 @@ public final class LockChecker {
      * @return the first anomaly, if there is one
      */
     public static List<Anomaly> check(History<LockOp, Boolean> history) {
+        return Unobserved.call(() -> find(history));
+    }
+
+    private static List<Anomaly> find(History<LockOp, Boolean> history) {
         var anomalies = new Anomalies(history, LockOp.ACQUIRE::equals);
         var events = history.operations().stream()
                 .filter(each -> each.input() == LockOp.RELEASE || (!each.isOpen() && each.output()))

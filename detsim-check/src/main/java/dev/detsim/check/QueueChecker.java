@@ -64,7 +64,7 @@ public final class QueueChecker {
      * @throws IllegalArgumentException if a number is sent twice
      */
     public static List<Anomaly> checkQueue(History<QueueOp, List<Long>> history, Delivery delivery, Ordering ordering) {
-        return new QueueChecker(history, delivery, ordering).check(receive -> "");
+        return Unobserved.call(() -> new QueueChecker(history, delivery, ordering).check(receive -> ""));
     }
 
     /**
@@ -77,7 +77,7 @@ public final class QueueChecker {
      * @throws IllegalArgumentException if a number is sent twice
      */
     public static List<Anomaly> checkLog(History<QueueOp, List<Long>> history, Delivery delivery, Ordering ordering) {
-        return new QueueChecker(history, delivery, ordering).check(Operation::client);
+        return Unobserved.call(() -> new QueueChecker(history, delivery, ordering).check(Operation::client));
     }
 
     /** Checks each group of receivers that must get all messages. */

@@ -39,7 +39,7 @@ public final class SetChecker {
      * @throws IllegalArgumentException if an element is added twice
      */
     public static List<Anomaly> check(History<SetOp, List<Long>> history) {
-        return new SetChecker(history).check();
+        return Unobserved.call(() -> new SetChecker(history).check());
     }
 
     private List<Anomaly> check() {

@@ -32,6 +32,10 @@ public final class UniqueIdChecker {
      * @return the first duplicate, if there is one
      */
     public static List<Anomaly> check(History<?, ?> history) {
+        return Unobserved.call(() -> find(history));
+    }
+
+    private static List<Anomaly> find(History<?, ?> history) {
         var anomalies = new Anomalies(history, input -> true);
         var byId = new HashMap<Id, Operation<?, ?>>();
         for (Operation<?, ?> operation : history.operations()) {

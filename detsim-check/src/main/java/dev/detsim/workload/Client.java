@@ -11,6 +11,8 @@ final class Client<C extends WorkloadClient, I, O> {
     private static final long SHORTEST_PAUSE = 100_000;
     /** The nanoseconds between two polls for late duplicates. A server may disconnect a client that is idle for much longer. */
     private static final long WATCH_PAUSE = 1_000_000_000;
+    /** Takes the place of the number of a turn in the name of a final task. */
+    private static final String FINAL = "final";
 
     final String name;
     private final int index;
@@ -18,6 +20,7 @@ final class Client<C extends WorkloadClient, I, O> {
     private final Options options;
     private final Sim sim;
     private final Tally tally;
+    private final Suspects suspects;
     private final Recorder<I, O> recorder;
     private final FailedAssertions assertions;
     private Session<C, I, O> session;
@@ -29,8 +32,9 @@ final class Client<C extends WorkloadClient, I, O> {
         options = workload.options;
         sim = run.sim;
         tally = run.tally;
+        suspects = run.suspects;
         assertions = run.assertions;
-        recorder = new Recorder<>(name, run.history, options.neverHappened, sim.integration());
+        recorder = new Recorder<>(name, run.history, options.neverHappened, sim.integration(), suspects);
         session = newSession();
     }
 
@@ -52,9 +56,10 @@ final class Client<C extends WorkloadClient, I, O> {
             var turn = turn(round);
             long due = times.timeOf(workload.start(turn));
             var task = workload.next(turn);
-            boolean hasRun = sim.operation(nameInPlans() + "/" + (round + 1) + " " + task.text(), () -> {
+            String number = Integer.toString(round + 1);
+            boolean hasRun = sim.operation(nameOf(task, number), () -> {
                 TimeUnit.NANOSECONDS.sleep(due - now());
-                tally.add(task, perform(task).isSuccess());
+                tally.add(task, perform(task, number).isSuccess());
             });
             tally.remove(hasRun ? 0 : 1);
         }
@@ -73,7 +78,7 @@ final class Client<C extends WorkloadClient, I, O> {
             if (isSkipping && !tally.unrecovered().isEmpty() && !tally.unrecovered().contains(task.kind())) {
                 continue;
             }
-            boolean isSuccess = perform(task).isSuccess();
+            boolean isSuccess = perform(task, Integer.toString(round + 1)).isSuccess();
             tally.add(task, isSuccess);
             hasSucceeded |= isSuccess;
             if (hasSucceeded && tally.isEnough()) {
@@ -96,7 +101,7 @@ final class Client<C extends WorkloadClient, I, O> {
     }
 
     private boolean repeat(Task<C, I, O> task, long deadline) throws InterruptedException {
-        for (var result = perform(task); !result.isSuccess(); result = perform(task)) {
+        for (var result = perform(task, FINAL); !result.isSuccess(); result = perform(task, FINAL)) {
             if (now() >= deadline) {
                 return false;
             }
@@ -110,7 +115,7 @@ final class Client<C extends WorkloadClient, I, O> {
         while (now() < end) {
             TimeUnit.NANOSECONDS.sleep(Math.min(WATCH_PAUSE, end - now()));
             for (var task : workload.finalTasks()) {
-                perform(task);
+                perform(task, FINAL);
             }
         }
         return true;
@@ -127,8 +132,16 @@ final class Client<C extends WorkloadClient, I, O> {
         return Math.min(Math.max(options.interval(), recovery / 1000), recovery / 100);
     }
 
-    private Session.Result perform(Task<C, I, O> task) throws InterruptedException {
+    private String nameOf(Task<C, I, O> task, String number) {
+        return nameInPlans() + "/" + number + " " + task.text();
+    }
+
+    private Session.Result perform(Task<C, I, O> task, String number) throws InterruptedException {
+        suspects.starts(name, nameOf(task, number), task.kind());
         var result = workload.isLocal() ? session.performHere(task) : performInSession(task);
+        if (result.isSuccess()) {
+            suspects.succeeded(name, task.kind());
+        }
         var exception = result.exception();
         if (exception != null) {
             tally.threw(exception);

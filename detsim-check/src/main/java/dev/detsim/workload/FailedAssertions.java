@@ -11,7 +11,12 @@ final class FailedAssertions {
     /** Maximum number of chained exceptions that are taken from one exception. A chain can be circular. */
     private static final int LONGEST_CHAIN = 20;
 
+    private final Runnable onFirst;
     private @Nullable AssertionError first;
+
+    FailedAssertions(Runnable onFirst) {
+        this.onFirst = onFirst;
+    }
 
     /** Throws a failed assertion that is among the causes, suppressed and chained exceptions, at any depth. */
     static void throwFrom(Throwable thrown) {
@@ -41,7 +46,10 @@ final class FailedAssertions {
     }
 
     AssertionError keep(AssertionError assertion) {
-        first = first == null ? assertion : first;
+        if (first == null) {
+            first = assertion;
+            onFirst.run();
+        }
         return assertion;
     }
 

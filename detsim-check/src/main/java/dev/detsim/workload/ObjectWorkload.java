@@ -3,6 +3,7 @@ package dev.detsim.workload;
 import dev.detsim.check.Anomaly;
 import dev.detsim.check.History;
 import dev.detsim.check.Linearizability;
+import dev.detsim.check.Verdict;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -177,8 +178,12 @@ public final class ObjectWorkload<T> extends Workload<WorkloadClient, String, Ob
 
     @Override
     List<Anomaly> check(History<String, Object> history) {
-        var anomalies = Linearizability.anomalies(history, model);
-        var shorter = anomalies.isEmpty() ? anomalies : Linearizability.anomalies(history, model.merging());
-        return !shorter.isEmpty() && shorter.get(0).kind().equals(anomalies.get(0).kind()) ? shorter : anomalies;
+        var verdict = Linearizability.check(history, model);
+        if (verdict instanceof Verdict.Ok) {
+            return List.of();
+        }
+        boolean canMerge = verdict instanceof Verdict.Violation
+                && Linearizability.check(history, model.merging()) instanceof Verdict.Violation;
+        return Linearizability.anomalies(history, canMerge ? model.merging() : model);
     }
 }

@@ -22,8 +22,11 @@ final class Recorder<I, O> {
     private final History<I, O> history;
     private final Predicate<? super Exception> neverHappened;
     private final Integration world;
+    private final Suspects suspects;
 
-    Recorder(String client, History<I, O> history, Predicate<? super Exception> neverHappened, Integration world) {
+    Recorder(String client, History<I, O> history, Predicate<? super Exception> neverHappened, Integration world,
+            Suspects suspects) {
+        this.suspects = suspects;
         this.client = client;
         this.history = history;
         this.neverHappened = neverHappened;
@@ -48,6 +51,11 @@ final class Recorder<I, O> {
         end(begin(input), invocation -> invocation.ok(output), Phase.OK, () -> input + " -> " + output);
     }
 
+    /** Records that the task of this thread has timed out. */
+    void timedOut(Thread thread) {
+        suspects.timedOut(client, thread);
+    }
+
     private O perform(I input, Callable<O> call, Function<O, String> result) throws Exception {
         var invocation = begin(input);
         O output;
@@ -69,7 +77,9 @@ final class Recorder<I, O> {
 
     private Invocation<I, O> begin(I input) {
         var invocation = outside(() -> history.invoke(client, input));
-        world.operation(outside(invocation::number), client, Phase.INVOKED, input::toString);
+        int number = outside(invocation::number);
+        suspects.invokes(client, number);
+        world.operation(number, client, Phase.INVOKED, input::toString);
         return invocation;
     }
 

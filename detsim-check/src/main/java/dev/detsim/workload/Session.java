@@ -95,6 +95,7 @@ final class Session<C extends WorkloadClient, I, O> {
     private void abandon() {
         isEnded = true;
         if (thread != null && thread.isAlive()) {
+            recorder.timedOut(thread);
             jobs.add(this::disconnect);
             thread.interrupt();
         }

@@ -1,6 +1,5 @@
 package dev.detsim.workload;
 
-import dev.detsim.Integration.Phase;
 import dev.detsim.Sim;
 import dev.detsim.check.Anomaly;
 import dev.detsim.check.History;
@@ -34,7 +33,8 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
     final Sim sim;
     final History<I, O> history;
     final Tally tally;
-    final FailedAssertions assertions = new FailedAssertions();
+    final Suspects suspects;
+    final FailedAssertions assertions;
     private final Options options;
     private final List<Client<C, I, O>> clients = new ArrayList<>();
     /** The clients that have not finished the latest phase in time. */
@@ -53,6 +53,8 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
         options = workload.options;
         // The clocks of the nodes can be wrong.
         history = new History<>(() -> Instant.EPOCH.plus(sim.now()));
+        suspects = new Suspects(sim.integration());
+        assertions = new FailedAssertions(suspects::blameLatest);
         tally = new Tally(options.neededSuccesses());
     }
 
@@ -79,9 +81,10 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
             anomalies = finalCheck(newDeadline());
         }
         tally.countIn(sim);
-        anomalies.forEach(this::highlight);
+        suspects.blame(anomalies);
         Anomaly.assertNone(anomalies);
         if (!waiting.isEmpty()) {
+            suspects.blameUnfinished(waiting);
             throw tally.tooFew(waiting, options.recovery, broken.get());
         }
         workload.countEffects(history, sim);
@@ -146,10 +149,6 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
             await(start(client -> client.finish(tasks, deadline)));
         }
         return workload.check(history);
-    }
-
-    private void highlight(Anomaly anomaly) {
-        anomaly.operations().forEach(number -> sim.integration().operation(number, "", Phase.ANOMALY, anomaly::kind));
     }
 
     /** A client's part in a phase. */

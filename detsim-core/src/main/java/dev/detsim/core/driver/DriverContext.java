@@ -8,8 +8,10 @@ import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Operation;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.Point;
+import dev.detsim.core.trace.ThreadStack;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -168,6 +170,11 @@ public interface DriverContext {
 
     /** Returns whether the run records all of its events, for a report or an event file. */
     boolean isRecording();
+
+    /** Adds an event with the caller's stack to the history of a traced run. The payload is computed outside the simulation. */
+    default void link(Function<ThreadStack, Payload> payload) {
+        // only reports want to know
+    }
 
     /**
      * Notes that a packet sets out.

@@ -63,6 +63,11 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
         return new FaultEvent(kind, at, nanos, targets, strength, effect, place, counting);
     }
 
+    /** Returns a copy of another kind. */
+    public FaultEvent as(FaultKind other) {
+        return new FaultEvent(other, at, duration, targets, strength, effect, place, counting);
+    }
+
     /** Returns a copy with another strength. */
     public FaultEvent withStrength(int other) {
         return new FaultEvent(kind, at, duration, targets, other, effect, place, counting);

@@ -5,9 +5,19 @@ import java.util.List;
 /**
  * What a run has recorded for a search: that for the cause of its failure, or an exhaustive one.
  *
- * @param history the events, memory accesses and wakeups around the trigger and the failure, in order; empty unless accesses were traced
+ * @param history  the events, memory accesses and wakeups around the trigger and the failure, in order; empty unless accesses were traced
+ * @param suspects the names of the operations that a workload blames for the failure
+ * @param calls    the calls that an experiment asks for, in order
+ * @param handovers the handovers that an experiment asks for, in order
  */
-public record Evidence(List<TraceEvent> history, CutResult cut, Survey survey) {
+public record Evidence(List<TraceEvent> history, CutResult cut, Survey survey, List<String> suspects,
+        List<DeviceCall> calls,
+        List<Handover> handovers) {
     /** No evidence. */
     public static final Evidence NONE = new Evidence(List.of(), CutResult.NONE, Survey.NONE);
+
+    /** Creates evidence without the parts for shrinking. Result files of earlier versions are read with this constructor. */
+    public Evidence(List<TraceEvent> history, CutResult cut, Survey survey) {
+        this(history, cut, survey, List.of(), List.of(), List.of());
+    }
 }

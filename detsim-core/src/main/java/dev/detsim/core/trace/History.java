@@ -1,6 +1,5 @@
 package dev.detsim.core.trace;
 
-import dev.detsim.core.trace.Payload.ClientOperation.Stage;
 import dev.detsim.core.trace.Recorder.Numbered;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -9,23 +8,39 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
  * Keeps the events from which a report builds its causal chain: all faults and process changes, the events around each of the last
- * disturbances, and those before a failure. Memory use is bounded, apart from the faults, process changes and client operations.
+ * disturbances, those before a failure, and the first of each form. Memory use is bounded, apart from the faults, process changes and client
+ * operations.
  */
 public final class History {
     private static final int RECENT = 2_048;
     private static final int AROUND = 256;
     private static final int MOST_WINDOWS = 12;
+    /** Number of network events that are kept with the outcome of a client's operation. */
+    private static final int PER_OPERATION = 8;
 
     private final List<Numbered> landmarks = new ArrayList<>();
-    /** Packets and wakeups have a lane of their own, because they would push out all other events. */
-    private final List<Lane> lanes = List.of(new Lane(), new Lane());
-    /** The latest event of each operation of a workload, by its number. It is needed if the operation turns out to be part of an anomaly. */
-    private final Map<Integer, Numbered> operations = new TreeMap<>();
+    // Frequent events have lanes of their own, because they would push out all others.
+    private final Lane links = new Lane();
+    private final Lane network = new Lane();
+    private final Lane disk = new Lane();
+    private final Lane others = new Lane();
+    private final Lane rare = new Lane();
+    private final Lane stalls = new Lane();
+    private final Lane reads = new Lane();
+    private final List<Lane> lanes = List.of(links, network, disk, others, rare, stalls, reads);
+    /** The events of each operation of a workload, by its number. They are needed if the operation turns out to be part of an anomaly. */
+    private final Map<Integer, List<Numbered>> operations = new TreeMap<>();
+    /** The latest network event, disk call or client operation of each thread. */
+    private final Map<String, Numbered> progress = new TreeMap<>();
+    /** The shapes of the events since a fault last began or ended. */
+    private final Set<String> shapes = new TreeSet<>();
     private long count;
 
     private static final class Lane {
@@ -63,17 +78,44 @@ public final class History {
             }
         }
         if (event.kind() == Kind.FAULT || event.payload() instanceof Payload.ProcessChange
-                || event.payload() instanceof Payload.Custom custom && custom.isHighlighted()) {
+                || (event.payload() instanceof Payload.Custom custom && custom.isHighlighted())) {
             landmarks.add(numbered);
+            shapes.clear();
         }
         if (event.payload() instanceof Payload.ClientOperation operation) {
-            if (operation.stage() == Stage.ANOMALY) {
-                Optional.ofNullable(operations.get(operation.number())).ifPresent(landmarks::add);
-            } else {
-                operations.put(operation.number(), numbered);
-            }
+            addOperation(numbered, operation);
+        } else if (event.payload() instanceof Payload.Stalled) {
+            Optional.ofNullable(progress.get(event.place())).ifPresent(stalls::add);
+            stalls.add(numbered);
         }
-        lanes.get(event.kind() == Kind.PACKET || event.payload() instanceof Payload.Wakeup ? 1 : 0).add(numbered);
+        if (event.isProgress()) {
+            progress.put(event.place(), numbered);
+        }
+        Lane lane = laneOf(event);
+        lane.add(numbered);
+        if (lane != links && lane != reads && shapes.size() < RECENT && shapes.add(event.node() + event.shape())) {
+            rare.add(numbered);
+        }
+    }
+
+    private void addOperation(Numbered event, Payload.ClientOperation operation) {
+        List<Numbered> own = operations.computeIfAbsent(operation.number(), _ -> new ArrayList<>());
+        switch (operation.stage()) {
+            case INVOKED -> own.clear();
+            case ANOMALY -> landmarks.addAll(own);
+            default -> network.recent.reversed().stream().limit(PER_OPERATION).forEach(own::add);
+        }
+        own.add(event);
+    }
+
+    private Lane laneOf(TraceEvent event) {
+        return switch (event.kind()) {
+            case PACKET -> links;
+            case NETWORK -> network;
+            case DISK -> disk;
+            default -> event.payload() instanceof Payload.Wakeup ? links
+                    : event.payload() instanceof Payload.RecoveryRead ? reads : others;
+        };
     }
 
     /** Returns the number of events so far. */

@@ -1,6 +1,7 @@
 package dev.detsim.core.trace;
 
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * The position of a thread in the program.
@@ -14,16 +15,36 @@ public record Location(Optional<String> jdkCall, Optional<StackTraceElement> fra
     /** A position that was not recorded. */
     public static final Location UNKNOWN = new Location(Optional.empty(), Optional.empty(), Optional.empty());
 
+    /** The methods that the agent adds to a class, and that have no counterpart in its source. */
+    private static final Pattern ADDED = Pattern.compile("\\$sh|\\$access\\d+|lambda\\$\\$\\d+");
+
+    /** Returns whether a frame means something to users, unlike those of detsim. */
+    public static boolean isShown(StackTraceElement frame) {
+        return !ProgramFrames.isDetsim(frame) && !frame.getClassName().startsWith("dev.detsim.postgres.")
+                && !ADDED.matcher(frame.getMethodName()).matches();
+    }
+
     /** Returns the text with this position appended, such as {@code resumes in Thread.join at Server.run(Server.java:7)}. */
     public String after(String text) {
-        return text + jdkCall.map(call -> " in " + call).orElse("") + frame.map(at -> " at " + brief(at)).orElse("")
-                + caller.map(by -> ", called by " + brief(by)).orElse("");
+        return text + jdkCall.map(call -> " in " + call).orElse("")
+                + frame.filter(Location::isShown).map(at -> " at " + brief(at)).orElse("")
+                + caller.filter(Location::isShown).map(by -> ", called by " + brief(by)).orElse("");
     }
 
     /** Returns a frame without module and package, such as {@code Server.run(Server.java:7)}. */
     public static String brief(StackTraceElement frame) {
-        String type = frame.getClassName();
-        return new StackTraceElement(type.substring(type.lastIndexOf('.') + 1), frame.getMethodName(),
-                frame.getFileName(), frame.getLineNumber()).toString();
+        StackTraceElement own = original(frame);
+        String type = own.getClassName();
+        return new StackTraceElement(type.substring(type.lastIndexOf('.') + 1), own.getMethodName(), own.getFileName(),
+                own.getLineNumber()).toString();
+    }
+
+    /** Returns a frame with the names of the source code, if the agent has moved or renamed its method. */
+    public static StackTraceElement original(StackTraceElement frame) {
+        String type = frame.getClassName().replace("$$Statics", "");
+        String method = frame.getMethodName().replace("$clinit", "<clinit>").replace("detsim$world$", "")
+                .replace("detsim$", "");
+        return type.equals(frame.getClassName()) && method.equals(frame.getMethodName()) ? frame
+                : new StackTraceElement(type, method, frame.getFileName(), frame.getLineNumber());
     }
 }

@@ -64,6 +64,34 @@ public sealed interface Payload {
         }
     }
 
+    /**
+     * A thread waits with unfinished work.
+     *
+     * @param operation the name of its operation in a workload; empty if it has none
+     * @param awaited   what it waits for; empty if only its stack tells that
+     * @param since     the virtual time at which it last ran, in nanoseconds
+     */
+    record Stalled(String operation, String awaited, long since, ThreadStack stack) implements Payload {
+        @Override
+        public String text() {
+            return "waits" + (awaited.isEmpty() ? "" : " for " + awaited)
+                    + stack.action().map(call -> call.replaceFirst("^call", " in")).orElse("");
+        }
+    }
+
+    /**
+     * A restarted process looks at a file or directory that it has not written itself.
+     *
+     * @param state     what it finds, such as {@code is missing} or {@code has 3 bytes}
+     * @param isContent whether it opens or lists the path, and does not only ask for its attributes
+     */
+    record RecoveryRead(String path, String state, boolean isContent, ThreadStack stack) implements Payload {
+        @Override
+        public String text() {
+            return (isContent ? "reads " : "looks for ") + path + ", which " + state;
+        }
+    }
+
     /** A thread creates an exception. The program may catch it. */
     record Thrown(String exception, Location location) implements Payload {
         @Override
@@ -247,9 +275,16 @@ public sealed interface Payload {
      * @param frame    the line that made the access
      * @param name     the variable as the action calls it; for a collection, that is the field that holds it
      * @param objects  the names of the objects that it stored or returned, such as {@code Lease#2}
+     * @param isOpaque whether it is a call of which only the object is known, and not the variables that it uses
      */
     record Access(boolean isWrite, String variable, Optional<String> source, String action,
-            StackTraceElement frame, String name, List<String> objects) implements Payload {
+            StackTraceElement frame, String name, List<String> objects, boolean isOpaque) implements Payload {
+        /** Creates an access to a known variable. Result files of earlier versions are read with this constructor. */
+        public Access(boolean isWrite, String variable, Optional<String> source, String action, StackTraceElement frame,
+                String name, List<String> objects) {
+            this(isWrite, variable, source, action, frame, name, objects, false);
+        }
+
         /** Creates an access without objects. Result files of earlier versions are read with this constructor. */
         public Access(boolean isWrite, String variable, Optional<String> source, String action,
                 StackTraceElement frame) {

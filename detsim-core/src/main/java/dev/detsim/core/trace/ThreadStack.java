@@ -16,6 +16,7 @@ public record ThreadStack(String node, String thread, long step, Optional<String
         List<StackTraceElement> frames) {
     private static final Pattern LIBRARY = Pattern.compile("^(\\w+\\.\\w+|\\w*)");
     private static final Pattern DELEGATE = Pattern.compile("Proxy|Delegat|Wrapper");
+    private static final Pattern TRANSPORT = Pattern.compile("io\\.netty\\.|^okio\\.|putStream|putBuffer");
 
     /**
      * Returns the frames that tell a reader most. A thread that uses a socket through a driver or a client library is shown from the caller of
@@ -29,6 +30,17 @@ public record ThreadStack(String node, String thread, long step, Optional<String
         }
         var classes = new HashSet<String>();
         return callers.stream().filter(frame -> classes.add(frame.getClassName().replaceFirst("\\$.*", ""))).toList();
+    }
+
+    /** Returns at most so many frames. A long stack loses the streams at its top, and methods that only delegate to one of the same name. */
+    public List<StackTraceElement> outline(int most) {
+        if (frames.size() <= most) {
+            return frames;
+        }
+        var methods = new HashSet<String>();
+        var callers = frames.stream().dropWhile(frame -> TRANSPORT.matcher(frame.getClassName()).find()).toList();
+        return (callers.isEmpty() ? frames.stream().limit(1) : callers.stream())
+                .filter(frame -> methods.add(frame.getMethodName())).limit(most).toList();
     }
 
     private static String library(StackTraceElement frame) {

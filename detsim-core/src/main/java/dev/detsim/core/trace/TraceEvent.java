@@ -18,6 +18,8 @@ import java.util.Optional;
  */
 public record TraceEvent(long step, long nanos, String node, String thread, Kind kind, Payload payload, Reach reach,
         int times) {
+    private static final int MOST_SHAPE_LETTERS = 400;
+
     /**
      * How far an event reaches.
      *
@@ -61,6 +63,24 @@ public record TraceEvent(long step, long nanos, String node, String thread, Kind
             case Payload.DiskCall call -> call.effect() == Payload.DiskCall.Effect.ERROR;
             default -> kind == Kind.FAULT || kind == Kind.HOLD_UP || kind == Kind.WAKE_UP;
         };
+    }
+
+    /** Returns whether the event is a disturbance of a node, a disk or the network, and not of a thread. */
+    public boolean isFault() {
+        return isDisturbance() && kind != Kind.HOLD_UP && kind != Kind.WAKE_UP;
+    }
+
+    /** Returns whether the event is a network call, a disk call, a statement or a client's operation. */
+    public boolean isProgress() {
+        return kind == Kind.NETWORK || kind == Kind.DISK || kind == Kind.INTEGRATION || kind == Kind.CLIENT;
+    }
+
+    /** Returns the text without its digits, which is the same each time that a program takes the same path. */
+    public String shape() {
+        var shape = new StringBuilder();
+        payload.text().chars().filter(each -> !Character.isDigit(each)).limit(MOST_SHAPE_LETTERS)
+                .forEach(each -> shape.append((char) each));
+        return shape + (payload instanceof Payload.Access access ? ":" + access.frame().getLineNumber() : "");
     }
 
     /** Returns whether a network call has timed out, or its connection has failed. */

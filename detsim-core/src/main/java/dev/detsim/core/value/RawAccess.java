@@ -1,9 +1,12 @@
 package dev.detsim.core.value;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.TraceEvent;
 import java.lang.DetsimAccessTrace.Site;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,8 +50,21 @@ public record RawAccess(long position, long serial, Write.At at, Site site, Oper
                 new Payload.Access(site.isWrite,
                         operands.target instanceof DetsimHolder ? at.node() + ":" + variable : variable, source, action,
                         site.frame, site.kind == DetsimAccessTrace.Kind.CALL ? targetName(texts) : variable,
-                        objects(texts)),
+                        objects(texts), isOpaque(handles)),
                 TraceEvent.Reach.NONE);
+    }
+
+    /** A class of the program can implement an interface of the JDK in any way. It is known only if it extends a concrete JDK class. */
+    private boolean isOpaque(FieldHandles handles) {
+        Object target = operands.target;
+        if (target == null || site.kind != DetsimAccessTrace.Kind.CALL) {
+            return target != null && site.kind == DetsimAccessTrace.Kind.HANDLE && handles.fieldName(target).isEmpty();
+        }
+        Class<?> type = target.getClass();
+        while (type.getClassLoader() != null) {
+            type = requireNonNull(type.getSuperclass());
+        }
+        return type == Object.class || Modifier.isAbstract(type.getModifiers());
     }
 
     /** Returns the names of the program's objects that it stored or returned. */

@@ -40,7 +40,7 @@ public final class Accesses {
     /** Charges the work that the hooks have counted since the last call. Shared class initializers run once in a JVM, and are free. */
     void charge(SimThread t) {
         long count = t.granted - t.accesses - t.charged;
-        if (t.initializer() != null || t.dead) {
+        if (!t.isObserved() || t.dead) {
             return;
         }
         if (t.hasLeftLoop) {

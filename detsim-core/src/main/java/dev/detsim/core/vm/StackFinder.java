@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -94,16 +95,31 @@ public final class StackFinder {
     public ThreadStack stackOf(SimThread t, long step) {
         DetsimMode.enterReal();
         try {
-            List<StackTraceElement> stack =
-                    Stream.of(frames(t, threads.running())).filter(StackFinder::isUsers).toList();
-            List<StackTraceElement> outside = stack.stream()
-                    .filter(frame -> !Whereabouts.isOfJdk(frame) && ProgramFrames.isOfProgram(frame)
-                            && !frame.getClassName().startsWith("dev.detsim.postgres."))
-                    .dropWhile(frame -> Whereabouts.isWrapper(frame)
-                            && !own.has(frame.getClassName(), t.visible().getContextClassLoader()))
-                    .filter(frame -> !frame.getMethodName().startsWith("access$")).limit(3 * FRAMES).toList();
-            return new ThreadStack(t.process.host().name(), t.name(), step,
-                    new Whereabouts(stack, Optional.empty()).location().jdkCall().map("call "::concat), outside);
+            return stackOf(t, step, frames(t, threads.running()));
+        } finally {
+            DetsimMode.exitReal();
+        }
+    }
+
+    private ThreadStack stackOf(SimThread t, long step, StackTraceElement[] frames) {
+        List<StackTraceElement> stack = Stream.of(frames).filter(StackFinder::isUsers).toList();
+        List<StackTraceElement> outside = stack.stream()
+                .filter(frame -> !Whereabouts.isOfJdk(frame) && ProgramFrames.isOfProgram(frame)
+                        && Location.isShown(frame))
+                .dropWhile(frame -> Whereabouts.isWrapper(frame) && !Whereabouts.isConstructor(frame)
+                        && !own.has(frame.getClassName(), t.visible().getContextClassLoader()))
+                .filter(frame -> !frame.getMethodName().startsWith("access$")).map(Location::original).limit(3 * FRAMES)
+                .toList();
+        return new ThreadStack(t.process.host().name(), t.name(), step,
+                new Whereabouts(stack, Optional.empty()).location().jdkCall().map("call "::concat), outside);
+    }
+
+    /** Takes the stack of the running thread, and leaves the expensive naming of its frames until after the run. */
+    public Supplier<ThreadStack> capture(SimThread running, long step) {
+        DetsimMode.enterReal();
+        try {
+            Throwable here = new Throwable();
+            return () -> stackOf(running, step, here.getStackTrace());
         } finally {
             DetsimMode.exitReal();
         }

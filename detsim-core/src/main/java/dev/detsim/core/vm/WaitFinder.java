@@ -3,6 +3,7 @@ package dev.detsim.core.vm;
 import dev.detsim.core.driver.Reason;
 import dev.detsim.core.schedule.Carriers;
 import dev.detsim.core.schedule.ThreadState;
+import dev.detsim.core.trace.Location;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -23,10 +24,11 @@ public final class WaitFinder {
     private static final Pattern IDLE = Pattern.compile(
             "Thread\\.sleep\\w*|TimeUnit\\.sleep|\\w*(Queue|Deque)\\.(take|poll)\\w*|\\w*Selector\\w*\\.select\\w*");
     private static final Pattern SLEEP = Pattern.compile("Thread\\.sleep\\w*|TimeUnit\\.sleep|LockSupport\\.parkNanos");
+    private static final Pattern DRIVER = Pattern.compile("dev\\.detsim\\.workload\\.(WorkloadRun|Client|Session)");
     /** A thread that has slept this many times without progress is polling. */
     private static final int POLLS = 20;
     /** A thread that waits within this many frames of its {@code run} method is not running a task. */
-    private static final int RUN_LOOP_FRAMES = 3;
+    private static final int RUN_LOOP_FRAMES = 4;
     private static final long RUNNER = U.objectFieldOffset(FutureTask.class, "runner");
     private static final long SYNC_OF_LATCH = U.objectFieldOffset(CountDownLatch.class, "sync");
     private static final Class<?> READ_WRITE = type("java.util.concurrent.locks.ReentrantReadWriteLock$Sync");
@@ -55,7 +57,8 @@ public final class WaitFinder {
         List<StackTraceElement> stack = Stream.of(seen.stack()).filter(StackFinder::isUsers).toList();
         int line = own.in(stack, t.visible().getContextClassLoader());
         String called = line <= 0 ? "" : Whereabouts.method(stack.get(line - 1));
-        String place = line < 0 ? "" : (called.isEmpty() ? "at " : "in " + called + " at ") + stack.get(line);
+        String place = line < 0 ? ""
+                : (called.isEmpty() ? "at " : "in " + called + " at ") + Location.original(stack.get(line));
         String held = held(t.state, t.process.state().isPaused());
         if (!held.isEmpty()) {
             return Wait.of(t, null, held, place);
@@ -68,7 +71,11 @@ public final class WaitFinder {
                 if (ThreadSummary.awaitsTask(stack)) {
                     yield new Wait(t, Optional.empty(), "", place, true);
                 }
-                if (SLEEP.matcher(called).matches() && t.state.waitsSinceProgress() >= POLLS) {
+                if (isInHarness(seen)) {
+                    yield new Wait(t, Optional.empty(), "", "", true);
+                }
+                if (SLEEP.matcher(called).matches() && t.state.waitsSinceProgress() >= POLLS
+                        && !isInRunLoop(t, stack)) {
                     yield Wait.of(t, null, Wait.POLLED, place);
                 }
                 Wait wait = ofThread(t, blocker, place, called);
@@ -190,5 +197,18 @@ public final class WaitFinder {
 
     private @Nullable SimThread find(Predicate<SimThread> which) {
         return threads.stream().filter(which).findFirst().orElse(null);
+    }
+
+    /** Returns whether a frame is that of {@code Sim.eventually}. */
+    public static boolean isEventually(StackTraceElement frame) {
+        return frame.getMethodName().equals("eventually")
+                && frame.getClassName().equals("dev.detsim.core.run.WorldSim");
+    }
+
+    /** Returns whether a thread waits in {@code Sim.eventually} or in a workload's driver, and not in code that these have called. */
+    private static boolean isInHarness(Snapshot seen) {
+        return Stream.of(seen.stack())
+                .filter(frame -> isEventually(frame) || !(Whereabouts.isOfJdk(frame) || ThreadReport.isOurs(frame)))
+                .limit(1).anyMatch(frame -> isEventually(frame) || DRIVER.matcher(frame.getClassName()).matches());
     }
 }

@@ -74,7 +74,7 @@ public record Whereabouts(List<StackTraceElement> stack, Optional<StackTraceElem
     }
 
     private Stream<StackTraceElement> outside() {
-        return stack.stream().filter(frame -> !isOfJdk(frame));
+        return stack.stream().filter(frame -> !isOfJdk(frame) && Location.isShown(frame));
     }
 
     static boolean isOfJdk(StackTraceElement frame) {

@@ -20,6 +20,7 @@ import dev.detsim.core.trace.Location;
 import dev.detsim.core.trace.Operation;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.Point;
+import dev.detsim.core.trace.ThreadStack;
 import dev.detsim.core.trace.TraceEvent.Reach;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.StackFinder;
@@ -35,6 +36,7 @@ import dev.detsim.core.world.lifecycle.Nodes;
 import dev.detsim.core.world.lifecycle.Processes;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
@@ -228,7 +230,7 @@ final class WorldContext implements DriverContext {
     @Override
     public void work(LongSupplier nanos) {
         SimThread t = threads.running();
-        long time = t.initializer() == null ? nanos.getAsLong() : 0;
+        long time = t.isObserved() ? nanos.getAsLong() : 0;
         if (time > 0 && !stepper.completesAtOnce(t, time)) {
             working.await(time, false);
         }
@@ -305,6 +307,20 @@ final class WorldContext implements DriverContext {
             String peer = to < 0 ? "" : nodes.hosts().get(to).name();
             events.add(Kind.PACKET, nodes.hosts().get(from).name(), threads.running(), detail,
                     new Reach(peer, arrival));
+        }
+    }
+
+    @Override
+    public void link(Function<ThreadStack, Payload> payload) {
+        SimThread t = threads.running();
+        if (t != null && events.isTraced()) {
+            DetsimMode.enterReal();
+            try {
+                events.addLink(t.process.host().name(), t,
+                        payload.apply(new StackFinder(threads).stackOf(t, stepper.clock.steps())));
+            } finally {
+                DetsimMode.exitReal();
+            }
         }
     }
 }

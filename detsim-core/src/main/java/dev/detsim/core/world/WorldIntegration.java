@@ -10,12 +10,15 @@ import dev.detsim.core.node.SimNode;
 import dev.detsim.core.node.SimNodes;
 import dev.detsim.core.node.StatementFaults;
 import dev.detsim.core.plan.ErrorReply;
+import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Threads;
 import dev.detsim.core.world.diagnostics.EventLog;
+import dev.detsim.core.world.diagnostics.Stalls;
 import dev.detsim.core.world.injection.Effects;
+import dev.detsim.core.world.injection.Handovers;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Collections;
@@ -32,13 +35,17 @@ final class WorldIntegration implements Integration {
     private final EventLog events;
     private final SimNodes nodes;
     private final Effects effects;
+    private final Optional<Handovers> handovers;
     private final InstalledDrivers drivers;
     private final Function<String, StatementFaults> newStatementFaults;
     /** The number of calls in progress, which the watchdog reads from another thread. */
     private final AtomicInteger calls = new AtomicInteger();
+    private List<String> suspects = List.of();
 
     WorldIntegration(Threads threads, EventLog events, SimNodes nodes, Effects effects, InstalledDrivers drivers,
+            Optional<Handovers> handovers,
             Function<String, StatementFaults> newStatementFaults) {
+        this.handovers = handovers;
         this.threads = threads;
         this.events = events;
         this.nodes = nodes;
@@ -60,6 +67,49 @@ final class WorldIntegration implements Integration {
             DetsimCarrier.current().keepRandomState();
             calls.decrementAndGet();
             DetsimMode.exitReal();
+        }
+    }
+
+    /** Runs a checker. It reaches no scheduling point, so the watchdog treats it like a call. */
+    void check(Runnable check) {
+        SimThread thread = threads.running();
+        calls.incrementAndGet();
+        try {
+            if (thread == null) {
+                check.run();
+            } else {
+                thread.runUnobserved(check);
+            }
+        } finally {
+            calls.decrementAndGet();
+        }
+    }
+
+    boolean isTraced() {
+        return events.isTraced();
+    }
+
+    @Override
+    public void suspect(List<String> operations) {
+        threads.checkInside("Integration");
+        suspects = operations.stream().map(PlanText::test).distinct().toList();
+    }
+
+    @Override
+    public void performs(String operation) {
+        threads.checkInside("Integration");
+        handovers.ifPresent(own -> own.performs(requireNonNull(threads.running()), PlanText.test(operation)));
+    }
+
+    List<String> suspects() {
+        return suspects;
+    }
+
+    @Override
+    public void timedOut(String operation, Thread thread) {
+        threads.checkInside("Integration");
+        if (events.isTraced()) {
+            new Stalls(threads, events).timedOut(operation, thread);
         }
     }
 

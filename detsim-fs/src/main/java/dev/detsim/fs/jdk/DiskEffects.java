@@ -27,6 +27,7 @@ final class DiskEffects {
     private final DriverContext world;
     private final HostDisks disks;
     private final WatchCalls watches;
+    private final RecoveryReads recovery;
     private final LongSupplier cached = () -> times().cached();
     private final LongSupplier forced = () -> times().forced();
 
@@ -34,6 +35,7 @@ final class DiskEffects {
         this.world = world;
         this.disks = disks;
         this.watches = watches;
+        recovery = new RecoveryReads(world);
     }
 
     /** To be called before an effect that concerns no open file, and is called {@code what}, such as {@code rename}. */
@@ -87,6 +89,13 @@ final class DiskEffects {
         if (disk.isChanged(path, follow) && !DetsimLoaderCall.isActive()) {
             point("look at", path);
         }
+        recovery.add(disk, path, false);
+        return disk;
+    }
+
+    /** Notes that a process is about to open a file or to list a directory, and returns its disk. */
+    Disk opening(Disk disk, String path) {
+        recovery.add(disk, path, true);
         return disk;
     }
 
@@ -102,6 +111,7 @@ final class DiskEffects {
 
     /** Marks a change of names, attributes or a length: relative names as such, so that a run has one hash wherever it is. */
     void changed(String call, String path) {
+        recovery.replaced(path);
         watches.changed();
         world.fold(Kind.DISK, (long) call.hashCode() << 32 ^ path.replace(CHECKOUT, "").hashCode());
         world.emit(Kind.DISK,

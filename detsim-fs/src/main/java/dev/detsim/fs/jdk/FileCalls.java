@@ -72,7 +72,7 @@ final class FileCalls implements DetsimFileCalls {
     @Override
     public String @Nullable [] list(File file) {
         String path = file.getAbsolutePath();
-        List<String> names = effects.look(path, true).list(path).value();
+        List<String> names = effects.opening(effects.look(path, true), path).list(path).value();
         return names == null ? null : names.toArray(String[]::new);
     }
 

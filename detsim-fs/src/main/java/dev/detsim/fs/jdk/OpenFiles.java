@@ -57,6 +57,9 @@ final class OpenFiles {
         if (!disks.process().files().hasRoom()) {
             return -Errno.EMFILE;
         }
+        if ((flags & OpenFlags.O_TRUNC) == 0) {
+            effects.opening(disks.current(), path);
+        }
         Opened opened = disks.current().open(path, flags, mode, disks.now());
         OpenFile file = opened.file();
         if (file == null) {

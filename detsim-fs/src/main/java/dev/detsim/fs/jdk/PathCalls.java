@@ -190,7 +190,7 @@ final class PathCalls implements DetsimPathCalls {
 
     @Override
     public int opendir(String path) {
-        Disk disk = effects.look(path, true);
+        Disk disk = effects.opening(effects.look(path, true), path);
         return disks.process().files().hasRoom() ? stream(disk.list(path)) : -Errno.EMFILE;
     }
 

@@ -73,9 +73,9 @@ final class CallTracker {
         boolean isHttpRequest = isStart && isHttp && !isServer;
         String caller = isStart && isWithinTest ? applicationCaller() : null;
         if (caller == null) {
-            sockets.sending(process, end, isHttpRequest ? CallPart.HTTP_REQUEST : CallPart.OTHER, "");
+            sockets.sending(process, end, isServer, isHttpRequest ? CallPart.HTTP_REQUEST : CallPart.OTHER, "");
         } else {
-            sockets.sending(process, end,
+            sockets.sending(process, end, isServer,
                     isServer ? CallPart.STUB_REPLY : isHttp ? CallPart.STUB_HTTP_REQUEST : CallPart.STUB_REQUEST,
                     caller);
         }

@@ -58,6 +58,7 @@ public final class OpenSockets {
     /** The connection whose writer waits while a fault is injected. */
     private @Nullable Endpoint current;
     /** A field, so that a write allocates nothing. */
+    private final Supplier<String> request = () -> "request from " + process().host().name();
     private final Supplier<String> reply = () -> "reply from " + process().host().name();
 
     /** Those of all hosts in {@code context}'s world. */
@@ -128,7 +129,7 @@ public final class OpenSockets {
     }
 
     /** Passes the operations of both ends before a process writes to a connection. */
-    void sending(Owner process, Endpoint end, CallPart part, String caller) {
+    void sending(Owner process, Endpoint end, boolean isServer, CallPart part, String caller) {
         current = end;
         try {
             context.calls().writes(part, caller);
@@ -137,7 +138,7 @@ public final class OpenSockets {
             if (peer != null && !peer.equals(process.host())) {
                 current = end;
                 context.calls().writes(part, caller);
-                context.operation(peer, Operation.REPLY, reply);
+                context.operation(peer, Operation.REPLY, isServer ? reply : request);
             }
         } finally {
             current = null;

@@ -16,6 +16,8 @@ public final class Conversation {
     private final List<Decoder> decoders = new ArrayList<>();
     private final Direction fromClient = new Direction(Side.CLIENT);
     private final Direction fromServer = new Direction(Side.SERVER);
+    /** Whether writes are shown as plain text, which ends once a decoder reports a message. */
+    private boolean showsText;
 
     /** Loaded by the first recorded connection, because a service loader opens every jar on the class path. */
     private static final class Installed {
@@ -25,7 +27,8 @@ public final class Conversation {
                 .toList();
     }
 
-    Conversation(List<Protocol> protocols) {
+    Conversation(List<Protocol> protocols, boolean showsText) {
+        this.showsText = showsText;
         protocols.forEach(protocol -> decoders.add(protocol.newDecoder()));
     }
 
@@ -33,7 +36,7 @@ public final class Conversation {
     public static Conversation open() {
         DetsimMode.enterReal();
         try {
-            return new Conversation(Installed.PROTOCOLS);
+            return new Conversation(Installed.PROTOCOLS, true);
         } finally {
             DetsimMode.exitReal();
         }
@@ -49,6 +52,9 @@ public final class Conversation {
         private final Side sender;
         /** Summaries that have not been delivered yet, by the position of their last byte. */
         private final NavigableMap<Long, List<String>> pending = new TreeMap<>();
+        /** The first bytes of HTTP bodies that have not been delivered yet, by position. */
+        private final NavigableMap<Long, String> bodies = new TreeMap<>();
+        private final PlainText text = new PlainText();
         private long written;
 
         private Direction(Side sender) {
@@ -57,7 +63,7 @@ public final class Conversation {
 
         /** Decodes the next bytes that the sender wrote. */
         public void write(byte[] bytes, int offset, int length) {
-            if (length == 0 || decoders.isEmpty()) {
+            if (length == 0 || (decoders.isEmpty() && !showsText)) {
                 return;
             }
             DetsimMode.enterReal();
@@ -68,6 +74,10 @@ public final class Conversation {
                         decoders.remove(decoder);
                     }
                 }
+                if (showsText) {
+                    text.summary(bytes, offset, length)
+                            .ifPresent(summary -> pending.putIfAbsent(written, List.of(summary)));
+                }
                 written += length;
             } finally {
                 DetsimMode.exitReal();
@@ -77,7 +87,11 @@ public final class Conversation {
         /** A decoder's exception must not reach the program, or a recorded run would diverge from the run that it replays. */
         private boolean decode(Decoder decoder, ByteBuffer bytes) {
             try {
+                if (decoder instanceof HttpDecoder http) {
+                    http.onBody(sender, body -> bodies.put(written + bytes.position(), "body " + body));
+                }
                 return decoder.decode(sender, bytes, summary -> {
+                    showsText = false;
                     decoders.retainAll(List.of(decoder));
                     add(bytes, summary);
                 });
@@ -96,10 +110,16 @@ public final class Conversation {
             return pending.subMap(begin, end).values().stream().flatMap(List::stream).toList();
         }
 
+        /** Returns the same summaries, followed by the first bytes of the bodies that begin there. */
+        public List<String> withBodies(long begin, long end) {
+            return Stream.concat(between(begin, end).stream(), bodies.subMap(begin, end).values().stream()).toList();
+        }
+
         /** Returns and forgets the summaries of the messages before position {@code end}. */
         public List<String> deliver(long end) {
             List<String> delivered = between(0, end);
             pending.headMap(end).clear();
+            bodies.headMap(end).clear();
             return delivered;
         }
     }

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reports the request lines and status lines of HTTP/1.1 and HTTP/1.0 (RFC 9112). It never reports headers or bodies. */
+/** Reports the request lines and status lines of HTTP/1.1 and HTTP/1.0 (RFC 9112). It never reports headers. */
 final class HttpDecoder implements Protocol.Decoder {
     /** Maximum number of characters that a summary shows of a request target or a reason phrase. */
     private static final int MAX_SHOWN = 80;
@@ -30,6 +30,11 @@ final class HttpDecoder implements Protocol.Decoder {
     @Override
     public boolean decode(Side sender, ByteBuffer bytes, Consumer<String> summaries) {
         return (sender == Side.CLIENT ? requests : responses).read(bytes, summaries);
+    }
+
+    /** Sets the consumer of the first bytes of each text body that one side sends. */
+    void onBody(Side sender, Consumer<String> bodies) {
+        (sender == Side.CLIENT ? requests : responses).onBody(bodies);
     }
 
     private Body request(String line, Consumer<String> summaries) {

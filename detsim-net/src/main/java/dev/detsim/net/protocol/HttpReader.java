@@ -1,11 +1,13 @@
 package dev.detsim.net.protocol;
 
+import dev.detsim.core.trace.ByteText;
 import java.nio.ByteBuffer;
 import java.util.Locale;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the start lines in one direction of an HTTP/1.1 connection, by skipping the headers and the body of each message. */
 final class HttpReader {
@@ -26,6 +28,8 @@ final class HttpReader {
     /** Number of body bytes before the next line. */
     private long toSkip;
     private boolean hasExpectation;
+    private boolean isBeforeBody;
+    private @Nullable Consumer<String> bodies;
 
     /** What a start line says about the body of its message. */
     enum Body {
@@ -54,6 +58,7 @@ final class HttpReader {
         while (bytes.hasRemaining() && state != State.STOPPED) {
             if (toSkip > 0) {
                 int skipped = (int) Math.min(toSkip, bytes.remaining());
+                showBody(bytes, skipped);
                 bytes.position(bytes.position() + skipped);
                 toSkip -= skipped;
             } else {
@@ -61,6 +66,19 @@ final class HttpReader {
             }
         }
         return state != State.STOPPED;
+    }
+
+    void onBody(Consumer<String> consumer) {
+        bodies = consumer;
+    }
+
+    private void showBody(ByteBuffer bytes, int length) {
+        if (isBeforeBody && bodies != null) {
+            byte[] first = new byte[Math.min(length, ByteText.SHOWN + 1)];
+            bytes.get(bytes.position(), first);
+            ByteText.quoted(first, 0, first.length).ifPresent(bodies);
+        }
+        isBeforeBody = false;
     }
 
     /** Returns whether no message is incomplete, or the stream is not HTTP. */
@@ -101,6 +119,7 @@ final class HttpReader {
 
     private State afterStartLine(Body expected) {
         body = expected;
+        isBeforeBody = true;
         contentLength = UNDECLARED;
         transferEncoding = "";
         return expected == Body.NOT_HTTP ? State.STOPPED : State.HEADER;

@@ -36,7 +36,7 @@ class ConversationTest {
             "HTTP/1.1 304 Not Modified (GET /d)", "GET /e HTTP/1.0", "HTTP/1.0 200 OK (GET /e)");
 
     private static List<String> summaries(List<Protocol> protocols, List<String> script, IntSupplier pieceLength) {
-        var conversation = new Conversation(protocols);
+        var conversation = new Conversation(protocols, false);
         List<String> summaries = new ArrayList<>();
         for (String write : script) {
             Conversation.Direction direction = conversation.from(write.startsWith(">") ? Side.CLIENT : Side.SERVER);
@@ -116,7 +116,7 @@ class ConversationTest {
 
     @Example
     void aSummaryBelongsToTheLastByteOfItsLine() {
-        Conversation.Direction client = new Conversation(List.of(HttpDecoder::new)).from(Side.CLIENT);
+        Conversation.Direction client = new Conversation(List.of(HttpDecoder::new), false).from(Side.CLIENT);
         client.write((DECOY + "\r\n").getBytes(ISO_8859_1), 0, 18);
         assertThat(client.deliver(15)).isEmpty();
         assertThat(client.between(15, 16)).containsExactly("GET / HTTP/1.1");
@@ -142,5 +142,39 @@ class ConversationTest {
         };
         assertThat(summaries(List.of(broken), List.of(">a", ">b"), () -> 1)).singleElement().asString()
                 .endsWith("threw java.lang.IllegalStateException: broken");
+    }
+
+    private static List<String> text(String... writes) {
+        var client = new Conversation(List.of(HttpDecoder::new), true).from(Side.CLIENT);
+        for (String write : writes) {
+            client.write(write.getBytes(ISO_8859_1), 0, write.length());
+        }
+        return client.withBodies(0, Long.MAX_VALUE);
+    }
+
+    @Example
+    void textWithoutADecoderShowsItsFirstBytes() {
+        assertThat(text("PING\r\n", "O", "K", "\n", "x".repeat(500))).containsExactly("\"PING\\r\\n\"", "\"OK\\n\"",
+                '"' + "x".repeat(80) + "\"...");
+        assertThat(text("\26\3\1", "looks like text")).isEmpty();
+    }
+
+    @Example
+    void textEndsBeforeACredential() {
+        assertThat(text("AUTH example\r\n", "{\"password\":\"example\"}")).containsExactly("\"AUTH\"...",
+                "\"{\"password\"...");
+    }
+
+    @Example
+    void packetsHaveTheStartOfABodyButNoHeader() {
+        assertThat(text("POST /a HTTP/1.1\r\n", "Content-Length: 8\r\n\r\n", "id=7", "&n=1"))
+                .containsExactly("POST /a HTTP/1.1", "body \"id=7\"");
+    }
+
+    @Property(tries = 300, seed = "41")
+    void anyTextIsOneShortLine(@ForAll("scripts") List<String> script) {
+        assertThat(text(script.stream().map(write -> write.substring(1)).toArray(String[]::new)))
+                .allMatch(summary -> summary.matches("\\P{Cntrl}{1,220}"))
+                .noneMatch(summary -> summary.contains(" threw "));
     }
 }

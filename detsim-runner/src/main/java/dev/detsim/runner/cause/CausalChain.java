@@ -38,6 +38,9 @@ public final class CausalChain {
     private static final int REPEATED = 10;
     /** Events that are farther away than this have no part in the failure. */
     private static final int FARTHEST = 70;
+    /** More delays than this are what shrinking had no time to remove, and say nothing about the order of threads. */
+    private static final int MOST_TELLING_DELAYS = 5;
+    private static final int MOST_FINDINGS = 2;
 
     private final List<TraceEvent> events;
     private final Dependences dependences;
@@ -49,6 +52,9 @@ public final class CausalChain {
     private final BitSet roots = new BitSet();
     private final BitSet ancestors = new BitSet();
     private final List<Integer> ranked;
+    /** Whether faults cause the failure, and no particular order of threads. */
+    private final boolean isOfFaults;
+    private final List<Recovery.Finding> findings;
 
     /**
      * An event of the chain.
@@ -75,10 +81,19 @@ public final class CausalChain {
                 .orElse(List.of());
         distances = new int[events.size()];
         Arrays.fill(distances, Integer.MAX_VALUE);
+        long delays =
+                events.stream().filter(event -> event.kind() == Kind.HOLD_UP).map(TraceEvent::shape).distinct().count();
+        boolean hasStory = clues.pair().isEmpty() && events.stream().anyMatch(TraceEvent::isFault);
+        isOfFaults = hasStory && (delays == 0 || delays > MOST_TELLING_DELAYS);
+        var story = new FaultStory(events, comparison, visibility);
+        findings = new Recovery(events, clues.passing())
+                .findings(index -> FaultStory.isTrouble(events.get(index)) && !comparison.isUsual(events.get(index)))
+                .stream().limit(MOST_FINDINGS).toList();
         var start = new Roots(events, clues);
         var injected = start.injected();
         var decisive = Stream.of(start.symptoms().stream(), differences.stream().flatMap(this::withWriteThatItRead),
-                IntStream.range(0, events.size()).filter(this::isRacing).boxed(),
+                conflict.isEmpty() ? start.aroundStop()
+                        : IntStream.range(0, events.size()).filter(this::isRacing).boxed(),
                 comparison.repeated(events).limit(1).boxed()).flatMap(all -> all).toList();
         Stream.concat(decisive.stream(), injected.stream()).forEach(roots::set);
         spread(decisive, 0, dependences::causesOf);
@@ -86,7 +101,11 @@ public final class CausalChain {
         spread(start.warnings(), PROGRAM_ORDER, dependences::causesOf);
         IntStream.range(0, events.size()).filter(i -> distances[i] < Integer.MAX_VALUE).forEach(ancestors::set);
         spread(injected, INVISIBLE, effects()::get);
-        ranked = rank();
+        var leading = hasStory ? story.ranked(start.symptoms().stream().filter(this::isVisible).toList(), findings)
+                : List.<Integer>of();
+        ranked = isOfFaults ? Stream.concat(leading.stream(), rank().stream()).distinct().toList()
+                : FaultStory.inTurns(List.of(leading, rank()));
+        leading.forEach(ancestors::set);
     }
 
     @SuppressWarnings("ReferenceEquality") // Equal events can occur twice in one step.
@@ -143,8 +162,21 @@ public final class CausalChain {
         return comparison.isUsual(events.get(edge.event())) ? length / 4 : length;
     }
 
+    /** Routine trouble, such as the timeout of an idle poll, also occurs in the passing run. */
+    private boolean isVisibleAmongFaults(int index) {
+        var event = events.get(index);
+        return switch (event.payload()) {
+            case Payload.Access access -> !Visibility.isInitializer(access.frame()) && visibility.isVisible(index)
+                    && (roots.get(index) || comparison.hasOtherValue(event));
+            case Payload.Wakeup _, Payload.Delay _, Payload.Preemption _ -> false;
+            case Payload.DataLoss loss ->
+                !loss.files().isEmpty() && findings.stream().allMatch(found -> found.loss().isEmpty());
+            default -> visibility.isVisible(index) && !(FaultStory.isTrouble(event) && comparison.isUsual(event));
+        };
+    }
+
     private boolean isVisible(int index) {
-        return switch (events.get(index).kind()) {
+        return isOfFaults ? isVisibleAmongFaults(index) : switch (events.get(index).kind()) {
             case ACCESS -> roots.get(index) || visibility.isVisible(index);
             case HOLD_UP -> roots.get(index);
             default -> visibility.isVisible(index);
@@ -162,10 +194,25 @@ public final class CausalChain {
         var seen = new HashMap<String, Integer>();
         for (int index : visible) {
             var event = events.get(index);
-            int repeats = seen.merge(Comparison.shape(event), 1, Integer::sum) - 1;
+            int repeats = seen.merge(event.shape(), 1, Integer::sum) - 1;
             distances[index] += REPEATED * repeats + (!exempt.get(index) && comparison.isUsual(event) ? USUAL : 0);
         }
-        return visible.stream().filter(index -> distances[index] <= FARTHEST).sorted(nearestFirst).toList();
+        return visible.stream()
+                .filter(index -> distances[index] <= FARTHEST && (roots.get(index) || !isRepeatedAtOnce(index)))
+                .sorted(nearestFirst).toList();
+    }
+
+    /** Returns whether an access is any but the last iteration of a loop that does nothing else. */
+    private boolean isRepeatedAtOnce(int index) {
+        var event = events.get(index);
+        return event.kind() == Kind.ACCESS && index + 1 < events.size()
+                && events.get(index + 1).place().equals(event.place())
+                && events.get(index + 1).shape().equals(event.shape());
+    }
+
+    /** Returns the files whose state after a crash probably causes the failure, the likeliest first. */
+    public List<Recovery.Finding> recovery() {
+        return findings;
     }
 
     /** Returns the racing accesses, the earlier one first; empty if they were not recorded. */

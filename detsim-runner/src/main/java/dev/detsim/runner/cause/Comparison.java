@@ -13,15 +13,16 @@ import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Compares the history of a failing run with that of the nearest passing run. */
 final class Comparison {
-    private static final Pattern NUMBERS = Pattern.compile("\\d+");
     /** Objects are numbered in the order in which a report names them, which differs between two runs. Long numbers are mostly times. */
     private static final Pattern OBJECT_NUMBERS = Pattern.compile("#\\d+|\\d{7,}");
 
     private final List<TraceEvent> passing;
     private final Set<String> usual;
+    private final Set<StackTraceElement> instructions;
 
     /**
      * An event of the failing run that the passing run does not have.
@@ -34,19 +35,17 @@ final class Comparison {
     /** {@code passing} is empty if there is no such run. */
     Comparison(List<TraceEvent> passing) {
         this.passing = passing;
-        usual = passing.stream().map(Comparison::shape).collect(Collectors.toSet());
-    }
-
-    /** Returns the text of an event without its numbers, which is the same each time that a program takes the same path. */
-    static String shape(TraceEvent event) {
-        return NUMBERS.matcher(event.payload().text()).replaceAll("")
-                + (event.payload() instanceof Payload.Access access ? access.frame().getLineNumber() : "");
+        instructions = passing.stream()
+                .flatMap(event -> event.payload() instanceof Payload.Access access ? Stream.of(access.frame())
+                        : Stream.empty())
+                .collect(Collectors.toSet());
+        usual = passing.stream().map(TraceEvent::shape).collect(Collectors.toSet());
     }
 
     /** Returns whether the passing run has an event of the same shape. Every run opens connections and receives bytes. */
     boolean isUsual(TraceEvent event) {
         return (event.kind() == Kind.NETWORK && event.payload() instanceof Payload.Text)
-                || usual.contains(shape(event));
+                || usual.contains(event.shape());
     }
 
     /**
@@ -69,14 +68,25 @@ final class Comparison {
         return found;
     }
 
-    /** Returns the index of the second execution of each statement that the passing run executes exactly once, as after a retry. */
+    /** Returns the index of the second occurrence of each statement or sent message that the passing run has exactly once, as after a retry. */
     IntStream repeated(List<TraceEvent> failing) {
-        var expected = passing.stream().filter(event -> event.kind() == Kind.INTEGRATION)
+        var expected = passing.stream().filter(Comparison::isRequest)
                 .collect(Collectors.groupingBy(Comparison::text, Collectors.counting()));
         var seen = new HashMap<String, Integer>();
-        return IntStream.range(0, failing.size()).filter(index -> failing.get(index).kind() == Kind.INTEGRATION
+        return IntStream.range(0, failing.size()).filter(index -> isRequest(failing.get(index))
                 && expected.getOrDefault(text(failing.get(index)), 0L) == 1
                 && seen.merge(text(failing.get(index)), 1, Integer::sum) == 2);
+    }
+
+    static boolean isRequest(TraceEvent event) {
+        return event.kind() == Kind.INTEGRATION
+                || (event.payload() instanceof Payload.Message message && message.isSent());
+    }
+
+    /** Returns whether the passing run executes the line of an access, but never with its result. */
+    boolean hasOtherValue(TraceEvent event) {
+        return event.payload() instanceof Payload.Access access && instructions.contains(access.frame())
+                && !isUsual(event);
     }
 
     private static boolean isCompared(TraceEvent event) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -20,6 +21,13 @@ import java.util.stream.IntStream;
 record Conflict(TraceEvent first, TraceEvent second) {
     /** Only this many accesses of each thread, counted from its decisive moment, are considered. */
     private static final int NEAR = 48;
+    /** In these objects, each key or index is a variable of its own. */
+    private static final Pattern KEYED_TYPE = Pattern.compile(
+            "Concurrent\\w*(Map|Set)|.*KeySetView|.*Synchronized(Map|Set)|Hashtable|Atomic\\w+Array");
+    private static final Pattern FIRST_ARGUMENT =
+            Pattern.compile("\\.(?!forEach|\\w+All|containsValue)\\w+\\(([^,)]+)");
+    private static final Pattern UNCHANGED = Pattern.compile(
+            "\\.(\\w*ompareAndSet\\w*|add|offer|tryAcquire|complete|cancel)\\(.* returns false$|\\.(poll\\w*|remove)\\(.* returns null$");
 
     /**
      * Returns the conflicting accesses that are nearest to the moment at which the stopped thread resumes. That moment may precede a lock, or an
@@ -34,7 +42,18 @@ record Conflict(TraceEvent first, TraceEvent second) {
         var after = firstSteps(failing, isResumed, 2);
         // The two runs number their objects differently, so only the names of the variables can be compared.
         return !after.isEmpty() ? nearest(before, after, Payload.Access::variable)
-                : nearest(before, firstSteps(passing, isResumed, 1), access -> access.name().replaceAll("#\\d+", ""));
+                : nearest(before, firstSteps(passing, isResumed, 1), access -> access.name().replaceAll("#\\d+", ""))
+                        .filter(both -> both.isSameObjectIn(passing));
+    }
+
+    /** Returns false if the passing run shows that the first thread's line uses only other objects than the second access. */
+    private boolean isSameObjectIn(List<TraceEvent> passing) {
+        var variables =
+                passing.stream().filter(event -> event.kind() == Kind.ACCESS && event.place().equals(first.place()))
+                        .map(event -> (Payload.Access) event.payload())
+                        .filter(access -> access.frame().equals(((Payload.Access) first.payload()).frame()))
+                        .map(Payload.Access::variable).toList();
+        return variables.isEmpty() || variables.contains(((Payload.Access) second.payload()).variable());
     }
 
     private static List<TraceEvent> firstSteps(List<TraceEvent> events, Predicate<TraceEvent> which, int steps) {
@@ -57,6 +76,19 @@ record Conflict(TraceEvent first, TraceEvent second) {
 
     private boolean conflicts(Function<Payload.Access, String> variable) {
         return first.payload() instanceof Payload.Access one && second.payload() instanceof Payload.Access other
-                && variable.apply(one).equals(variable.apply(other)) && (one.isWrite() || other.isWrite());
+                && variable.apply(one).equals(variable.apply(other)) && !one.isOpaque() && !other.isOpaque()
+                && (changes(one) || changes(other))
+                && !(KEYED_TYPE.matcher(one.variable()).lookingAt() && key(one).isPresent() && key(other).isPresent()
+                        && !key(one).equals(key(other)));
+    }
+
+    /** A call that may write has not done so if it reports that, as a failed compare-and-set does. */
+    private static boolean changes(Payload.Access access) {
+        return access.isWrite() && !UNCHANGED.matcher(access.action()).find();
+    }
+
+    /** Returns the first argument of a call. */
+    private static Optional<String> key(Payload.Access access) {
+        return FIRST_ARGUMENT.matcher(access.action()).results().map(found -> found.group(1)).findFirst();
     }
 }

@@ -4,6 +4,7 @@ import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.Payload.ClientOperation.Stage;
 import dev.detsim.core.trace.TraceEvent;
+import dev.detsim.runner.shrink.RacingPair;
 import java.util.HashSet;
 import java.util.List;
 import java.util.function.Predicate;
@@ -50,6 +51,18 @@ record Roots(List<TraceEvent> events, Clues clues) {
                         && clues.fields().contains(access.name()), MOST);
     }
 
+    /** Returns the accesses just before and after the stop of a racing thread, in the method in which it has stopped. */
+    Stream<Integer> aroundStop() {
+        return clues.pair().map(RacingPair::second).filter(stop -> !stop.frames().isEmpty()).stream().flatMap(stop -> {
+            var own = last(
+                    event -> event.place().equals(stop.place()) && event.payload() instanceof Payload.Access access
+                            && access.frame().getMethodName().equals(stop.frames().getFirst().getMethodName()),
+                    events.size());
+            return Stream.concat(own.stream().filter(i -> events.get(i).step() == stop.step()).limit(1),
+                    own.reversed().stream().filter(i -> events.get(i).step() > stop.step()).limit(1));
+        });
+    }
+
     /** Returns the injected events. In a run that could not be shrunk, hundreds of delays must not push out the faults. */
     List<Integer> injected() {
         return Stream.concat(
@@ -61,8 +74,12 @@ record Roots(List<TraceEvent> events, Clues clues) {
 
     /** Returns the last warnings in the log. They may show what a fault did, or be routine. */
     List<Integer> warnings() {
-        return last(event -> event.kind() == Kind.OUTPUT
-                && WARNING.matcher(event.payload().text().lines().findFirst().orElse("")).find(), MOST);
+        return last(Roots::isWarning, MOST);
+    }
+
+    static boolean isWarning(TraceEvent event) {
+        return event.kind() == Kind.OUTPUT
+                && event.payload().text().lines().limit(2).anyMatch(WARNING.asPredicate());
     }
 
     /** Returns the creation of the failure's exception if it was recorded, because what a thread does while it unwinds is no cause. */

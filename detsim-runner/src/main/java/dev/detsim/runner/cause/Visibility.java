@@ -12,15 +12,19 @@ import java.util.regex.Pattern;
 
 /** Tells which events of a history mean something to a reader. The others only connect them. */
 final class Visibility {
-    /** A line of ASCII art or a rule, as frameworks print when they start. */
-    private static final Pattern BANNER = Pattern.compile("^[^\\p{L}\\p{N}]*$|^\\s*:: .* ::");
+    /** ASCII art, a rule or a logger's notice, as frameworks print when they start. */
+    private static final Pattern BANNER = Pattern.compile("^[^\\p{L}\\p{N}]*$|^\\s*:: .* ::|^SLF4J|^log4j:WARN");
 
     private final Set<String> shared = new HashSet<>();
     private final Set<Integer> firstStarts = new HashSet<>();
     private final List<TraceEvent> events;
+    private final boolean hasRecovery;
+    /** The pairs of nodes whose messages are decoded, so that counts of their bytes add nothing. */
+    private final Set<String> decoded = new HashSet<>();
 
     Visibility(List<TraceEvent> events) {
         this.events = events;
+        hasRecovery = events.stream().anyMatch(event -> event.payload() instanceof Payload.RecoveryRead);
         var users = new HashMap<String, String>();
         var contended = new HashSet<String>();
         var started = new HashSet<String>();
@@ -30,9 +34,11 @@ final class Visibility {
                 if (!users.computeIfAbsent(access.variable(), _ -> event.place()).equals(event.place())) {
                     contended.add(access.variable());
                 }
-                if (access.isWrite() && !access.frame().getMethodName().endsWith("init>")) {
+                if (access.isWrite() && !isInitializer(access.frame())) {
                     shared.add(access.variable());
                 }
+            } else if (event.payload() instanceof Payload.Message message) {
+                decoded.add(event.node() + " from " + message.peer());
             } else if (event.payload() instanceof Payload.ProcessChange change
                     && change.transition() == Payload.ProcessChange.Transition.STARTED && started.add(event.node())) {
                 firstStarts.add(index);
@@ -47,14 +53,18 @@ final class Visibility {
         return switch (event.payload()) {
             case Payload.Access access -> shared.contains(access.variable()) && !returnsAtOnce(index, access);
             case Payload.Thrown thrown ->
-                thrown.location().frame().filter(frame -> frame.getMethodName().equals("<clinit>")).isEmpty();
+                thrown.location().frame().filter(frame -> frame.getMethodName().contains("clinit")).isEmpty();
             case Payload.Wakeup wakeup ->
-                wakeup.location().frame().filter(frame -> !frame.getClassName().startsWith("dev.detsim.postgres."))
-                        .isPresent() && wakeup.location().caller().isEmpty()
+                wakeup.location().frame().isPresent() && wakeup.location().caller().isEmpty()
                         && wakeup.location().jdkCall().filter(call -> call.endsWith(".unlock")).isEmpty();
             case Payload.ClientOperation operation -> operation.stage() != Stage.ANOMALY;
-            case Payload.DiskCall call -> call.effect() != Payload.DiskCall.Effect.DIRECTORY;
-            case Payload.Routine _, Payload.Packet _, Payload.Failing _, Payload.Stuck _ -> false;
+            case Payload.DiskCall call -> (hasRecovery || call.effect() != Payload.DiskCall.Effect.DIRECTORY)
+                    && !call.text().endsWith("its process ended");
+            case Payload.Routine _, Payload.Packet _, Payload.Failing _, Payload.Stuck _, Payload.Stalled _, Payload.RecoveryRead _ ->
+                false;
+            case Payload.Text text when event.kind() == Kind.NETWORK
+                    && text.text().matches("receives [\\d,]+ bytes? from .*") ->
+                !decoded.contains(event.node() + text.text().substring(text.text().indexOf(" from ")));
             case Payload.Text text when event.kind() == Kind.OUTPUT ->
                 !BANNER.matcher(text.text().lines().findFirst().orElse("")).find();
             default -> event.kind() != Kind.STEP && !firstStarts.contains(index);
@@ -67,5 +77,9 @@ final class Visibility {
                 .takeWhile(later -> later.step() == events.get(index).step())
                 .anyMatch(later -> later.payload() instanceof Payload.Access access
                         && access.action().startsWith(call.action().substring("calls ".length()) + " returns "));
+    }
+
+    static boolean isInitializer(StackTraceElement frame) {
+        return frame.getMethodName().endsWith("init>") || frame.getMethodName().equals("$clinit");
     }
 }

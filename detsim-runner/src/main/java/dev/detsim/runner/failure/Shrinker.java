@@ -67,7 +67,7 @@ record Shrinker(Trial trial, Budget budget, RunFiles files) {
         Map<String, Reduction> minimal = Map.of();
         if (status == Shrinking.ATTEMPTED) {
             try {
-                minimal = minimize(found, classifier.worthShrinking(), reproduction);
+                minimal = budget.isSpent() ? minimal : minimize(found, classifier.worthShrinking(), reproduction);
                 status = budget.isSpent() ? Shrinking.OUT_OF_TIME : status;
             } catch (RuntimeException e) {
                 trial.print("detsim: warning: shrinking seed " + found.run().seed() + " failed: " + e);

@@ -48,12 +48,18 @@ final class DecisiveMoments {
         var frames = stack.telling().stream()
                 .filter(frame -> access.map(Payload.Access::frame).filter(own -> isSameLine(own, frame)).isEmpty())
                 .limit(most).toList();
-        var callers = IntStream.range(0, frames.size())
+        return frames.isEmpty() ? List.of(head) : List.of(head, "        in " + callers(frames));
+    }
+
+    /** Returns a stack in one line. */
+    static String callers(List<StackTraceElement> frames) {
+        return IntStream.range(0, frames.size())
                 .mapToObj(i -> i > 0 && frames.get(i).getClassName().equals(frames.get(i - 1).getClassName())
-                        ? frames.get(i).getMethodName() + ":" + frames.get(i).getLineNumber()
+                        ? Location.brief(frames.get(i)).replaceFirst(".*?\\.(.*)\\(.*", "$1:")
+                                + frames.get(i).getLineNumber()
                         : Location.brief(frames.get(i)))
                 .collect(Collectors.joining(" < "));
-        return callers.isEmpty() ? List.of(head) : List.of(head, "        in " + callers);
+
     }
 
     private static boolean isSameLine(StackTraceElement one, StackTraceElement other) {

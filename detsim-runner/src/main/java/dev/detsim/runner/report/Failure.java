@@ -113,7 +113,9 @@ public record Failure(Subject test, RunResult first, Again again, List<RunResult
 
     /** Returns the result of shrinking. */
     Optional<Reduction> reduction() {
-        return again.reduction().filter(_ -> isDeterministic());
+        return again.reduction().filter(_ -> isDeterministic()).map(minimal -> minimal.including(
+                again.analysis().run().map(detailed -> detailed.run().recording().evidence().suspects())
+                        .orElse(List.of())));
     }
 
     /** Returns the run whose events the report shows: the minimal one if there is one, recorded in as much detail as possible. */

@@ -24,6 +24,9 @@ final class FailureMessage {
     private static final Pattern NAMED = Pattern.compile(": \\[[^]]*]$");
     /** Assertion libraries put stack traces into some messages. */
     private static final Pattern FRAME = Pattern.compile("\t(at \\S+|\\.\\.\\.)\\(.*\\)");
+    /** An operation of a history, with its result and its first event. */
+    private static final Pattern OPERATION = Pattern.compile(" -> .* \\[\\d+\\.\\.");
+
     private final RunResult run;
     private final String text;
 
@@ -62,8 +65,16 @@ final class FailureMessage {
         var lines = lines();
         var rest = lines.stream().skip(sentence(lines)).map(line -> Plain.shortened(line, MOST_LETTERS)).toList();
         var frames = run.failure().stream().flatMap(thrown -> Frames.brief(thrown, MOST_FRAMES).stream());
-        return Stream.concat(Plain.first(rest, listsThreads() ? MOST_SUMMARY_LINES : MOST_LINES).stream(),
+        return Stream.concat(
+                Plain.first(rest, listsThreads() ? MOST_SUMMARY_LINES : Math.max(MOST_LINES, counterexample(rest)))
+                        .stream(),
                 listsThreads() ? Stream.empty() : frames).map(line -> "  " + line).toList();
+    }
+
+    /** Returns the number of lines of a checker's first anomaly, any of which can hold the wrong result; 0 for other messages. */
+    private static int counterexample(List<String> rest) {
+        var indented = rest.stream().takeWhile(line -> line.startsWith(" ")).toList();
+        return indented.stream().anyMatch(OPERATION.asPredicate()) ? indented.size() : 0;
     }
 
     /** Returns the number of lines that make up the first sentence. */

@@ -41,6 +41,26 @@ public final class FailureReport {
      * @param test one of several tests of the subject, or {@link Failure.Again#WHOLE}
      */
     public AssertionFailedError error(Failure failure, String test) {
+        try {
+            return write(failure, test);
+        } catch (RuntimeException | LinkageError | AssertionError | VirtualMachineError e) {
+            return unexplained(failure, e);
+        }
+    }
+
+    /** Returns the seed, the failure and the command, for a failure whose explanation has ended with an error. */
+    public AssertionFailedError unexplained(Failure failure, Throwable error) {
+        var run = failure.first();
+        var summary = "seed %d %s: %s\nreproduce: %s".formatted(run.seed(), Failure.verb(run), Failure.headline(run),
+                commandWithAdvice(failure));
+        return ReportError.of(summary,
+                summary + run.failure().map(thrown -> "\nException:\n" + Frames.stackTrace(thrown)).orElse("")
+                        + "\ndetsim could not explain this failure. Please report this error:\n"
+                        + Frames.stackTrace(error),
+                run.failure().orElse(null));
+    }
+
+    private AssertionFailedError write(Failure failure, String test) {
         var cause = failure.first().failure().orElse(null);
         failure.shown().failure().ifPresent(Frames::prune);
         var text = new ReportText(failure, commandWithAdvice(failure), options);
@@ -71,7 +91,11 @@ public final class FailureReport {
 
     /** The report for machines. */
     public SeedReport data(Failure failure) {
-        return SeedReport.of(failure, command(failure), script(failure), text(failure));
+        try {
+            return SeedReport.of(failure, command(failure), script(failure), text(failure));
+        } catch (RuntimeException | LinkageError | AssertionError | VirtualMachineError alreadyOnTheConsole) {
+            return brief(failure);
+        }
     }
 
     /** The same of a further failing seed, which was not run again. */

@@ -1,5 +1,6 @@
 package dev.detsim.runner.report;
 
+import dev.detsim.core.trace.Location;
 import dev.detsim.core.trace.ProgramFrames;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -26,8 +27,10 @@ final class Frames {
         var root = Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(1 + ProgramFrames.MOST_CAUSES)
                 .toList()
                 .getLast();
-        if (!Arrays.equals(root.getStackTrace(), failure.getStackTrace())
-                || !failure.toString().contains(root.toString())) {
+        boolean isOfWorkload = Arrays.stream(root.getStackTrace()).limit(1)
+                .anyMatch(frame -> frame.getClassName().startsWith("dev.detsim.workload."));
+        if (!isOfWorkload && (!Arrays.equals(root.getStackTrace(), failure.getStackTrace())
+                || !failure.toString().contains(root.toString()))) {
             lines.add("caused by " + Plain.line(root.toString().strip().lines().findFirst().orElse("")));
             lines.addAll(at(isOurs(root) ? Arrays.stream(root.getStackTrace()) : ProgramFrames.of(root), most));
         }
@@ -35,7 +38,8 @@ final class Frames {
     }
 
     private static List<String> at(Stream<StackTraceElement> frames, int most) {
-        return frames.limit(most).map(frame -> "at " + frame).toList();
+        return frames.filter(frame -> !ProgramFrames.isOfProgram(frame) || Location.isShown(frame)).limit(most)
+                .map(frame -> "at " + Location.original(frame)).toList();
     }
 
     /** Returns the whole stack trace, with causes and suppressed exceptions. */

@@ -32,7 +32,7 @@ final class ReportText {
     ReportText(Failure failure, String command, Settings options) {
         this.failure = failure;
         this.story = new Story(failure);
-        this.message = new FailureMessage(failure.shown());
+        this.message = new FailureMessage(failure.toldRun());
         this.command = command;
         this.options = options;
     }
@@ -63,10 +63,14 @@ final class ReportText {
         SpeedUpNotice.of(failure.first()).ifPresent(tail::add);
         RaceNotice.section(failure.first().races()).ifPresent(tail::add);
         tail.addAll(Plain.first(others(), MOST_ITEMS));
+        original().ifPresent(tail::add);
         tail.add(ReplayStatus.line(failure));
         tail.addAll(footer);
-        // The first screen also holds the heading, the row of the failure, and the first blocked thread or a fault's second line.
-        long room = Math.min(FIRST_SCREEN - 4, CONSOLE_LINES - lineCount(tail)) - lineCount(head);
+        // The first screen also holds the heading, the row of the failure, and for a race the first blocked thread.
+        long room = Math.min(
+                FIRST_SCREEN
+                        - (story.hasRace() || failure.told().events().stream().noneMatch(TraceEvent::isFault) ? 4 : 2),
+                CONSOLE_LINES - lineCount(tail)) - lineCount(head);
         chain(Math.clamp(room, FEWEST_EVENTS, MOST_EVENTS)).ifPresent(head::add);
         return String.join("\n", head) + "\n" + String.join("\n", tail);
     }
@@ -132,9 +136,9 @@ final class ReportText {
         }
         var label = rows.stream().map(Row::event).allMatch(ReportText::isOfThreads) ? "Interleaving" : "Timeline";
         var run = failure.toldRun();
-        var headline = Failure.headline(run);
+
         rows.add(new Row(new TraceEvent(run.steps(), run.nanos(), "", "", Kind.PROCESS,
-                "the test fails" + (headline.equals(message.headline()) ? "" : ", in this run with: " + headline)),
+                "the test fails"),
                 false, Optional.empty()));
         var gaps = rows.stream().anyMatch(Row::followsGap) ? "; " + Timeline.GAP + " marks omitted events" : "";
         return Optional
@@ -146,6 +150,12 @@ final class ReportText {
             case STEP, ACCESS, LINK, HOLD_UP, WAKE_UP, WRITE, OUTPUT -> true;
             default -> false;
         };
+    }
+
+    /** The reproduce command replays the original run, whose message can have other values. */
+    private Optional<String> original() {
+        return Optional.of(Failure.headline(failure.shown())).filter(own -> !own.equals(message.headline()))
+                .map("Before shrinking: "::concat);
     }
 
     private String whichRun() {

@@ -126,7 +126,7 @@ public record SeedReport(long seed, String headline, String command, Optional<St
         return new SeedReport(failure.first().seed(), Plain.text(Failure.headline(shown)), command, script,
                 again.run().map(_ -> failure.isDeterministic()), again.remark(), Cause.of(shown.failure()),
                 seconds(shown.nanos()), shown.steps(), Figures.hash(shown.hash()), failure.date().map(Object::toString),
-                again.reduction().map(Needs::of), failure.told().waiting(), failure.first().races(),
+                failure.reduction().map(Needs::of), failure.told().waiting(), failure.first().races(),
                 Event.of(story.events()), Steps.of(failure, story), Optional.of(Plain.text(report)),
                 Optional.of(failure.diagnosis().orElseGet(Diagnosis.Category.UNKNOWN::alone).text()), Check.SEEDS,
                 List.of(), Optional.empty());

@@ -8,6 +8,7 @@ import dev.detsim.core.trace.TraceEvent;
 import dev.detsim.runner.cause.CausalChain;
 import dev.detsim.runner.cause.CausalChain.Row;
 import dev.detsim.runner.cause.Clues;
+import dev.detsim.runner.cause.Stall;
 import dev.detsim.runner.jvm.RemoteThrowable;
 import dev.detsim.runner.shrink.Cause;
 import dev.detsim.runner.shrink.RacingPair;
@@ -28,6 +29,7 @@ final class Story {
     private final Failure failure;
     private final Optional<RacingPair> pair;
     private final CausalChain chain;
+    private final Optional<Stall> stall;
 
     Story(Failure failure) {
         this.failure = failure;
@@ -35,7 +37,10 @@ final class Story {
         // Without a detailed run, the report shows the minimal run and not the pair's.
         pair = cause().pair().filter(_ -> failure.again().analysis().run().isPresent());
         var passing = twins().map(twins -> twins.passing().recording().evidence().history()).orElse(List.of());
-        chain = new CausalChain(untilFailure(run), new Clues(run.failure().map(Failure::places).orElse(List.of()),
+        var history = untilFailure(run);
+        stall = Stall.in(history, run.recording().evidence().suspects())
+                .filter(found -> !hasRace() || !found.event().operation().isEmpty());
+        chain = new CausalChain(history, new Clues(run.failure().map(Failure::places).orElse(List.of()),
                 run.recording().writes().stream().map(FieldWrite::field).collect(Collectors.toSet()),
                 run.failure().map(RemoteThrowable::messageOf).flatMap(NamedValue::in), pair, passing,
                 cause().isDecidedByPair()));
@@ -66,9 +71,14 @@ final class Story {
         return failure.again().analysis().run().flatMap(Analysis.DetailedRun::twins);
     }
 
-    /** Returns the section on the two racing accesses, with at most so many frames of each stack. */
+    /** Returns the sections on a stall, on recovery, and on the two racing accesses or the window of a fault, with at most so many frames of each stack. */
     Optional<String> decisiveMoments(int frames) {
-        return cause().pair().map(_ -> DecisiveMoments.of(cause(), chain.racingAccesses(), frames));
+        return Stream
+                .of(stall.map(found -> FaultSections.stall(found, frames)),
+                        FaultSections.recovery(chain.recovery(), frames),
+                        cause().pair().map(_ -> DecisiveMoments.of(cause(), chain.racingAccesses(), frames)),
+                        cause().window().map(window -> FaultSections.window(window, frames)))
+                .flatMap(Optional::stream).reduce((first, second) -> first + "\n" + second);
     }
 
     /** Returns the part of the chain that fits into so many lines of a console. */

@@ -10,7 +10,10 @@ import java.math.RoundingMode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Formats events as a table with virtual time, thread and description. */
@@ -25,8 +28,12 @@ final class Timeline {
     private static final int MOST_LINES_OF_A_FAULT = 6;
     private static final int MOST_HIGHLIGHTED_LINES = 10;
     private static final int MOST_BRIEF_LETTERS = 180;
+    private static final int MOST_EXCEPTION_LETTERS = 280;
 
     private static final int MOST_NAME_LETTERS = 44;
+    /** A printed frame outside the JDK and detsim, with its class and method. */
+    private static final Pattern PRINTED_FRAME = Pattern
+            .compile("\\tat (?!java\\.|jdk\\.|dev\\.detsim\\.)(?:[\\w./@]+[./])?([\\w$]+\\.[\\w$<>]+\\([^)]*\\))");
 
     private Timeline() {
     }
@@ -84,10 +91,31 @@ final class Timeline {
         return lines;
     }
 
+    /** Returns a stack trace, or a record of {@code java.util.logging}, in one line. Their first lines say little alone. */
+    private static Optional<String> folded(String printed) {
+        var lines = printed.lines().toList();
+        var frames = lines.stream().map(PRINTED_FRAME::matcher).filter(Matcher::lookingAt).map(frame -> frame.group(1))
+                .limit(MOST_LINES).toList();
+        var message = lines.stream().skip(1).limit(1).filter(line -> line.matches("[A-Z]+: .*")).findFirst();
+        return message.isEmpty() && frames.isEmpty() ? Optional.empty()
+                : Optional.of("prints: "
+                        + Plain.shortened(message.orElse(lines.getFirst()), MOST_BRIEF_LETTERS, MOST_BRIEF_LETTERS / 2)
+                        + (frames.isEmpty() ? "" : ", at " + String.join(" < ", frames)));
+    }
+
     private static List<String> briefLines(TraceEvent event) {
+        var printed = event.kind() == Kind.OUTPUT ? folded(event.detail()) : Optional.<String>empty();
+        if (printed.isPresent()) {
+            return List.of(printed.get());
+        }
         return event.payload() instanceof Payload.Access access ? List.of(brief(access))
                 : description(event, mostLines(event, MOST_LINES + 1, 1), line -> shortened(event,
-                        line.replace(WORKING_DIRECTORY + "/", "").replace(WORKING_DIRECTORY + " ", ". ")));
+                        relative(line)));
+    }
+
+    /** Returns a line with relative paths. */
+    static String relative(String line) {
+        return line.replace(WORKING_DIRECTORY + "/", "").replace(WORKING_DIRECTORY + " ", ". ");
     }
 
     /** Returns an access in one line. Long values are cut, but its source location is not. */
@@ -104,11 +132,13 @@ final class Timeline {
                 : event.kind() == Kind.FAULT ? ofFault : ofOthers;
     }
 
-    /** A log line ends with its message, after a long prefix. */
+    /** A log line ends with its message, after a long prefix, and an exception with its source location. */
     private static String shortened(TraceEvent event, String line) {
         return event.kind() == Kind.OUTPUT && line.length() > MOST_BRIEF_LETTERS
                 ? Plain.shortened(line, MOST_BRIEF_LETTERS, MOST_BRIEF_LETTERS * 3 / 4)
-                : Plain.shortened(line, MOST_BRIEF_LETTERS);
+                : event.payload() instanceof Payload.Thrown
+                        ? Plain.shortened(line, MOST_EXCEPTION_LETTERS, MOST_EXCEPTION_LETTERS / 2)
+                        : Plain.shortened(line, MOST_BRIEF_LETTERS);
     }
 
     /** Returns a virtual time in the unit that suits a run of this length. */

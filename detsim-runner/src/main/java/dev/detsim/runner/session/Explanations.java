@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Writes the reports on a subject's findings, and attaches them to its record. Whatever happens here, the findings still fail their tests. */
 final class Explanations {
@@ -93,6 +94,17 @@ final class Explanations {
     }
 
     private Map<String, TestRecord.Explanation> explain(Finding finding, List<String> tests, List<String> first,
+            List<Finding> all) {
+        try {
+            return runStages(finding, tests, first, all);
+        } catch (RuntimeException | LinkageError | AssertionError | VirtualMachineError e) {
+            var trial = trialOf(finding);
+            return tests.stream().collect(Collectors.toMap(test -> test, test -> unclassified(
+                    trial.reportWriter().unexplained(FailurePipeline.notReplayed(trial, finding.run().of(test)), e))));
+        }
+    }
+
+    private Map<String, TestRecord.Explanation> runStages(Finding finding, List<String> tests, List<String> first,
             List<Finding> all) {
         long namesakes = suffixes.keySet().stream().filter(other -> other.run().seed() == finding.run().seed()).count();
         suffixes.put(finding, namesakes == 0 ? "" : "-" + (namesakes + 1));

@@ -3,11 +3,16 @@ package dev.detsim.runner.shrink;
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.Delay;
 import dev.detsim.core.plan.RunPlan;
+import dev.detsim.core.trace.DeviceCall;
+import dev.detsim.core.trace.Handover;
 import dev.detsim.core.trace.Recording;
 import dev.detsim.core.trace.RecordingPlan;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.DoubleSupplier;
@@ -31,8 +36,12 @@ final class Attempts {
     private final DoubleSupplier usedTime;
     /** The hash codes of the plans that did not fail. A collision only loses a candidate. */
     private final Set<Integer> rejected = new HashSet<>();
+    /** The number of steps of each run, by the hash code of its plan. */
+    private final Map<Integer, Long> steps = new HashMap<>();
     private double deadline = 1;
-    private double lastCost;
+    private double lastCost = 1;
+    /** The cost of the cheaper of the last two runs. One candidate that spins must not end the search. */
+    private double expectedCost;
     private long refusals;
 
     Attempts(Reducer.Runner runner, Predicate<RunResult> isAlike, Duration failedAfter, DoubleSupplier usedTime) {
@@ -56,7 +65,7 @@ final class Attempts {
 
     /** Returns whether there is no time for another run. Each such answer counts as a refusal. */
     boolean isOver() {
-        boolean isOver = usedTime.getAsDouble() + lastCost >= deadline;
+        boolean isOver = usedTime.getAsDouble() + expectedCost >= deadline;
         refusals += isOver ? 1 : 0;
         return isOver;
     }
@@ -76,7 +85,9 @@ final class Attempts {
         }
         double before = usedTime.getAsDouble();
         boolean fails = isAlike(run(plan, Optional.empty()), plan);
-        lastCost = usedTime.getAsDouble() - before;
+        double cost = usedTime.getAsDouble() - before;
+        expectedCost = Math.min(cost, lastCost);
+        lastCost = cost;
 
         if (!fails) {
             rejected.add(plan.hashCode());
@@ -104,7 +115,34 @@ final class Attempts {
     }
 
     private RunResult run(RunPlan plan, Optional<RecordingPlan> recording) {
-        return runner.run(isShortened(plan) ? plan.limited(timeout) : plan, recording);
+        var run = runner.run(isShortened(plan) ? plan.limited(timeout) : plan, recording);
+        steps.put(plan.hashCode(), run.steps());
+        return run;
+    }
+
+    /** Returns the length of a trigger's run. */
+    long steps(Trigger trigger) {
+        var plan = trigger.toPlan();
+        return Optional.ofNullable(steps.get(plan.hashCode())).orElseGet(() -> run(plan, Optional.empty()).steps());
+    }
+
+    /** Returns the recording of a plan's run under a script; empty if the run does not fail. */
+    Optional<Recording> scripted(RunPlan plan, Handover.Script script) {
+        int key = Objects.hash(plan, script);
+        if (rejected.contains(key) || isOver()) {
+            return Optional.empty();
+        }
+        var run = runner.run(isShortened(plan) ? plan.limited(timeout) : plan, Optional.of(RecordingPlan.of(script)));
+        if (!isAlike(run, plan)) {
+            rejected.add(key);
+        }
+        return Optional.of(run.recording()).filter(_ -> !rejected.contains(key));
+    }
+
+    /** Returns some calls of a plan's run, whether it fails or not; none if there is no time. */
+    List<DeviceCall> calls(RunPlan plan, DeviceCall.Query query) {
+        return isOver() ? List.of()
+                : run(plan, Optional.of(RecordingPlan.of(query))).recording().evidence().calls();
     }
 
     private boolean isShortened(RunPlan plan) {

@@ -12,9 +12,10 @@ import java.util.Optional;
  * @param passing     the plan of the nearest run that passes
  * @param rise        an earlier decision that makes the failure likely
  * @param otherPairs  the racing accesses of other failing schedules
+ * @param window      the moments between which the last fault causes the failure
  */
 public record Cause(List<String> environment, Optional<RacingPair> pair, Optional<RunPlan> passing, Optional<Rise> rise,
-        List<RacingPair> otherPairs) {
+        List<RacingPair> otherPairs, Optional<FaultWindow> window) {
     /** Returns whether the run passes with the two racing accesses in the other order. */
     public boolean isDecidedByPair() {
         return pair.isPresent() && pair.map(RacingPair::passing).equals(passing);
@@ -22,5 +23,5 @@ public record Cause(List<String> environment, Optional<RacingPair> pair, Optiona
 
     /** Nothing is known. */
     public static final Cause UNKNOWN =
-            new Cause(List.of(), Optional.empty(), Optional.empty(), Optional.empty(), List.of());
+            new Cause(List.of(), Optional.empty(), Optional.empty(), Optional.empty(), List.of(), Optional.empty());
 }

@@ -1,6 +1,8 @@
 package dev.detsim.runner.shrink;
 
+import dev.detsim.FaultKind;
 import dev.detsim.RunResult;
+import dev.detsim.core.plan.FaultEvent;
 import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.process.Region;
@@ -14,6 +16,10 @@ import java.util.stream.Stream;
 record CauseSearch(Trigger original, Trigger minimal, Attempts attempts) {
     /** Share of the remaining time that the search for an earlier decision may use. */
     private static final double RISE_TIME_SHARE = 0.5;
+    /** The same for the racing accesses, if the trigger has faults. */
+    private static final double PAIR_TIME_SHARE = 0.6;
+    /** The same for the window of a fault. */
+    private static final double WINDOW_TIME_SHARE = 0.85;
     /** Maximum number of schedules that are run to find other racing pairs. */
     private static final int OTHER_SCHEDULES = 80;
     /** Maximum number of failing runs among those schedules that are analyzed. */
@@ -21,16 +27,19 @@ record CauseSearch(Trigger original, Trigger minimal, Attempts attempts) {
     /** Number of schedules that must pass with another locale or date before the failure is attributed to it. */
     private static final int ENVIRONMENT_SCHEDULES = 5;
 
-    /** {@code isDated} tells whether the program has seen the date. */
-    Cause run(boolean isDated) {
+    /** Runs the experiments, given the recorded run of the minimal trigger. */
+    Cause run(RunResult failed) {
+        boolean isDated = failed.recording().dated();
         var plan = minimal.toPlan();
         var environment =
                 Stream.concat(neededLocale(plan).stream(), isDated ? neededDate(plan).stream() : Stream.empty())
                         .toList();
-        var pair = pairOf(plan);
-        var passing = nearestPassing(pair);
+        var pair = attempts.within(minimal.faults().isEmpty() ? 1 : PAIR_TIME_SHARE, () -> pairOf(plan));
+        Optional<FaultWindow> window = pair.isPresent() || minimal.faults().isEmpty() ? Optional.empty()
+                : attempts.within(WINDOW_TIME_SHARE, () -> WindowSearch.of(minimal, failed, attempts));
+        var passing = nearestPassing(pair, window);
         var rise = pair.flatMap(found -> attempts.within(RISE_TIME_SHARE, () -> riseBefore(plan, found)));
-        return new Cause(environment, pair, passing, rise, pair.isEmpty() ? List.of() : otherPairs());
+        return new Cause(environment, pair, passing, rise, pair.isEmpty() ? List.of() : otherPairs(), window);
     }
 
     /** A stop that lets another node get ahead may only shift what happens during a fault, or turn one failure into another. */
@@ -40,16 +49,25 @@ record CauseSearch(Trigger original, Trigger minimal, Attempts attempts) {
                         && attempts.result(pair.passing()).filter(RunResult::passed).isPresent()));
     }
 
-    /** Returns the first plan that passes: the pair's twin, the trigger without its last fault or delay, or without all of them. */
-    private Optional<RunPlan> nearestPassing(Optional<RacingPair> pair) {
+    /** Returns the first plan that passes: the pair's twin, another crash, the trigger without its last fault or delay, or without all of them. */
+    private Optional<RunPlan> nearestPassing(Optional<RacingPair> pair, Optional<FaultWindow> window) {
         var faults = minimal.faults();
         var delays = minimal.delays();
         var fewer = Stream.of(minimal.withFaults(faults.subList(0, Math.max(0, faults.size() - 1))),
                 minimal.withDelays(delays.subList(0, Math.max(0, delays.size() - 1))),
                 minimal.withFaults(List.of()).withDelays(List.of()))
                 .filter(other -> other.parts().size() < minimal.parts().size());
-        return Stream.concat(pair.map(RacingPair::passing).stream(), fewer.map(Trigger::toPlan)).distinct()
+        return Stream.of(pair.map(RacingPair::passing).stream(), otherCrashes(window), fewer.map(Trigger::toPlan))
+                .flatMap(plans -> plans).distinct()
                 .filter(plan -> attempts.result(plan).filter(RunResult::passed).isPresent()).findFirst();
+    }
+
+    /** Only a run with a crash has a recovery to compare. A kill is a power failure that loses no data. */
+    private Stream<RunPlan> otherCrashes(Optional<FaultWindow> window) {
+        return minimal.faults().reversed().stream().limit(1).filter(FaultEvent::isCrash).flatMap(crash -> Stream.concat(
+                Stream.of(WindowSearch.replacing(minimal, List.of(crash.as(FaultKind.KILL))))
+                        .filter(_ -> crash.kind() != FaultKind.KILL),
+                window.stream().flatMap(found -> found.outside().stream())));
     }
 
     /** A trigger with one delay has no earlier decision. */

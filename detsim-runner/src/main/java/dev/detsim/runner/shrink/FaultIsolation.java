@@ -1,17 +1,23 @@
 package dev.detsim.runner.shrink;
 
 import dev.detsim.core.plan.FaultEvent;
+import dev.detsim.core.plan.RunPlan;
+import dev.detsim.core.trace.DeviceCall;
+import dev.detsim.core.trace.Operation;
 import dev.detsim.core.trace.Recording;
 import dev.detsim.core.trace.Strike;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The passes that try the last faults alone. Other faults may be needed only because they shift the moment that the last one hits. */
 final class FaultIsolation {
     /** Number of equal steps into which the time before the last fault is divided, to try that fault earlier. */
     private static final int TIME_STEPS = 16;
+    /** Number of calls before which the last fault is tried alone. */
+    private static final int FIRST_CALLS = 6;
 
     private FaultIsolation() {
     }
@@ -41,6 +47,46 @@ final class FaultIsolation {
         return attempts.firstFailing(IntStream.range(1, TIME_STEPS)
                 .mapToObj(step -> last.movedTo(last.at() - last.at() / TIME_STEPS * step))
                 .map(earlier -> failing.withFaults(List.of(earlier))));
+    }
+
+    /**
+     * Tries the last fault alone, at the first calls from the code that it has interrupted. All other parts may be needed only to make the
+     * program reach that code at the time of the fault.
+     */
+    static Optional<Trigger> atFirstCalls(Trigger failing, Attempts attempts) {
+        if (failing.faults().isEmpty()
+                || failing.faults().size() + failing.delays().size() + failing.operations().size() / 2 == 1) {
+            return Optional.empty();
+        }
+        var fault = failing.faults().getLast();
+        if (fault.targets().size() > 1
+                || Stream.of(Operation.values()).noneMatch(each -> FaultEvent.suits(fault.kind(), each))) {
+            return Optional.empty();
+        }
+        return attempts.result(failing.toPlan()).flatMap(run -> {
+            long time = WindowSearch.timeOf(fault, run);
+            var calls = calls(WindowSearch.replacing(failing, List.of()), fault, time, attempts);
+            long next = calls.stream().filter(call -> call.nanos() < time).count();
+            var sites = calls.stream().skip(Math.max(0, next - 1)).limit(2).map(FaultIsolation::site).toList();
+            var bare = failing.withDelays(List.of()).withFaults(List.of());
+            var suspects = bare.withOperations(run.recording().evidence().suspects());
+            return attempts.firstFailing(Stream
+                    .of(bare.withOperations(suspects.operations().reversed().stream().limit(1).toList()), suspects,
+                            bare)
+                    .distinct()
+                    .flatMap(few -> calls(few.toPlan(), fault, 0, attempts).stream()
+                            .filter(call -> sites.contains(site(call)))
+                            .limit(FIRST_CALLS)
+                            .map(call -> few.withFaults(List.of(WindowSearch.before(call, fault))))));
+        });
+    }
+
+    private static List<DeviceCall> calls(RunPlan plan, FaultEvent fault, long time, Attempts attempts) {
+        return WindowSearch.suitable(attempts.calls(plan, new DeviceCall.Query(fault.targets(), time)), fault);
+    }
+
+    private static List<Object> site(DeviceCall call) {
+        return List.of(call.operation(), call.stack().frames());
     }
 
     private static FaultEvent byPlace(Trigger failing, FaultEvent fault, Attempts attempts) {

@@ -6,6 +6,9 @@ import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.trace.Disturbance;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** An element of a plan that shrinking can remove. */
@@ -47,6 +50,12 @@ sealed interface Part {
     static List<String> operations(List<Part> parts) {
         return parts.stream().flatMap(part -> part instanceof Operation(var name) ? Stream.of(name) : Stream.empty())
                 .toList();
+    }
+
+    /** Returns the names that stand for a group of the others, as {@code client1} does for {@code client1/7 put}. */
+    static Set<String> groups(List<String> names) {
+        return names.stream().flatMap(name -> IntStream.range(0, name.length()).filter(i -> name.charAt(i) == '/')
+                .mapToObj(i -> name.substring(0, i))).collect(Collectors.toSet());
     }
 
     /** Returns the disturbances of one type among some parts. */

@@ -26,6 +26,8 @@ final class Passes {
     private static final int RESTART_SCHEDULES = 256;
     /** Maximum number of failing runs among those schedules that are shrunk. */
     private static final int MAX_RESTARTS = 5;
+    /** A run of so many steps is short enough, even if the original one was shorter. Each delay adds steps. */
+    private static final int SHORT_RUN = 100;
 
     private Passes() {
     }
@@ -33,9 +35,13 @@ final class Passes {
     /** Returns the passes, those first that can remove the most with the fewest runs. */
     static List<Pass> all() {
         return List.of(Passes::removeAllDelays, Passes::cutTail, FaultIsolation::lastFaults,
+                FaultIsolation::atFirstCalls,
+                OperationIsolation::inSameOrder,
                 DelayIsolation::decisiveStop,
-                DelayIsolation::lastSites, Passes::restart, DeltaDebugger.underSchedules(1), FaultIsolation::earlier,
-                PreemptionListing::apply, DelayMerger::apply, DeltaDebugger.underSchedules(SCHEDULES_PER_CANDIDATE));
+                DelayIsolation::lastSites, OperationIsolation::inOtherOrders, Passes::restart,
+                DeltaDebugger.underSchedules(1), FaultIsolation::earlier,
+                PreemptionListing::apply, DelayMerger::apply,
+                DeltaDebugger.underSchedules(SCHEDULES_PER_CANDIDATE));
     }
 
     /**
@@ -50,7 +56,8 @@ final class Passes {
             for (var pass : passes) {
                 var current = smallest;
                 smallest = attempts.within(PASS_TIME_SHARE, () -> pass.apply(current, attempts))
-                        .filter(found -> found.size() < current.size()).orElse(current);
+                        .filter(found -> found.size() < current.size() && !isLonger(found, failing, attempts))
+                        .orElse(current);
             }
             var fewest = smallest;
             smallest = attempts.within(PASS_TIME_SHARE, () -> OutageShortener.apply(fewest, attempts));
@@ -59,6 +66,12 @@ final class Passes {
             }
         }
         return smallest;
+    }
+
+    /** Returns whether a workload fails only after more steps than it did at first. With faults, a run's length says little. */
+    private static boolean isLonger(Trigger found, Trigger original, Attempts attempts) {
+        return !original.operations().isEmpty() && original.faults().isEmpty()
+                && attempts.steps(found) > Math.max(SHORT_RUN, attempts.steps(original));
     }
 
     /** Returns whether there was time to show that no part can be removed. Candidates that have passed before take no time. */

@@ -23,6 +23,8 @@ public final class Reducer {
     private static final double SHARE_OF_PASSES = 0.75;
     /** The share of the time after the passes that may be used to show that no part can be removed. */
     private static final double SHARE_OF_MINIMALITY_CHECK = 0.25;
+    /** Number of final steps for which source locations are recorded. Delays always get theirs. */
+    private static final long LOCATED_STEPS = 20_000;
 
     private final Runner runner;
     private final BiPredicate<Throwable, Throwable> isSameFailure;
@@ -69,7 +71,8 @@ public final class Reducer {
         }
         var attempts = new Attempts(runner, isAlike, Duration.ofNanos(failed.nanos()), usedTime);
         var smallest = attempts.within(SHARE_OF_PASSES, () -> Passes.shrink(original, Passes.all(), attempts));
-        return Optional.of(runner.run(smallest.toPlan(), Optional.of(RecordingPlan.WHOLE.withSwitches())))
+        var recording = new RecordingPlan(Math.max(0, failed.steps() - LOCATED_STEPS), Optional.empty()).withSwitches();
+        return Optional.of(runner.run(smallest.toPlan(), Optional.of(recording)))
                 .filter(isAlike).map(run -> reduction(original, smallest, run, attempts))
                 .filter(Reduction::isInformative);
     }
@@ -82,8 +85,8 @@ public final class Reducer {
         var plan = lastingPlan(smallest, run, attempts);
         boolean isMinimal = attempts.within(SHARE_OF_MINIMALITY_CHECK, () -> Passes.isMinimal(smallest, attempts));
         return new Reduction(disturbances(original.parts()), disturbances(needed) - preemptions, preemptions,
-                Part.operations(original.parts()).size(), Part.operations(needed), faults, delays, run, plan,
-                isMinimal, new CauseSearch(original, smallest, attempts).run(run.recording().dated()));
+                original.operations().size(), smallest.operations(), faults, delays, run, plan,
+                isMinimal, new CauseSearch(original, smallest, attempts).run(run));
     }
 
     private static int disturbances(List<Part> parts) {

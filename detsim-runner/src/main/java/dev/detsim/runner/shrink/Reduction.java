@@ -5,6 +5,7 @@ import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.trace.Disturbance;
 import dev.detsim.core.trace.TraceEvent;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The result of shrinking.
@@ -31,14 +32,24 @@ public record Reduction(int all, int needed, int switches, int allOperations, Li
 
     /** Returns a copy that counts the faults, delays and operations of a larger plan, from which shrinking began. */
     public Reduction shrunkFrom(String originalPlan) {
-        var parts = Part.allOf(PlanText.parseWithFirstTurns(originalPlan));
+        var original = PlanText.parseWithFirstTurns(originalPlan);
+        var parts = Part.allOf(original);
         return new Reduction(Math.max(all, (int) Part.injected(parts, Disturbance.class).count()), needed, switches,
-                Part.operations(parts).size(), operations, faults, holdUps, run, plan, isDone, cause);
+                new Trigger(original, parts).operations().size(), operations, faults, holdUps, run, plan, isDone,
+                cause);
     }
 
     /** Returns the result as one test of the subject saw it. */
     public Reduction of(String test) {
         return new Reduction(all, needed, switches, allOperations, operations, faults, holdUps, run.of(test), plan,
                 isDone, cause);
+    }
+
+    /** Returns a copy that also lists these operations, such as a workload's final read, which shrinking cannot remove. */
+    public Reduction including(List<String> suspects) {
+        var listed = Stream.concat(operations.stream(), suspects.stream().filter(name -> !operations.contains(name)))
+                .toList();
+        return new Reduction(all, needed, switches, Math.max(allOperations, listed.size()), listed, faults, holdUps,
+                run, plan, isDone, cause);
     }
 }

@@ -6,6 +6,7 @@ import dev.detsim.core.plan.Position;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.plan.SwitchRates;
 import dev.detsim.core.plan.ThreadPlan;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -21,6 +22,8 @@ record Trigger(RunPlan plan, List<Part> parts) {
     private static final int MAX_EXPLAINING_DELAYS = 5;
     /** Number of parts that unexplained random preemptions add to the size of a trigger. */
     private static final int RANDOM_SCHEDULE_WEIGHT = 5;
+    /** Number of parts that a delay at every visit adds in a workload, where it stops each operation. */
+    private static final int REPEATING_WEIGHT = 5;
 
     /** Returns the plan that runs this trigger. */
     RunPlan toPlan() {
@@ -37,6 +40,20 @@ record Trigger(RunPlan plan, List<Part> parts) {
 
     List<FaultEvent> faults() {
         return Part.injected(parts, FaultEvent.class).toList();
+    }
+
+    /** Returns its operations, without the clients that perform them. */
+    List<String> operations() {
+        var groups = Part.groups(plan.operations().orElse(List.of()));
+        return Part.operations(parts).stream().filter(name -> !groups.contains(name)).toList();
+    }
+
+    /** Returns a copy with only these of its {@link #operations}. */
+    Trigger withOperations(List<String> kept) {
+        var dropped = new HashSet<>(operations());
+        kept.forEach(dropped::remove);
+        return with(parts.stream().filter(part -> !(part instanceof Part.Operation(var name) && dropped.contains(name)))
+                .toList());
     }
 
     /** Returns a copy with the same operations and delays, and these faults. */
@@ -82,13 +99,13 @@ record Trigger(RunPlan plan, List<Part> parts) {
 
     /**
      * Returns how much a reader has to understand. Random preemptions that the failure may need count as more than a few parts, and a delay at
-     * every visit as two. Of two triggers that are otherwise equal, the non-preemptive one is smaller.
+     * every visit as at least two. Of two triggers that are otherwise equal, the non-preemptive one is smaller.
      */
     int size() {
         boolean isRandom = !plan.threads().isCalm();
         long repeating = delays().stream().flatMap(delay -> delay.position().stream())
                 .filter(at -> at.visit() == Position.EVERY).count();
-        long weight = parts.stream().distinct().count() + repeating
+        long weight = parts.stream().distinct().count() + repeating * (operations().size() > 2 ? REPEATING_WEIGHT : 1)
                 + (isRandom && !explainsInterleaving() ? RANDOM_SCHEDULE_WEIGHT : 0);
         return (int) (2 * weight + (isRandom ? 1 : 0));
     }

@@ -84,6 +84,33 @@ class ConsoleReportTest {
     }
 
     @Test
+    void anErrorInTheExplanationLeavesTheSeedTheFailureAndTheCommand() {
+        var failure = new Failure(TEST, failed("order 7 is missing"), Again.never(""), List.of());
+        Replays broken = (_, _, _) -> {
+            throw new NoClassDefFoundError("Viewer");
+        };
+        var writer = new FailureReport(LaunchTool.MAVEN, FINGERPRINT, Settings.DEFAULT, broken);
+
+        assertThat(writer.error(failure, Again.WHOLE).toString()).containsSubsequence("seed 8 failed: ",
+                "order 7 is missing\nreproduce: ",
+                "detsim.seed=8", "could not explain", "NoClassDefFoundError: Viewer");
+        assertThat(writer.data(failure).command()).contains("detsim.seed=8");
+    }
+
+    @Test
+    void aCounterexampleIsNeverCut() {
+        var message = "not linearizable" + "\n  client1: put(1) -> ok [0..1, 00:00 to 00:01]".repeat(9)
+                + "\n  client2: get() -> 7 [2..3, 00:01 to 00:02]";
+
+        assertThat(new FailureMessage(failed(message)).brief()).anyMatch(line -> line.contains("get() -> 7"));
+    }
+
+    private static RunResult failed(String message) {
+        return new RunResult(SEED, Optional.of(new AssertionError(message)), 1, 1, 1, Recording.NONE, new TreeMap<>(),
+                List.of(), Map.of());
+    }
+
+    @Test
     void theCauseComesFirst() {
         assertThat(error().toString()).startsWith("seed 8 failed: java.lang.AssertionError: order 0 is missing\n")
                 .containsSubsequence("\nreproduce: ", "\nMinimal trigger: ", "\nTimeline ", "\nBlocked threads:",

@@ -82,6 +82,7 @@ public final class CausalLinks {
     /** Leaves out errors, which fail the test by themselves, and the JDK's routine probing. */
     private static boolean isOfInterest(Throwable thrown) {
         return !(thrown instanceof Error || thrown instanceof ReflectiveOperationException
-                || thrown instanceof FileAlreadyExistsException || thrown instanceof MissingResourceException);
+                || thrown instanceof FileAlreadyExistsException || thrown instanceof MissingResourceException
+                || thrown.getClass().getName().equals("sun.nio.fs.UnixException"));
     }
 }

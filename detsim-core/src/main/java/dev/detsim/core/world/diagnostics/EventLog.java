@@ -52,12 +52,12 @@ public final class EventLog {
     }
 
     /** Returns whether the run keeps a history for a causal chain, and has not ended. */
-    boolean isTraced() {
+    public boolean isTraced() {
         return history != null && !closed;
     }
 
     /** Adds an event that only the causal chain needs. */
-    void addLink(String node, @Nullable SimThread thread, Payload payload) {
+    public void addLink(String node, @Nullable SimThread thread, Payload payload) {
         addToHistory(new TraceEvent(clock.steps(), clock.now(), node, thread == null ? "" : thread.name(), Kind.LINK,
                 payload, Reach.NONE));
     }

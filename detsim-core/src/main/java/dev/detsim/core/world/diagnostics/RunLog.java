@@ -83,7 +83,7 @@ public final class RunLog {
 
     /** Returns whether the thread's actions belong to the run. Those of killed threads and of shared class initializers do not. */
     private static boolean isTraced(@Nullable SimThread thread) {
-        return thread == null || !thread.dead && thread.initializer() == null;
+        return thread == null || !thread.dead && thread.isObserved();
     }
 
     /** Adds to a counter of the run's summary. */

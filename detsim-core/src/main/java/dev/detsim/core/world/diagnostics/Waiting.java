@@ -1,5 +1,7 @@
 package dev.detsim.core.world.diagnostics;
 
+import dev.detsim.DeadlockError;
+import dev.detsim.TimeLimitError;
 import dev.detsim.core.driver.InstalledDrivers;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.vm.SimThread;
@@ -48,7 +50,8 @@ public final class Waiting {
         }
         DetsimMode.enterReal();
         try {
-            List<String> lines = lines(isTooLate(failure));
+            List<String> lines =
+                    lines(isTooLate(failure), failure instanceof DeadlockError || failure instanceof TimeLimitError);
             events.failing();
             return lines;
         } finally {
@@ -63,11 +66,10 @@ public final class Waiting {
 
     /** Whether {@code Sim.eventually} has thrown it. */
     private static boolean isOfGoal(StackTraceElement[] stack) {
-        return stack.length > 0 && stack[0].getMethodName().equals("eventually")
-                && stack[0].getClassName().equals("dev.detsim.core.run.WorldSim");
+        return stack.length > 0 && WaitFinder.isEventually(stack[0]);
     }
 
-    private List<String> lines(boolean isTooLate) {
+    private List<String> lines(boolean isTooLate, boolean isHang) {
         WaitFinder finder = new WaitFinder(threads.list());
         Map<SimThread, Wait> waits = waits(finder);
         List<Wait> chained = chained(waits);
@@ -80,6 +82,11 @@ public final class Waiting {
         Stream.concat(chained.stream(), others.stream().filter(wait -> !wait.isIdle())).map(Wait::thread).forEach(
                 stuck -> events.addLink(stuck.process.host().name(), stuck, new Payload.Stuck()));
         List<String> lines = new ArrayList<>(circles(waits));
+        if ((isTooLate || isHang) && lines.isEmpty() && events.isTraced()) {
+            Stream.concat(chained.stream(), others.stream().filter(wait -> !wait.isIdle()))
+                    .filter(wait -> wait.whom().isEmpty()).limit(MOST_LINES)
+                    .forEach(wait -> new Stalls(threads, events).add("", wait));
+        }
         lines.addAll(folded(
                 Stream.concat(chained.stream(), others.stream().filter(wait -> !pooled.contains(wait))).toList()));
         if (!pooled.isEmpty()) {

@@ -141,7 +141,7 @@ final class Writes implements DetsimWrites.Witness {
 
     /** What a class initialiser of the JVM writes belongs to no run. */
     private boolean isSeen(DetsimContinuation thread) {
-        return ((SimThread) thread).initializer() == null && events.isRecording();
+        return ((SimThread) thread).isObserved() && events.isRecording();
     }
 
     private void note(SimThread t, @Nullable Object object, String field, @Nullable Object value, String place) {

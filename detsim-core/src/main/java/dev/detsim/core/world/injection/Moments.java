@@ -3,6 +3,7 @@ package dev.detsim.core.world.injection;
 import dev.detsim.core.plan.FaultEvent;
 import dev.detsim.core.plan.Place;
 import dev.detsim.core.plan.PlanText;
+import dev.detsim.core.trace.Location;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.StackFinder;
 import dev.detsim.core.vm.StackFinder.Call;
@@ -68,9 +69,10 @@ final class Moments {
         String named = what.apply(call.called());
         // A call of detsim's own API, such as Mailbox.send, passes through no method of the JDK that could name it.
         String effect = named.isEmpty() ? "call" : named;
-        Place place = new Place(effect.split(" ", 2)[0], call.method(), 1);
+        // Plans call each message to a node a reply.
+        Place place = new Place(effect.startsWith("request ") ? "reply" : effect.split(" ", 2)[0], call.method(), 1);
         reached.computeIfAbsent(node, _ -> new LinkedHashMap<>()).merge(place, 1, Integer::sum);
-        return new Moment(place, effect + " at " + call.by());
+        return new Moment(place, Location.isShown(call.by()) ? effect + " at " + Location.original(call.by()) : effect);
     }
 
     /** The number of the effect before which some nodes are. */

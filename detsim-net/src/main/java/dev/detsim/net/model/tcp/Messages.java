@@ -34,7 +34,7 @@ final class Messages {
 
     /** Returns one line for the messages in a segment; it is empty if there are none. */
     String inSegment(long begin, long end) {
-        return direction == null ? "" : String.join("; ", direction.between(begin, end));
+        return direction == null ? "" : String.join("; ", direction.withBodies(begin, end));
     }
 
     /** Reports the messages that have arrived before position {@code end}, and returns whether there were any. */

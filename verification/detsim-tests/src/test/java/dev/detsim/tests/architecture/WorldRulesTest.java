@@ -16,7 +16,7 @@ class WorldRulesTest {
     private static final String HOOKS = "dev.detsim.core.world.WorldHooks";
     private static final Set<String> USERS = Set.of(World.class.getName(), HOOKS, "dev.detsim.core.run.BodyThread",
             "dev.detsim.core.run.WarmUpWorld", "dev.detsim.core.run.WorldRun", "dev.detsim.core.run.WorldSim",
-            "dev.detsim.core.run.WorldSurroundings", "dev.detsim.core.run.Worlds");
+            "dev.detsim.core.run.WorldSurroundings", "dev.detsim.core.run.Worlds", "dev.detsim.core.world.Checks");
 
     /** A class that breaks the rules. */
     record ReachesThroughWorld(World world) {

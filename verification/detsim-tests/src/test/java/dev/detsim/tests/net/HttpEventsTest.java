@@ -75,6 +75,7 @@ class HttpEventsTest {
                         "sends HTTP/1.1 404 Not Found (GET /orders?id=7) to test",
                         "receives HTTP/1.1 404 Not Found (GET /orders?id=7) from shop");
         assertThat(lines).anyMatch(line -> line.contains("\tPACKET\tshop\t") && line.contains("POST /echo HTTP/1.1, "))
-                .noneMatch(line -> line.contains("secret") || line.contains("decoy"));
+                .anyMatch(line -> line.contains("\tPACKET\t") && line.contains("body \"") && line.contains("decoy"))
+                .noneMatch(line -> line.contains("secret") || line.replaceFirst("body \".*", "").contains("decoy"));
     }
 }

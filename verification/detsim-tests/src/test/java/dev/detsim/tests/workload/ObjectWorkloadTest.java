@@ -1,6 +1,7 @@
 package dev.detsim.tests.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.detsim.DeadlockError;
 import dev.detsim.Sim;
@@ -8,6 +9,7 @@ import dev.detsim.SimBody;
 import dev.detsim.Simulator;
 import dev.detsim.check.Operation;
 import dev.detsim.junit.Simulation;
+import dev.detsim.runner.SeedSweep;
 import dev.detsim.workload.ObjectWorkload;
 import java.util.AbstractMap;
 import java.util.ArrayDeque;
@@ -21,6 +23,7 @@ import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.Semaphore;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Generated calls on one object, with a plain object as the model. */
@@ -83,11 +86,12 @@ class ObjectWorkloadTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void aCheckThenActRaceIsNotLinearizable() {
-        assertThat(firstFailure(sim -> map(new TwoStepMap()).run(sim))).hasMessageStartingWith("not linearizable")
-                .hasMessageContaining("putIfAbsent(")
-                .satisfies(failure -> assertThat(failure.toString().lines()).hasSizeLessThan(8));
+        assertThatThrownBy(() -> SeedSweep.seeds(1000).run(sim -> map(new TwoStepMap()).run(sim))).asString()
+                .containsPattern("not linearizable.*\n.* returned .*\n(    client.*\n){1,5}  at ")
+                .contains("putIfAbsent(");
     }
 
     private static final class Counter {

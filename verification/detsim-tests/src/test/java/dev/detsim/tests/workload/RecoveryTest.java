@@ -161,9 +161,10 @@ class RecoveryTest {
         queue(sim, Delivery.EXACTLY_ONCE, Duration.ofDays(1)).run(sim);
     }
 
-    @Simulation(seeds = 1, races = "off")
+    /** An episode takes 10 s, plus 0.6 s for each send that the full queue rejects during recovery. */
+    @Simulation(seeds = 3, races = "off")
     void manyQueueWorkloadsFitIntoOneRun(Sim sim) throws Exception {
-        sim.episodes(45,
+        sim.episodes(42,
                 number -> queue(sim, Delivery.EXACTLY_ONCE, Duration.ofDays(1)).operations(5).episode(number).run(sim));
     }
 

@@ -25,8 +25,8 @@ class ReportTest {
     void shrinkingRemovesClientsAndOperations() {
         assertThatThrownBy(() -> SeedSweep.seeds(10).named("stale-cache").run(ReportTest::staleCache)).asString()
                 .contains("not linearizable", "Replay: verified").containsPattern(VIEWER)
-                .containsPattern("Minimal trigger: [2-5] operations \\(shrunk from .*6\\d operations\\)")
-                .containsPattern("\n  operations client\\d, client\\d(, client\\d/\\d+ .*)?\n")
+                .containsPattern("Minimal trigger: [2-5] operations \\(shrunk from .*60 operations\\)")
+                .containsPattern("\n  operations client\\d/\\w+ .*\n")
                 .containsPattern("(?s)causal chain.* client\\d +get k0 -> ");
     }
 

@@ -7,10 +7,16 @@ import dev.detsim.Simulator;
 import dev.detsim.check.Delivery;
 import dev.detsim.check.Isolation;
 import dev.detsim.check.Ordering;
+import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.run.Worlds;
+import dev.detsim.core.trace.RecordingPlan;
+import dev.detsim.core.trace.Watch;
 import dev.detsim.workload.ListAppendWorkload;
 import dev.detsim.workload.QueueWorkload;
 import dev.detsim.workload.Workload;
 import java.util.ConcurrentModificationException;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -24,6 +30,13 @@ class WorkloadsTest {
     record Case(String name, String anomaly, BiFunction<Server, Boolean, Workload<?, ?, ?>> system) {
         RunResult run(long seed, boolean hasBug) {
             return Simulator.seed(seed).result(sim -> system.apply(Server.faulty(sim), hasBug).run(sim));
+        }
+
+        /** Only a traced run minimizes its history. */
+        RunResult runForReport(long seed) {
+            var traced = new RecordingPlan(Long.MAX_VALUE, Optional.empty(), Watch.NONE.tracing(List.of()));
+            return Worlds.run(RunOptions.of(seed).recorded(traced),
+                    sim -> system.apply(Server.faulty(sim), true).run(sim));
         }
 
         @Override
@@ -67,7 +80,7 @@ class WorkloadsTest {
     @MethodSource("cases")
     void aBrokenSystemFailsWithItsAnomaly(Case each) {
         var failure = LongStream.range(0, 5 * SEEDS).mapToObj(seed -> each.run(seed, true))
-                .flatMap(run -> run.failure().stream()).findFirst();
+                .filter(run -> !run.passed()).findFirst().flatMap(run -> each.runForReport(run.seed()).failure());
 
         assertThat(failure).get().extracting(Throwable::getMessage).asString().startsWith(each.anomaly + ": ")
                 .contains("client")

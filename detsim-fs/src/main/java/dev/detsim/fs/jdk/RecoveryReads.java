@@ -1,0 +1,82 @@
+package dev.detsim.fs.jdk;
+
+import dev.detsim.core.driver.DriverContext;
+import dev.detsim.core.trace.ByteText;
+import dev.detsim.core.trace.Payload;
+import dev.detsim.fs.model.Disk;
+import dev.detsim.fs.model.Inode;
+import dev.detsim.fs.model.RegularFile;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Records what a restarted process finds on its disk, for the report of a failure after a crash. */
+final class RecoveryReads {
+    /** Maximum number of reads that are recorded for one process. */
+    private static final int MOST_READS = 1_000;
+    /** Number of bytes that are shown of each end of a file. */
+    private static final int SHOWN_BYTES = 24;
+    private static final int SHOWN_NAMES = 8;
+
+    private final DriverContext world;
+    /** The reads that were recorded, by node and incarnation. */
+    private final Map<String, Set<String>> seen = new TreeMap<>();
+
+    RecoveryReads(DriverContext world) {
+        this.world = world;
+    }
+
+    /** Records the first look of a process at a path, and the first time that it opens or lists it. Service lookups do not count. */
+    void add(Disk disk, String path, boolean isContent) {
+        if (!world.isRecording() || world.process().incarnation() == 1 || DetsimLoaderCall.isActive()) {
+            return;
+        }
+        Inode found = disk.look(path, true).value();
+        var own = seenByCaller();
+        if ((found == null ? !path.contains("/META-INF/") : disk.isChanged(path, true)) && own.size() < MOST_READS
+                && own.add(isContent + path)) {
+            world.link(stack -> new Payload.RecoveryRead(Path.of(path).normalize().toString(), describe(disk, found),
+                    isContent, stack));
+        }
+    }
+
+    /** Notes that the calling process has created or replaced a path, whose state then says nothing about the crash. */
+    void replaced(String path) {
+        if (world.isRecording() && seenByCaller().size() < MOST_READS) {
+            seenByCaller().addAll(List.of(true + path, false + path));
+        }
+    }
+
+    private Set<String> seenByCaller() {
+        return seen.computeIfAbsent(world.process().host().name() + "." + world.process().incarnation(),
+                _ -> new TreeSet<>());
+    }
+
+    private static String describe(Disk disk, @Nullable Inode found) {
+        if (found instanceof RegularFile file) {
+            return file.size() == 0 ? "is empty" : "has " + file.size() + (file.size() == 1 ? " byte: " : " bytes: ")
+                    + (file.size() <= 2 * SHOWN_BYTES ? bytes(file, 0, (int) file.size())
+                            : bytes(file, 0, SHOWN_BYTES) + " … "
+                                    + bytes(file, file.size() - SHOWN_BYTES, SHOWN_BYTES));
+        }
+        List<String> names = found == null ? null : disk.list(found).value();
+        return found == null ? "is missing" : names == null ? "exists" : names.isEmpty() ? "is an empty directory"
+                : "contains " + names.stream().sorted().limit(SHOWN_NAMES).collect(Collectors.joining(", "))
+                        + (names.size() > SHOWN_NAMES ? " and " + (names.size() - SHOWN_NAMES) + " more" : "");
+    }
+
+    private static String bytes(RegularFile file, long position, int length) {
+        byte[] bytes = new byte[length];
+        file.read(position, ByteBuffer.wrap(bytes));
+        return Arrays.equals(bytes, new byte[length]) ? "zeros"
+                : ByteText.quoted(bytes, 0, length).orElseGet(() -> "0x" + HexFormat.of().formatHex(bytes));
+    }
+}

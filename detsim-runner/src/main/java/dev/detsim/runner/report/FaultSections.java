@@ -1,0 +1,71 @@
+package dev.detsim.runner.report;
+
+import dev.detsim.core.plan.FaultEvent;
+import dev.detsim.core.plan.PlanText;
+import dev.detsim.core.trace.DeviceCall;
+import dev.detsim.core.trace.Durations;
+import dev.detsim.core.trace.Operation;
+import dev.detsim.core.trace.ThreadStack;
+import dev.detsim.runner.cause.Recovery;
+import dev.detsim.runner.cause.Stall;
+import dev.detsim.runner.shrink.FaultWindow;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The sections of a failure report on the window of a fault, on recovery after a crash, and on a stall. */
+final class FaultSections {
+    private FaultSections() {
+    }
+
+    static String window(FaultWindow window, int frames) {
+        var limits = Stream.concat(window.after().map(call -> "after  " + call(call, frames)).stream(),
+                window.before().map(call -> "before " + call(call, frames)).stream());
+        return limits.collect(Collectors.joining("\n  ", "Decisive moments: the run fails if " + name(window.fault())
+                + (window.after().isEmpty() ? " (no earlier limit was found)"
+                        : window.before().isEmpty() ? " (no later limit was found)" : "")
+                + "\n  ", ""));
+    }
+
+    private static String name(FaultEvent fault) {
+        String nodes = Plain.name(String.join(" and ", fault.targets()));
+        return switch (fault.kind()) {
+            case KILL -> nodes + (fault.targets().size() == 1 ? " is killed" : " are killed");
+            case POWER_OFF -> "the power of " + nodes + " fails";
+            default -> "the fault [" + PlanText.name(fault.kind()) + "] on " + nodes + " begins";
+        };
+    }
+
+    private static String call(DeviceCall call, int frames) {
+        var stack = call.stack();
+        String what = switch (call.operation()) {
+            case SEND, REPLY -> "send";
+            default -> call.what().isEmpty() ? stack.action().orElse("a network call") : Plain.line(call.what());
+        };
+        return call.operation() == Operation.END ? "the end of the faults"
+                : Plain.name(stack.place()) + ": " + what + " at " + Durations.text(call.nanos()) + in(stack, frames);
+    }
+
+    static Optional<String> recovery(List<Recovery.Finding> findings, int frames) {
+        return findings.stream().map(finding -> "Recovery: " + Timeline.relative(finding.read().path() + " "
+                + finding.loss().orElse(finding.read().state())
+                + finding.passing().map("; in the passing run, it "::concat).orElse(""))
+                + "\n  " + Plain.name(finding.event().place())
+                + (finding.read().isContent() ? " reads it" : " looks for it")
+                + in(finding.read().stack(), frames)).reduce((first, second) -> first + "\n" + second);
+    }
+
+    static String stall(Stall stall, int frames) {
+        var wait = stall.event();
+        return "Stall: " + Plain.name(wait.stack().place())
+                + (wait.operation().isEmpty() ? "" : " does not finish [" + wait.operation() + "], and")
+                + " " + wait.text() + " since " + Durations.text(wait.since()) + "," + in(wait.stack(), frames)
+                + stall.progress().map(last -> "\n  last progress, at " + Durations.text(last.nanos()) + ": "
+                        + Timeline.relative(Plain.line(last.detail().lines().findFirst().orElse("")))).orElse("");
+    }
+
+    private static String in(ThreadStack stack, int frames) {
+        return stack.frames().isEmpty() ? " in the JDK" : " in " + DecisiveMoments.callers(stack.outline(frames));
+    }
+}
