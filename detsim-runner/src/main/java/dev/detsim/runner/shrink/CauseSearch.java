@@ -49,7 +49,7 @@ record CauseSearch(Trigger original, Trigger minimal, Attempts attempts) {
                         && attempts.result(pair.passing()).filter(RunResult::passed).isPresent()));
     }
 
-    /** Returns the first plan that passes: the pair's twin, another crash, the trigger without its last fault or delay, or without all of them. */
+    /** Returns the first plan that passes: the race in reverse, another crash, the trigger without its last fault or delay, or without all of them. */
     private Optional<RunPlan> nearestPassing(Optional<RacingPair> pair, Optional<FaultWindow> window) {
         var faults = minimal.faults();
         var delays = minimal.delays();
