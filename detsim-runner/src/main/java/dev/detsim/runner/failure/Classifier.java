@@ -8,8 +8,6 @@ import dev.detsim.core.plan.Delay;
 import dev.detsim.core.plan.Printing;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.trace.CounterNames;
-import dev.detsim.core.trace.Durations;
-import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.RecordingPlan;
 import dev.detsim.runner.jvm.PlainJvm;
 import dev.detsim.runner.report.Failure.Again;
@@ -177,30 +175,20 @@ final class Classifier {
     }
 
     private static Optional<Diagnosis> ofTrigger(Reduction minimal) {
-        long nanos = minimal.holdUps().stream()
-                .mapToLong(event -> event.payload() instanceof Payload.Delay delay ? delay.nanos() * event.times() : 0)
-                .sum();
         if (!minimal.faults().isEmpty()) {
             return Optional.of(Category.FAULT.alone());
         }
-        if (nanos > 0) {
-            return Optional
-                    .of(Category.DELAY.lasting(nanos, (minimal.isDone() ? "" : "at most ") + Durations.text(nanos)));
-        }
-        return minimal.switches() > 0 || minimal.cause().pair().isPresent()
-                ? Optional.of(Category.THREAD_SWITCH.alone())
-                : Optional.empty();
+        return NeededDelay.of(minimal).or(() -> Optional.of(Category.THREAD_SWITCH.alone())
+                .filter(_ -> minimal.switches() > 0 || minimal.cause().pair().isPresent()));
     }
 
-    /** Without a minimal trigger, all delays of the seed up to the end of the test give an upper bound. */
+    /** Without a minimal trigger, the longest delay of the seed up to the end of the test gives an upper bound. */
     private Optional<Diagnosis> ofAllDelays(String test) {
         var recorded = new RecordingPlan(Long.MAX_VALUE, Optional.empty()).withSwitches();
         var run = runner.run(trial.subject().endingWith(test), options(0).recorded(recorded));
         long nanos = run.recording().switches().stream()
-                .mapToLong(injected -> injected instanceof Delay delay ? delay.nanos() : 0).sum();
-        return nanos > 0 && failsAlike(test, run)
-                ? Optional.of(Category.DELAY.lasting(nanos, "at most " + Durations.text(nanos)))
-                : Optional.empty();
+                .mapToLong(injected -> injected instanceof Delay delay ? delay.nanos() : 0).max().orElse(0);
+        return nanos > 0 && failsAlike(test, run) ? Optional.of(NeededDelay.atMost(nanos)) : Optional.empty();
     }
 
     private Stream<RunResult> runs(Variant variant, int seeds) {

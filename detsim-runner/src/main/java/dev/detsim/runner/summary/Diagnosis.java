@@ -6,7 +6,7 @@ import java.util.List;
  * What experiments have shown a failure to depend on.
  *
  * @param delayNanos the total length of the delays that it needs
- * @param text       the same in words, such as {@code needs a delay (2.00 ms in total)}
+ * @param text       the same in words, such as {@code needs a delay (2 ms at Cache.load(Cache.java:7))}
  */
 public record Diagnosis(Category category, long delayNanos, String text) {
     /** Returns a copy that names the tests that ran first, if there are any. */
@@ -57,9 +57,9 @@ public record Diagnosis(Category category, long delayNanos, String text) {
             return new Diagnosis(this, 0, text + ": " + details);
         }
 
-        /** Returns a diagnosis with the total length of its delays. */
+        /** Returns a diagnosis with the length of the delays that it needs. */
         public Diagnosis lasting(long nanos, String length) {
-            return new Diagnosis(this, nanos, text + " (" + length + " in total)");
+            return new Diagnosis(this, nanos, text + " (" + length + ")");
         }
     }
 }

@@ -28,8 +28,8 @@ class ClosingTableTest {
 
         assertThat(table.lines()).containsExactly("detsim: 7 tests simulated, 3 not simulated, 4 failed",
                 "Failures, the likeliest bugs first:", "  D.race    3 of 1,000 seeds  needs only a thread switch",
-                "  C.quick   2 of 10 seeds  needs a delay (900 ns in total)",
-                "  B.slow    1 of 10 seeds  needs a delay (2 s in total)",
+                "  C.quick   2 of 10 seeds  needs a delay (900 ns)",
+                "  B.slow    1 of 10 seeds  needs a delay (2 s)",
                 "  A.broken  10 of 10 seeds  fails on a plain JVM too", "Not simulated:", "  E (3 tests)  a reason");
     }
 

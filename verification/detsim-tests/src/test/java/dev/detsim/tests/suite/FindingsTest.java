@@ -44,7 +44,7 @@ class FindingsTest {
         assertThat(run.printed).contains("5 tests simulated, 0 not simulated, 4 failed").containsSubsequence(
                 "Failures, the likeliest bugs first:", "Race.sellsOneSeat", "needs only a thread switch\n",
                 "Sleep.waitsLongEnough",
-                "needs a delay (", " in total)", "WeakCache.dropsAnUnusedKey", "a limit of the simulation",
+                "needs a delay (", "(Findings.java:", "WeakCache.dropsAnUnusedKey", "a limit of the simulation",
                 "Broken.adds",
                 "300 of 300 seeds  fails on a plain JVM too");
         assertThat(run.reports).filteredOn(report -> report.contains("dropsAnUnusedKey")).singleElement().asString()
