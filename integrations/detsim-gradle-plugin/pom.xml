@@ -57,7 +57,10 @@
             <id>shared-sources</id>
             <goals><goal>add-source</goal></goals>
             <configuration>
-              <sources><source>../../detsim-runner/src/main/java/dev/detsim/runner/command</source></sources>
+              <sources>
+                <source>../../detsim-runner/src/main/java/dev/detsim/runner/command</source>
+                <source>../../detsim-runner/src/main/java/dev/detsim/runner/upgrade</source>
+              </sources>
             </configuration>
           </execution>
         </executions>

@@ -27,7 +27,11 @@ public final class DetsimPlugin implements Plugin<Project> {
         project.getPluginManager().apply(JavaPlugin.class);
         var buildFile = new BuildFile(project);
         var libraries = new Libraries(project);
-        buildFile.afterwards(() -> libraries.add(isOnJdk(project)));
+        buildFile.afterwards(() -> {
+            if (isOnJdk(project)) {
+                libraries.addToTest();
+            }
+        });
         var tasks = project.getTasks();
         tasks.withType(Test.class).configureEach(task -> Launch.prepare(task, project));
         var test = tasks.named(JavaPlugin.TEST_TASK_NAME, Test.class);
@@ -48,12 +52,15 @@ public final class DetsimPlugin implements Plugin<Project> {
                 report(task);
             }
         });
-        tasks.register(WorldsTest.NAME, Test.class, task -> {
-            WorldsTest.configure(task, project, libraries.replacedIn(test.get()));
+        var simulated = tasks.register(WorldsTest.NAME, Test.class, task -> {
+            WorldsTest.configure(task, libraries.replacedIn(test.get()));
             report(task);
             Frameworks.check(task);
+            task.doFirst(new JvmUpgrade(project, test.get(), libraries));
             buildFile.afterwards(() -> WorldsTest.copy(test.get(), task));
         });
+        // Last, because a build may give all its test tasks an older JDK.
+        buildFile.afterwards(() -> simulated.configure(task -> WorldsTest.selectJdk(task, project)));
     }
 
     /** By what the project asks for, since Gradle looks for installed JDKs as late as it can. */

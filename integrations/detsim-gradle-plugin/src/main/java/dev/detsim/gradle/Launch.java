@@ -1,10 +1,12 @@
 package dev.detsim.gradle;
 
+import dev.detsim.runner.command.Shell;
 import dev.detsim.runner.command.UserProperties;
 import java.io.File;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.gradle.api.Action;
 import org.gradle.api.Project;
 import org.gradle.api.Task;
@@ -45,8 +47,17 @@ final class Launch implements Action<Task> {
         var environment = new HashMap<>(task.getEnvironment());
         environment.keySet().removeIf(name -> name.startsWith("DETSIM_"));
         task.setEnvironment(environment);
-        task.doFirst(new Launch(gradle + task.getPath(), project.getObjects().newInstance(CommandLine.class), variables,
+        task.doFirst(new Launch(gradle + initScripts(project) + task.getPath(),
+                project.getObjects().newInstance(CommandLine.class), variables,
                 properties));
+    }
+
+    /** Returns the arguments for the init scripts that mention detsim, and may thus apply this plugin. An IDE passes others. */
+    private static String initScripts(Project project) {
+        return project.getGradle().getStartParameter().getInitScripts().stream()
+                .filter(script -> project.getResources().getText().fromFile(script).asString().contains("detsim"))
+                .map(script -> "--init-script " + Shell.word(script.getAbsolutePath()) + " ")
+                .collect(Collectors.joining());
     }
 
     /** Gradle itself tracks the task's system properties and the resources on its class path, but not the files that they name. */

@@ -1,113 +1,146 @@
 package dev.detsim.gradle;
 
+import dev.detsim.runner.upgrade.JUnitRelease;
+import dev.detsim.runner.upgrade.Library;
+import dev.detsim.runner.upgrade.LibraryChanges;
+import dev.detsim.runner.upgrade.Upgrade;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.ResourceBundle;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.gradle.api.Project;
 import org.gradle.api.artifacts.Configuration;
-import org.gradle.api.artifacts.Dependency;
-import org.gradle.api.attributes.Attribute;
-import org.gradle.api.attributes.java.TargetJvmVersion;
+import org.gradle.api.artifacts.component.ComponentIdentifier;
+import org.gradle.api.artifacts.component.ModuleComponentIdentifier;
 import org.gradle.api.file.FileCollection;
 import org.gradle.api.plugins.JavaPlugin;
 import org.gradle.api.tasks.testing.Test;
+import org.jspecify.annotations.Nullable;
 
-/** What tests in worlds have on their class path: the project's libraries, detsim, and JUnit in the version that it needs. */
+/**
+ * The class path of simulated tests. It starts from the jars that the project has resolved, and exchanges single jars. A second resolution
+ * could change other versions, and the project's rules could forbid an upgrade.
+ */
 final class Libraries {
     static final ResourceBundle VERSIONS = ResourceBundle.getBundle("dev.detsim.gradle.versions");
-    private static final String JUNIT = VERSIONS.getString("junit");
-    private static final String VINTAGE = "org.junit.vintage:junit-vintage-engine";
-    /** The version that the Vintage engine depends on. It refuses those before 4.12, which some libraries still bring. */
-    private static final String JUNIT_4 = "junit:junit:4.13.2";
-
+    static final List<String> DETSIM = Stream.of("detsim-junit", "detsim-check")
+            .map(module -> "dev.detsim:" + module + ":" + VERSIONS.getString("detsim")).toList();
     private static final String TESTNG_ENGINE = "org.junit.support:testng-engine:1.1.0";
-    /** The oldest version that this engine accepts. */
-    private static final String TESTNG = "org.testng:testng:6.14.3";
+
     private final Project project;
-    private final Configuration tests;
     private final Configuration usual;
-    private final Configuration worlds;
+    private final Configuration detsim;
+    private Optional<TestDependencies> ofTest = Optional.empty();
+    private @Nullable LibraryChanges changes;
 
     Libraries(Project project) {
         this.project = project;
-        tests = configuration(JavaPlugin.TEST_IMPLEMENTATION_CONFIGURATION_NAME);
-        usual = configuration(JavaPlugin.TEST_RUNTIME_CLASSPATH_CONFIGURATION_NAME);
-        worlds = project.getConfigurations().create("detsimRuntimeClasspath");
-        worlds.setDescription("Runtime class path of simulated tests.");
-        worlds.setCanBeConsumed(false);
-        worlds.extendsFrom(tests, configuration(JavaPlugin.TEST_RUNTIME_ONLY_CONFIGURATION_NAME));
+        usual = project.getConfigurations().getByName(JavaPlugin.TEST_RUNTIME_CLASSPATH_CONFIGURATION_NAME);
+        detsim = project.getConfigurations().create("detsimRuntimeClasspath");
+        detsim.setDescription("The libraries that simulated tests need besides the project's.");
+        detsim.setCanBeConsumed(false);
+        DETSIM.forEach(module -> project.getDependencies().add(detsim.getName(), module));
     }
 
-    private Configuration configuration(String name) {
-        return project.getConfigurations().getByName(name);
+    /** Adds detsim to the project's own test dependencies. */
+    void addToTest() {
+        ofTest = Optional.of(new TestDependencies(project));
     }
 
-    /** Adds them, when the build file has said what the project has; also for {@code test}, if that can use them. */
-    void add(boolean forTest) {
-        usual.getAttributes().keySet().stream()
-                .filter(attribute -> !attribute.equals(TargetJvmVersion.TARGET_JVM_VERSION_ATTRIBUTE))
-                .forEach(this::take);
-        worlds.getAttributes().attribute(TargetJvmVersion.TARGET_JVM_VERSION_ATTRIBUTE,
-                DetsimPlugin.jdkOfWorlds(project).asInt());
-        worlds.getDependencies().addAll(needed());
-        worlds.getDependencyConstraints().add(project.getDependencies().getConstraints().create(JUNIT_4));
-        worlds.getDependencyConstraints().add(project.getDependencies().getConstraints().create(TESTNG));
-        align(worlds);
-        if (forTest) {
-            tests.getDependencies().addAll(needed());
-            configuration(JavaPlugin.TEST_RUNTIME_ONLY_CONFIGURATION_NAME).getDependencyConstraints()
-                    .add(project.getDependencies().getConstraints().create(JUNIT_4));
-            align(usual);
-            align(configuration(JavaPlugin.TEST_COMPILE_CLASSPATH_CONFIGURATION_NAME));
+    /** Resolves a configuration's graph, and returns its external modules. */
+    static List<Library> modules(Configuration path) {
+        return path.getIncoming().getResolutionResult().getAllComponents().stream()
+                .flatMap(component -> library(component.getId()).stream()).toList();
+    }
+
+    private static Optional<Library> library(ComponentIdentifier component) {
+        return component instanceof ModuleComponentIdentifier id
+                ? Optional.of(new Library(id.getGroup(), id.getModule(), id.getVersion())) : Optional.empty();
+    }
+
+    /** Returns the changes to the project's libraries. The first call resolves them. */
+    LibraryChanges changes() {
+        if (changes == null) {
+            var modules = new ArrayList<>(modules(usual));
+            ofTest.map(TestDependencies::replacedJUnit).filter(own -> !own.isEmpty()).ifPresent(own -> {
+                modules.removeIf(Upgrade.JUNIT::covers);
+                modules.addAll(own);
+            });
+            changes = new LibraryChanges(modules);
         }
+        return changes;
     }
 
-    /** Which variant of a library is wanted, as Kotlin's plugin says it. */
-    private <T> void take(Attribute<T> attribute) {
-        // Reading any attribute makes Gradle look for the toolchain, which may be missing and not needed.
-        worlds.getAttributes().attributeProvider(attribute,
-                project.provider(() -> usual.getAttributes().getAttribute(attribute)));
-    }
-
-    private List<Dependency> needed() {
-        var all = project.getDependencies();
-        var junit4 = tests.getDependencies().stream().anyMatch(one -> "junit".equals(one.getGroup()));
-        return Stream.concat(
-                Stream.of(all.platform("org.junit:junit-bom:" + JUNIT),
-                        all.create("dev.detsim:detsim-junit:" + VERSIONS.getString("detsim")),
-                        all.create("dev.detsim:detsim-check:" + VERSIONS.getString("detsim")),
-                        all.create("org.junit.jupiter:junit-jupiter"),
-                        all.create("org.junit.platform:junit-platform-launcher")),
-                junit4 ? Stream.of(all.create(VINTAGE)) : Stream.of()).toList();
-    }
-
-    /** Returns the jar of the Vintage engine alone, for class paths that get JUnit 4 in another way than by {@code testImplementation}. */
-    FileCollection vintage() {
-        return project.getConfigurations()
-                .detachedConfiguration(project.getDependencies().create(VINTAGE + ":" + JUNIT)).setTransitive(false);
-    }
-
-    /** Where another plugin sets the version of all of JUnit, as Spring's does, the last rule holds. */
-    private static void align(Configuration path) {
-        path.getResolutionStrategy().eachDependency(one -> {
-            if (one.getRequested().getGroup().startsWith("org.junit") && !one.getTarget().equals(one.getRequested())) {
-                one.useVersion(JUNIT);
-            }
-        });
-    }
-
-    /** The class path of {@code test} with these libraries for its own. */
+    /** Returns the class path of {@code detsimTest}. */
     FileCollection replacedIn(Test test) {
-        var engine = project.getConfigurations().detachedConfiguration(project.getDependencies().create(TESTNG_ENGINE))
-                .setTransitive(false);
-        return project.files((Callable<Object>) () -> test.getClasspath().minus(usual), worlds,
-                ServerModules.neededBy(worlds, project),
-                (Callable<Object>) () -> Frameworks.canSimulateTestNg(test) ? engine : List.of());
+        var replaced = part(usual, library -> changes().replaced().containsKey(library));
+        var engine = jars(() -> Frameworks.canSimulateTestNg(test) ? List.of(TESTNG_ENGINE) : List.of());
+        return project.files((Callable<Object>) () -> test.getClasspath().minus(replaced), brought(), engine);
+    }
+
+    /** Returns the jars of {@code detsimTest} that a run with the project's own libraries does not use. */
+    FileCollection brought() {
+        var upgrades = jars(() -> concat(changes().replaced().values(), changes().added()));
+        var lacking = part(detsim, library -> concat(modules(usual), changes().added()).stream()
+                .noneMatch(present -> present.module().equals(library.module())));
+        return project.files(upgrades, lacking, ServerModules.neededBy(usual, project));
+    }
+
+    /** Returns the jars that such a run uses instead. One that cannot be resolved is left out, because only a comparison needs it. */
+    FileCollection restored() {
+        return jars(() -> concat(changes().replaced().keySet(), changes().addedForOwnJUnit())).getIncoming()
+                .artifactView(view -> view.setLenient(true)).getFiles();
+    }
+
+    /** Returns the jar of the Vintage engine, for class paths that get JUnit 4 in another way than as a dependency. */
+    FileCollection vintage() {
+        return jars(() -> List.of(junit().module("junit-vintage-engine")));
+    }
+
+    private JUnitRelease junit() {
+        return changes().junit();
+    }
+
+    /** Returns the version of JaCoCo's agent, if the project has one that needs an upgrade. */
+    Optional<String> oldJacoco() {
+        return Stream.ofNullable(project.getConfigurations().findByName("jacocoAgent"))
+                .flatMap(agent -> modules(agent).stream()).filter(Upgrade.JACOCO::covers).map(Library::version)
+                .filter(version -> Upgrade.JACOCO.replacementOf(version).isPresent()).findFirst();
+    }
+
+    /** Returns the agent that replaces {@link #oldJacoco}, if there is one. */
+    FileCollection newJacoco() {
+        return jars(() -> oldJacoco().flatMap(Upgrade.JACOCO::replacementOf)
+                .map(version -> "org.jacoco:org.jacoco.agent:" + version + ":runtime").stream().toList());
     }
 
     /** Appends the modules for the project's containers to the class path of {@code test}. */
     void addServers(Test test) {
         test.setClasspath(test.getClasspath().plus(ServerModules.neededBy(usual, project)));
+    }
+
+    /** Returns the jars with these coordinates, without their dependencies. The coordinates are read when the jars are needed. */
+    private Configuration jars(Supplier<List<?>> coordinates) {
+        return project.getConfigurations().detachedConfiguration().setTransitive(false)
+                .withDependencies(all -> coordinates.get()
+                        .forEach(library -> all.add(project.getDependencies().create(library.toString()))));
+    }
+
+    private FileCollection part(Configuration path, Predicate<Library> isWanted) {
+        return project.files((Callable<Object>) () -> {
+            var wanted = modules(path).stream().filter(isWanted).toList();
+            return path.getIncoming()
+                    .artifactView(view -> view.componentFilter(id -> library(id).filter(wanted::contains).isPresent()))
+                    .getFiles();
+        });
+    }
+
+    private static List<Library> concat(Collection<Library> some, Collection<Library> others) {
+        return Stream.concat(some.stream(), others.stream()).toList();
     }
 }

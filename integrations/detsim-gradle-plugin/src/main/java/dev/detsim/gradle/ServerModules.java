@@ -1,13 +1,12 @@
 package dev.detsim.gradle;
 
+import dev.detsim.runner.upgrade.Library;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.gradle.api.Project;
 import org.gradle.api.artifacts.Configuration;
 import org.gradle.api.artifacts.Dependency;
-import org.gradle.api.artifacts.component.ModuleComponentIdentifier;
 import org.gradle.api.file.FileCollection;
 
 /** The modules that start nodes in place of a project's PostgreSQL and Kafka containers. */
@@ -26,10 +25,7 @@ final class ServerModules {
     }
 
     private static List<String> modules(Configuration path) {
-        return path.getIncoming().getResolutionResult().getAllComponents().stream()
-                .flatMap(component -> component.getId() instanceof ModuleComponentIdentifier id
-                        ? Stream.of(id.getGroup() + ":" + id.getModule()) : Stream.empty())
-                .toList();
+        return Libraries.modules(path).stream().map(Library::module).toList();
     }
 
     private static List<String> missing(List<String> modules) {

@@ -71,7 +71,7 @@ class GradleBuildsTest {
         // All tests in worlds, those for Java 17 and older JUnits, too.
         assertThat(shop.run("DETSIM_SEEDS=100 DETSIM_OUTPUT=plain ./gradlew detsimTest --continue"))
                 .contains("./gradlew :core:detsimTest --rerun --tests com.example.shop.StockTest",
-                        "StockTest on 25 with JUnit 6")
+                        "StockTest on 25 with JUnit 5.14.1")
                 .contains("OldTest: ran 100 of 100 seeds", "BasketTest: ran 100 of 100 seeds")
                 .doesNotContain("succeedsNever");
 
@@ -136,6 +136,20 @@ class GradleBuildsTest {
         assertThat(new Shell(copy("containers", folder, gradle))
                 .run("DETSIM_SEEDS=2 DETSIM_RACES=off ./gradlew detsimTest"))
                 .contains("DatabaseTest: ran 2 of 2 seeds", "BUILD SUCCESSFUL");
+    }
+
+    @ParameterizedTest
+    @MethodSource("gradles")
+    void theInitScriptRunsAnUneditedBuildAndAnUpgradeIsBlamed(String gradle, @TempDir Path folder) throws Exception {
+        var output = new Shell(copy("unedited", folder, gradle)).run(
+                "DETSIM_SEEDS=2 DETSIM_RACES=off ./gradlew -I '" + MODULE.resolve("detsim.init.gradle")
+                        + "' detsimTest");
+
+        assertThat(output).contains("Byte Buddy 1.15.11 to 1.17.8", "JUnit 5.9.3 to 5.10.5", "JaCoCo 0.8.12 to 0.8.14")
+                .containsPattern("MockTest: ran 2 of 2 seeds .* 0 failed")
+                .containsPattern("needsItsOwnJdk .* caused by an upgrade: JDK 17 to 25")
+                .doesNotContain("Error while instrumenting");
+        assertThat(first(COMMAND, output)).contains("--init-script ", "detsim.init.gradle");
     }
 
     private static String first(Pattern pattern, String text) {

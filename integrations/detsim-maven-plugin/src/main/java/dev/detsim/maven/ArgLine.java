@@ -1,11 +1,15 @@
 package dev.detsim.maven;
 
-import dev.detsim.runner.launch.Jacoco;
 import dev.detsim.runner.launch.JvmArguments;
 import dev.detsim.runner.launch.JvmTuning;
+import dev.detsim.runner.upgrade.Jacoco;
+import dev.detsim.runner.upgrade.JvmOptions;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,9 +21,11 @@ final class ArgLine {
     private static final Pattern AGENT =
             Pattern.compile("(?<=\")-javaagent:[^\"]*|(?<=')-javaagent:[^']*|-javaagent:\\S+");
 
-    /** A JaCoCo agent before version 0.8.7, which fails on JUnit 6 or ends the JVM. */
-    private static final Pattern OLD_JACOCO =
-            Pattern.compile("(?<=-javaagent:)[^=]*org\\.jacoco\\.agent-0\\.([0-7]\\.[\\d.]+|8\\.[0-6])-runtime\\.jar");
+    /** The jar of a JaCoCo agent in a Maven repository, and its version. */
+    private static final Pattern JACOCO =
+            Pattern.compile("(?<=-javaagent:)[^=]*org\\.jacoco\\.agent-(\\d[\\d.]*)-runtime\\.jar");
+    /** One option, parts of which may be quoted. */
+    private static final Pattern OPTION = Pattern.compile("(?:[^\\s\"']++|\"[^\"]*+\"|'[^']*+')++");
 
     private ArgLine() {
     }
@@ -33,15 +39,28 @@ final class ArgLine {
         return spared.contains("detsim-agent") ? spared : ("\"-javaagent:" + agent + "\" " + spared).strip();
     }
 
-    /** Returns whether these options start a JaCoCo agent that cannot read the class files of Java 17. */
-    static boolean hasOldJacoco(String options) {
-        return AGENT.matcher(options).results().anyMatch(agent -> OLD_JACOCO.matcher(agent.group()).find());
+    /** Returns the jars of the JaCoCo agents that these options start, each with its version. */
+    static Map<String, String> jacocoAgents(String options) {
+        var agents = new TreeMap<String, String>();
+        AGENT.matcher(options).results().flatMap(agent -> JACOCO.matcher(agent.group()).results())
+                .forEach(jar -> agents.put(jar.group(), jar.group(1)));
+        return agents;
     }
 
-    /** Replaces the jar of such an agent, and keeps the agent's options. */
-    static String withJacoco(String options, String jar) {
-        return AGENT.matcher(options).replaceAll(agent -> Matcher.quoteReplacement(
-                OLD_JACOCO.matcher(agent.group()).replaceFirst(Matcher.quoteReplacement(jar))));
+    /** Returns the options, without quotes, that the JDK of the simulation rejects. */
+    static List<String> rejected(String options) {
+        return OPTION.matcher(options).results().map(ArgLine::unquoted).filter(JvmOptions::isRejected).toList();
+    }
+
+    /** Returns options with which the JDK of the simulation starts. */
+    static String accepted(String options) {
+        String kept = OPTION.matcher(options).replaceAll(
+                option -> JvmOptions.isRejected(unquoted(option)) ? "" : Matcher.quoteReplacement(option.group()));
+        return (kept.contains("-XX:") ? JvmOptions.IGNORE_UNKNOWN + " " + kept : kept).strip();
+    }
+
+    private static String unquoted(MatchResult option) {
+        return option.group().replaceAll("\"([^\"]*)\"|'([^']*)'", "$1$2");
     }
 
     /** Puts a collector and a compiler before these options, unless they or the environment choose one. */

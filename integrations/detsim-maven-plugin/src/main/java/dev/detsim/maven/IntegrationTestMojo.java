@@ -6,6 +6,7 @@ import org.apache.maven.plugins.annotations.Execute;
 import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.ResolutionScope;
+import org.apache.maven.toolchain.ToolchainManager;
 import org.eclipse.aether.RepositorySystem;
 
 /**
@@ -15,9 +16,9 @@ import org.eclipse.aether.RepositorySystem;
 @Mojo(name = "integration-test", requiresDependencyResolution = ResolutionScope.TEST, threadSafe = true)
 @Execute(phase = LifecyclePhase.PROCESS_TEST_CLASSES)
 public final class IntegrationTestMojo extends WorldsMojo {
-    /** For Maven, which runs other plugins by the one and finds libraries by the other. */
+    /** For Maven, whose components run other plugins, resolve libraries and find JDKs. */
     @Inject
-    public IntegrationTestMojo(BuildPluginManager plugins, RepositorySystem repositories) {
-        super(Runner.FAILSAFE, plugins, repositories);
+    public IntegrationTestMojo(BuildPluginManager plugins, RepositorySystem repositories, ToolchainManager toolchains) {
+        super(Runner.FAILSAFE, plugins, repositories, toolchains);
     }
 }

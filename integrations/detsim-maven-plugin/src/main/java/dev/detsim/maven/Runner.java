@@ -22,6 +22,9 @@ enum Runner {
     /** Its own modules and those of JUnit: the run has others. */
     private static final String SUREFIRES = "org.apache.maven.surefire";
 
+    /** Builds bind Failsafe to any of these phases. */
+    private static final String FAILSAFE_PHASES = "test|package|(pre-|post-)?integration-test|verify";
+
     private final String plugin;
     private final String goal;
     private final Optional<String> verdict;
@@ -54,7 +57,7 @@ enum Runner {
 
     /** How a project runs such tests. */
     List<TestExecution> executions(MavenProject project) {
-        return TestExecution.of(own(project), goal, goal);
+        return TestExecution.of(own(project), goal, this == SUREFIRE ? goal : FAILSAFE_PHASES);
     }
 
     private @Nullable Plugin own(MavenProject project) {
@@ -77,7 +80,8 @@ enum Runner {
     }
 
     private static boolean isKept(Dependency dependency) {
-        return !dependency.getGroupId().equals(SUREFIRES) && !Family.JUNIT.contains(dependency.getGroupId());
+        return !dependency.getGroupId().equals(SUREFIRES)
+                && !dependency.getGroupId().matches("org\\.junit\\.(jupiter|platform|vintage)");
     }
 
     @Override

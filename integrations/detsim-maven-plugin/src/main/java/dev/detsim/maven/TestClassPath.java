@@ -1,10 +1,15 @@
 package dev.detsim.maven;
 
+import dev.detsim.runner.upgrade.Library;
+import dev.detsim.runner.upgrade.LibraryChanges;
+import dev.detsim.runner.upgrade.Upgrade;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.maven.artifact.Artifact;
 import org.apache.maven.artifact.versioning.ComparableVersion;
@@ -14,67 +19,79 @@ import org.apache.maven.plugin.MojoExecutionException;
  * The class path of a project's tests with detsim on it.
  *
  * @param artifacts all that is on it
- * @param changes   what is not as the project has it, in words
+ * @param changes   a description of each library that is not in the project's version
+ * @param ownFiles  the jars that are not the project's, each with its counterpart in a plain run, or with an empty string if it has none
  */
-record TestClassPath(Set<Artifact> artifacts, Set<String> changes) {
-    /** JUnit 4 and what runs it, for those who have it. */
-    private static final Set<String> OLD = Set.of("junit", "org.hamcrest", "org.junit.vintage");
-
-    /** What JUnit has left behind with its fifth version. */
-    private static final Set<String> GONE =
-            Set.of("junit-platform-runner", "junit-platform-jfr", "junit-platform-suite-commons");
-
-    /** Where other versions of a library come from. */
-    @FunctionalInterface
+record TestClassPath(Set<Artifact> artifacts, Set<String> changes, Map<String, String> ownFiles) {
+    /** The source of further libraries. */
     interface Releases {
-        /** The same library in that version. */
+        /** Returns the same artifact in another version. */
         Artifact get(Artifact artifact, String version) throws MojoExecutionException;
+
+        /** Returns the jar of a library, in test scope. */
+        Artifact get(Library library) throws MojoExecutionException;
+
+        /** Returns the jar of a library that the run can do without; empty if it cannot be resolved. */
+        Optional<Artifact> find(Library library);
     }
 
-    /** What the project has stays; of what both need, the newer version is taken, and for all of its family. */
+    /** Applies the {@link LibraryChanges} to the project's artifacts, and adds those of detsim. */
     static TestClassPath of(Set<Artifact> project, List<Artifact> detsim, Releases releases)
             throws MojoExecutionException {
-        var merged = merged(project, detsim).values();
-        var path = new TestClassPath(new LinkedHashSet<>(), new TreeSet<>());
-        for (var artifact : merged) {
-            var wanted = Family.of(artifact).map(family -> family.newest(merged)).orElse(artifact.getVersion());
-            if (!isOlder(artifact, wanted)) {
-                path.artifacts.add(artifact);
-            } else if (!GONE.contains(artifact.getArtifactId())) {
-                path.artifacts.add(releases.get(artifact, wanted));
-            }
+        var changes = new LibraryChanges(project.stream().map(TestClassPath::library).toList());
+        var replaced = changes.replaced();
+        var all = new LinkedHashMap<String, Artifact>();
+        for (var own : project) {
+            var other = replaced.get(library(own));
+            all.put(own.getDependencyConflictId(), other == null ? own : releases.get(own, other.version()));
         }
-        project.forEach(path::compare);
+        for (var library : changes.added()) {
+            var artifact = releases.get(library);
+            all.put(artifact.getDependencyConflictId(), artifact);
+        }
+        detsim.stream().filter(TestClassPath::isForTests)
+                .forEach(artifact -> all.merge(artifact.getDependencyConflictId(), artifact, TestClassPath::choose));
+
+        var plain = new LinkedHashMap<String, Artifact>();
+        changes.addedForOwnJUnit().forEach(library -> releases.find(library)
+                .ifPresent(artifact -> plain.put(artifact.getDependencyConflictId(), artifact)));
+        var path = new TestClassPath(new LinkedHashSet<>(all.values()), new TreeSet<>(), new TreeMap<>());
+        for (var own : project) {
+            plain.put(own.getDependencyConflictId(), own);
+            path.noteChange(own, all.getOrDefault(own.getDependencyConflictId(), own));
+        }
+        all.forEach((id, used) -> path.noteFile(used, Optional.ofNullable(plain.get(id))));
         return path;
     }
 
-    private static Map<String, Artifact> merged(Set<Artifact> project, List<Artifact> detsim) {
-        Map<String, Artifact> all = new LinkedHashMap<>();
-        project.forEach(artifact -> all.put(artifact.getDependencyConflictId(), artifact));
-        var hasOld = all.containsKey("junit:junit:jar");
-        detsim.stream().filter(artifact -> artifact.getFile() != null && !isOfMaven(artifact))
-                .filter(artifact -> hasOld || !OLD.contains(artifact.getGroupId()))
-                .forEach(artifact -> all.merge(artifact.getDependencyConflictId(), artifact,
-                        (own, ours) -> isOlder(own, ours.getVersion()) ? ours : own));
-        return all;
+    private static Library library(Artifact artifact) {
+        return new Library(artifact.getGroupId(), artifact.getArtifactId(), artifact.getBaseVersion());
     }
 
-    private static boolean isOfMaven(Artifact artifact) {
-        return artifact.getGroupId().startsWith("org.apache.maven") || artifact.getGroupId().startsWith("org.codehaus")
-                || artifact.getArtifactId().equals("detsim-maven-plugin");
+    /** The plugin's own dependencies include parts of Maven, and the JUnit for projects that depend on detsim and have none. */
+    private static boolean isForTests(Artifact artifact) {
+        return artifact.getFile() != null && !Upgrade.JUNIT.covers(library(artifact))
+                && !artifact.getGroupId().matches("org\\.(apache\\.maven|codehaus).*")
+                && !artifact.getArtifactId().equals("detsim-maven-plugin");
     }
 
-    static boolean isOlder(Artifact artifact, String version) {
-        return new ComparableVersion(artifact.getVersion()).compareTo(new ComparableVersion(version)) < 0;
+    /** Of a library that both need, the newer version wins, unless the table of upgrades has decided. */
+    private static Artifact choose(Artifact own, Artifact ours) {
+        boolean isOlder =
+                new ComparableVersion(own.getVersion()).compareTo(new ComparableVersion(ours.getVersion())) < 0;
+        return isOlder && Upgrade.of(library(own)).isEmpty() ? ours : own;
     }
 
-    /** Modules of a family are told as one. */
-    private void compare(Artifact own) {
-        artifacts.stream().filter(artifact -> artifact.getDependencyConflictId().equals(own.getDependencyConflictId()))
-                .filter(artifact -> isOlder(own, artifact.getVersion()))
-                .map(artifact -> "%s %s".formatted(
-                        Family.of(artifact).map(Family::toString).orElse(artifact.getArtifactId()),
-                        artifact.getVersion()))
-                .forEach(changes::add);
+    private void noteChange(Artifact own, Artifact used) {
+        if (!library(own).equals(library(used))) {
+            changes.add(LibraryChanges.describe(library(own), library(used)));
+        }
+    }
+
+    private void noteFile(Artifact used, Optional<Artifact> own) {
+        if (own.filter(artifact -> library(artifact).equals(library(used))).isEmpty()) {
+            ownFiles.put(used.getFile().getAbsolutePath(),
+                    own.map(artifact -> artifact.getFile().getAbsolutePath()).orElse(""));
+        }
     }
 }

@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
  * @param configuration what it is told; Maven has added what the plugin is told for all of them
  */
 record TestExecution(String id, Xpp3Dom configuration) {
-    /** Those that Maven runs in a phase, which is also the one that the goal has of itself; none without the plugin. */
-    static List<TestExecution> of(@Nullable Plugin plugin, String goal, String phase) {
+    /** Returns the executions of a goal in its default phase, or in one that matches {@code phases}; none without the plugin. */
+    static List<TestExecution> of(@Nullable Plugin plugin, String goal, String phases) {
         return plugin == null ? List.of()
                 : plugin.getExecutions().stream().filter(execution -> execution.getGoals().contains(goal))
-                        .filter(execution -> execution.getPhase() == null || execution.getPhase().equals(phase))
+                        .filter(execution -> execution.getPhase() == null || execution.getPhase().matches(phases))
                         .map(execution -> new TestExecution(execution.getId(), configuration(execution))).toList();
     }
 

@@ -3,7 +3,10 @@ package dev.detsim.maven;
 import dev.detsim.agent.JdkVersion;
 import dev.detsim.runner.command.UserProperties;
 import dev.detsim.runner.summary.SummaryRow;
+import dev.detsim.runner.upgrade.ProjectJvm;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,7 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.maven.artifact.Artifact;
@@ -25,6 +27,7 @@ import org.apache.maven.plugin.PluginParameterExpressionEvaluator;
 import org.apache.maven.plugin.descriptor.PluginDescriptor;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.project.MavenProject;
+import org.apache.maven.toolchain.ToolchainManager;
 import org.codehaus.plexus.component.configurator.expression.ExpressionEvaluationException;
 import org.codehaus.plexus.util.xml.Xpp3Dom;
 import org.eclipse.aether.RepositorySystem;
@@ -37,6 +40,7 @@ import org.eclipse.aether.resolution.DependencyResolutionException;
  * before this goal. So it is the copy that is tested.
  */
 abstract class WorldsMojo extends AbstractMojo {
+    private static final int SIMULATION_JDK = Integer.parseInt(JdkVersion.RANGE.replaceFirst("\\[(\\d+),.*", "$1"));
     private static final String RERUNS = "rerunFailingTestsCount";
     /** Lets modules pass that do not have a test that was asked for. */
     private static final String IN_ALL_MODULES = "failIfNoSpecifiedTests=false";
@@ -67,11 +71,13 @@ abstract class WorldsMojo extends AbstractMojo {
     private final Runner runner;
     private final BuildPluginManager plugins;
     private final RepositorySystem repositories;
+    private final ToolchainManager toolchains;
 
-    WorldsMojo(Runner runner, BuildPluginManager plugins, RepositorySystem repositories) {
+    WorldsMojo(Runner runner, BuildPluginManager plugins, RepositorySystem repositories, ToolchainManager toolchains) {
         this.runner = runner;
         this.plugins = plugins;
         this.repositories = repositories;
+        this.toolchains = toolchains;
     }
 
     @Override
@@ -123,13 +129,16 @@ abstract class WorldsMojo extends AbstractMojo {
         session.setCurrentProject(tested);
         try {
             var runs = runner.executions(tested);
-            if (!runs.isEmpty()) {
-                summary.addUpgrades(prepare(tested));
+            if (runs.isEmpty()) {
+                return;
             }
+            selectJdk();
+            var path = classPath();
+            tested.setArtifacts(path.artifacts());
             for (var run : runs) {
-                run(tested, run, summary);
+                run(tested, run, path, summary);
             }
-            if (!runs.isEmpty() && runner.verdict().isPresent()) {
+            if (runner.verdict().isPresent()) {
                 others().run(runner.of(tested), runner.verdict().get(), runs.get(0));
             }
         } finally {
@@ -151,18 +160,36 @@ abstract class WorldsMojo extends AbstractMojo {
         }
     }
 
-    /** Selects the JDK and the class path, and returns the libraries that were upgraded. */
-    private Set<String> prepare(MavenProject tested) throws MojoExecutionException, MojoFailureException {
+    /** Selects the JDK of the simulation. The project's own toolchain is noted first, because the selection replaces it. */
+    private void selectJdk() throws MojoExecutionException, MojoFailureException {
+        var own = ProjectJdk.selected(session, toolchains);
+        context().putIfAbsent(toolchainKey(), own.orElse(""));
+        // Where Maven's own JDK matches, the goal would otherwise leave the project's toolchain selected.
+        var configuration = Dom.of("configuration",
+                Map.of("version", JdkVersion.RANGE, "useJdk", own.isPresent() ? "Never" : "IfMatch"));
         others().run(OtherPlugins.plugin("maven-toolchains-plugin", "3.3.0"), "select-jdk-toolchain",
-                new TestExecution("detsim", Dom.of("configuration", Dom.leaf("version", JdkVersion.RANGE))));
+                new TestExecution("detsim", configuration));
+    }
+
+    private String toolchainKey() {
+        return "toolchain of " + project.getId();
+    }
+
+    /** Finds the JDK as Surefire does. */
+    private ProjectJdk ownJdk(Xpp3Dom configuration) throws MojoExecutionException {
+        var java = Optional.of(text(Dom.value(configuration, "jvm").orElse("${jvm}"))).filter(jvm -> !jvm.isEmpty())
+                .or(() -> ProjectJdk.required(configuration, session, toolchains))
+                .orElse((String) context().getOrDefault(toolchainKey(), ""));
+        return java.isEmpty() ? ProjectJdk.ofMaven() : ProjectJdk.of(java).orElseGet(() -> {
+            getLog().warn("Cannot start the project's JVM [" + java + "], so failures are compared with Maven's JDK");
+            return ProjectJdk.ofMaven();
+        });
+    }
+
+    private TestClassPath classPath() throws MojoExecutionException {
         var libraries = new Libraries(session, repositories);
-        var path = TestClassPath.of(project.getArtifacts(),
+        return TestClassPath.of(project.getArtifacts(),
                 Stream.concat(artifacts.stream(), serverModules(libraries).stream()).toList(), libraries);
-        tested.setArtifacts(path.artifacts());
-        if (!path.changes().isEmpty()) {
-            getLog().info("Upgraded for this run only: " + String.join(", ", path.changes()));
-        }
-        return path.changes();
     }
 
     private List<Artifact> serverModules(Libraries libraries) {
@@ -186,26 +213,46 @@ abstract class WorldsMojo extends AbstractMojo {
         return new OtherPlugins(session, plugins);
     }
 
-    private void run(MavenProject tested, TestExecution run, BuildSummary summary)
+    private void run(MavenProject tested, TestExecution run, TestClassPath path, BuildSummary summary)
             throws MojoExecutionException, MojoFailureException {
-        var own = run.configuration();
-        var argLine = ArgLine.of(agent(), text(Dom.value(own, "argLine").orElse("${argLine}")),
-                tested.getProperties(), session.getUserProperties());
-        argLine = JUnitUpgrade.withWorkingJacoco(argLine, new Libraries(session, repositories), getLog());
+        var given = run.configuration();
+        var upgrade = JvmUpgrade.of(
+                ArgLine.of(agent(), text(Dom.value(given, "argLine").orElse("${argLine}")), tested.getProperties(),
+                        session.getUserProperties()),
+                given, ownJdk(given), path, new Libraries(session, repositories));
+        var own = upgrade.configuration();
         var environment = new HashMap<>(System.getenv());
         Optional.ofNullable(own.getChild("environmentVariables")).stream().flatMap(all -> Stream.of(all.getChildren()))
                 .forEach(variable -> environment.put(variable.getName(), String.valueOf(variable.getValue())));
-        argLine = ArgLine.tuned(argLine, session.getUserProperties(), environment);
+        var argLine = ArgLine.tuned(upgrade.argLine(), session.getUserProperties(), environment);
         if (!text(Dom.value(own, RERUNS).orElse("${" + runner.prefix() + RERUNS + "}")).matches("0?")) {
             getLog().info(
                     "Ignoring " + RERUNS + ": a failing seed is reproducible, so failed tests are not retried");
         }
+        var properties = properties(summary.directory(ignoresFailures(own)));
+        properties.put(ProjectJvm.PROPERTY, announce(upgrade.own(), run.id()).toString());
         var configuration = runner.only(session.getUserProperties().getProperty("test"),
-                SurefireConfiguration.of(own, argLine, properties(summary.directory(ignoresFailures(own)))));
+                SurefireConfiguration.of(own, argLine, properties));
         if (isSet("hunt") || isSet("budget")) {
             runInSharedTime(tested, run.id(), configuration);
         } else {
             others().run(runner.of(tested), runner.goal(), new TestExecution(run.id(), configuration));
+        }
+    }
+
+    /** Prints the upgrades, and returns the file from which the test JVM learns how to undo them. */
+    private Path announce(ProjectJvm own, String id) throws MojoExecutionException {
+        var upgrades = own.upgrades(SIMULATION_JDK);
+        if (!upgrades.isEmpty()) {
+            getLog().info(ProjectJvm.notice(upgrades));
+        }
+        var file = Path.of(project.getBuild().getDirectory(), "detsim-upgrades",
+                runner.prefix() + URLEncoder.encode(id, StandardCharsets.UTF_8) + ".properties");
+        try {
+            own.save(file);
+            return file;
+        } catch (IOException e) {
+            throw new MojoExecutionException("[" + file + "]: expected a writable file: " + e, e);
         }
     }
 
@@ -264,7 +311,6 @@ abstract class WorldsMojo extends AbstractMojo {
         properties.put("detsim.command", command());
         var given = session.getRepositorySession().getUserProperties(); // as they were when Maven began
         properties.put(UserProperties.PROPERTY, UserProperties.of("-D", given).encoded());
-        properties.putAll(JUnitUpgrade.settings(project.getArtifacts()));
         properties.keySet().removeAll(session.getUserProperties().keySet());
         return properties;
     }

@@ -2,7 +2,6 @@ package dev.detsim.maven;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
@@ -23,15 +22,20 @@ class ArgLineTest {
     }
 
     @Test
-    void aJacocoAgentThatCannotReadJUnit6IsReplaced() {
-        String line = "-Xmx1g \"-javaagent:/my repo/org.jacoco.agent-%s-runtime.jar=destfile=a.exec\"";
-        assertThat(List.of("0.7.9", "0.7.4.201502262128", "0.8.1", "0.8.6")).allSatisfy(version -> {
-            assertThat(ArgLine.hasOldJacoco(line.formatted(version))).isTrue();
-            assertThat(ArgLine.withJacoco(line.formatted(version), "/my repo/new.jar"))
-                    .isEqualTo("-Xmx1g \"-javaagent:/my repo/new.jar=destfile=a.exec\"");
-        });
-        assertThat(List.of("0.8.7", "0.8.12", "0.9.0"))
-                .noneMatch(version -> ArgLine.hasOldJacoco(line.formatted(version)));
+    void findsJacocoAgentsWithTheirVersions() {
+        String jar = "/my repo/org.jacoco.agent-0.7.4.201502262128-runtime.jar";
+        assertThat(ArgLine.jacocoAgents("-javaagent:/a.jar \"-javaagent:" + jar + "=destfile=a.exec\""))
+                .isEqualTo(Map.of(jar, "0.7.4.201502262128"));
+    }
+
+    @Test
+    void optionsThatTheNewJdkRejectsAreRemoved() {
+        String kept = "-Dtext='a -Djava.security.manager b' -Djava.security.manager=disallow";
+        String given = "-Djava.security.manager=allow " + kept + " \"-Djava.ext.dirs=/my lib\"";
+        assertThat(ArgLine.accepted(given)).isEqualTo(kept);
+        assertThat(ArgLine.rejected(given)).containsExactly("-Djava.security.manager=allow", "-Djava.ext.dirs=/my lib");
+        assertThat(ArgLine.accepted("-XX:MaxPermSize=1g"))
+                .isEqualTo("-XX:+IgnoreUnrecognizedVMOptions -XX:MaxPermSize=1g");
     }
 
     @Test

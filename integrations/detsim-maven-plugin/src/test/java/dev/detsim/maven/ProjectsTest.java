@@ -75,7 +75,8 @@ class ProjectsTest {
     void eachModuleRunsAsItsBuildSays() throws IOException, InterruptedException {
         var shop = folder.resolve("shop");
         var printed = maven(shop, GOAL + "test", "-Ddetsim.seeds=50", "-DargLine=-Dx=1", "--fail-at-end");
-        assertThat(printed).contains("JUnit 6.").contains("Byte Buddy 1.");
+        assertThat(printed).contains("Byte Buddy 1.15.4 to 1.17.8, JaCoCo 0.8.12 to 0.8.14")
+                .doesNotContainPattern("Upgraded .*JUnit");
         assertThat(Stream.of("GreetingTest", "OldTest", "NewTest", "MockTest", "ReceiptTest")).allSatisfy(
                 test -> assertThat(printed).containsPattern("detsim: " + test + ": ran 50 of 50 seeds .* 0 failed"));
         assertThat(printed).doesNotContain("NightlyTest").doesNotContain("Error while instrumenting")
@@ -150,6 +151,20 @@ class ProjectsTest {
     void integrationTestsRunAlike() throws IOException, InterruptedException {
         assertThat(maven(folder.resolve("shop"), GOAL + "integration-test", "-Ddetsim.seeds=50"))
                 .contains("StockIT: seed ").doesNotContain("StockTest").contains("BUILD FAILURE");
+    }
+
+    @Test
+    void anOldJUnitGetsTheNearestVersionAndOnlyItsOwnFailureIsBlamedOnThat() throws IOException, InterruptedException {
+        var project = folder.resolve("upgrades");
+        copy(MODULE.resolve("src/test/projects/upgrades"), project);
+        assertThat(maven(project, GOAL + "integration-test", "-Ddetsim.seeds=2", "-Ddetsim.races=off")).contains(
+                "JUnit 5.9.3 to 5.10.5", "removed -Djava.security.manager=allow", "NameIT: ran 2 of 2 seeds",
+                "BUILD SUCCESS");
+
+        String table = maven(project, GOAL + "test", "-Ddetsim.seeds=2", "-Ddetsim.races=off");
+        assertThat(table).containsPattern("needsItsOwnJUnit .* caused by an upgrade: .*JUnit 5.9.3 to 5.10.5")
+                .containsPattern("isBroken .* fails on a plain JVM too")
+                .containsPattern("needsACollection .* a limit of the simulation").contains("BUILD FAILURE");
     }
 
     @Test

@@ -1,4 +1,4 @@
-package dev.detsim.runner.launch;
+package dev.detsim.runner.upgrade;
 
 import java.util.regex.Pattern;
 
