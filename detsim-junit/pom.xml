@@ -16,6 +16,8 @@
     <javadoc.files>dev/detsim/junit/*.java</javadoc.files>
     <java17.sources>dev/detsim/junit/*.java,**/engine/*.java,**/entry/*.java,**/extension/*.java</java17.sources>
     <java17.phase>compile</java17.phase>
+    <!-- Runs on the project's own JDK. -->
+    <java8.sources>**/plain/PlainLauncher.java</java8.sources>
   </properties>
   <dependencies>
     <dependency><groupId>dev.detsim</groupId><artifactId>detsim-runner</artifactId></dependency>
@@ -38,6 +40,27 @@
   </dependencies>
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-compile</id>
+            <configuration><excludes>${java17.sources},${java8.sources}</excludes></configuration>
+          </execution>
+          <execution>
+            <id>java8</id>
+            <goals><goal>compile</goal></goals>
+            <configuration>
+              <release>8</release>
+              <includes>${java8.sources}</includes>
+              <implicit>none</implicit>
+              <!-- javac calls release 8 obsolete. -->
+              <compilerArgs combine.children="append"><arg>-Xlint:-options</arg></compilerArgs>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

@@ -9,7 +9,6 @@ import dev.detsim.core.plan.Printing;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.RecordingPlan;
-import dev.detsim.runner.jvm.PlainJvm;
 import dev.detsim.runner.report.Failure.Again;
 import dev.detsim.runner.shrink.Reduction;
 import dev.detsim.runner.summary.Diagnosis;
@@ -146,17 +145,13 @@ final class Classifier {
 
     private Diagnosis comparedWithPlainJvm(String test) {
         var dependence = trial.subject().orderDependence().or(() -> dependenceInClass(test));
-        var plain = PlainJvm.results(trial.subject(), trial.around().system());
-        if (plain.filter(results -> results.passed(test)).isPresent()) {
+        var blamed = PlainComparison.of(trial.subject(), trial.around().system()).blame(test, keyOf(test));
+        if (blamed.isEmpty()) {
             return dependence.map(text -> Category.TEST_ORDER.with(text + ". On a plain JVM, it passes in that order"))
                     .orElseGet(() -> Category.SIMULATION_LIMIT.with(likelyLimit(found.run())));
         }
-        return dependence.map(Category.TEST_ORDER::with).orElseGet(() -> plain.flatMap(results -> results.failure(test))
-                .map(key -> key.withoutMessages().equals(keyOf(test).withoutMessages()) ? Category.PLAIN_JVM.alone()
-                        : Category.UNKNOWN
-                                .with("it needs no trigger, and a plain JVM has another failure: " + key.type()))
-                .orElse(Category.UNKNOWN.with("it needs no trigger, and a run on a plain JVM did not "
-                        + (plain.isEmpty() ? "finish" : "reach the test"))));
+        return dependence.filter(_ -> blamed.get().category() != Category.UPGRADE).map(Category.TEST_ORDER::with)
+                .orElse(blamed.get());
     }
 
     private Optional<String> dependenceInClass(String test) {

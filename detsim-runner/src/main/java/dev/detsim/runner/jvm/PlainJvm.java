@@ -4,7 +4,9 @@ import dev.detsim.runner.launch.JvmArguments;
 import dev.detsim.runner.launch.NativeEncoding;
 import dev.detsim.runner.sweep.FailureKey;
 import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.upgrade.ProjectJvm;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,14 +16,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.stream.Stream;
 
 /** Runs a plain test without simulation in a JVM of its own, because the test may hang, exit or change static state. */
 public final class PlainJvm {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
-    private static final Map<Subject, Optional<Results>> RESULTS = new HashMap<>();
+    private static final Map<Run, Optional<Results>> RESULTS = new HashMap<>();
 
     private PlainJvm() {
+    }
+
+    /** The JDK and the libraries of a plain run. */
+    public enum Setup {
+        /** Those of the project's own build. */
+        PROJECT,
+        /** Those of this JVM, which a build plugin may have upgraded. */
+        UPGRADED
+    }
+
+    private record Run(Subject subject, Setup setup, int round) {
     }
 
     /**
@@ -41,46 +53,94 @@ public final class PlainJvm {
         }
     }
 
-    /** Returns the results of a plain run; empty if the run does not finish. Each subject runs only once. */
-    public static synchronized Optional<Results> results(Subject subject, Properties system) {
-        return RESULTS.computeIfAbsent(subject, _ -> run(subject, system));
+    /** Returns the results of a plain run, without the upgrades if the tests can run that way; empty if the run does not finish. */
+    public static Optional<Results> results(Subject subject, Properties system) {
+        return Optional.of(Setup.PROJECT).filter(_ -> !upgrades(subject, system).isEmpty())
+                .flatMap(setup -> results(subject, system, setup, 0))
+                .or(() -> results(subject, system, Setup.UPGRADED, 0));
     }
 
-    private static Optional<Results> run(Subject subject, Properties system) {
+    /** Returns the results of a plain run; empty if the run does not finish. Each round runs only once. */
+    public static synchronized Optional<Results> results(Subject subject, Properties system, Setup setup, int round) {
+        return RESULTS.computeIfAbsent(new Run(subject, setup, round), run -> run(run, system));
+    }
+
+    /** Returns the upgrades that {@link Setup#PROJECT} undoes; empty if there are none, or if the subject cannot run without detsim's classes. */
+    public static List<String> upgrades(Subject subject, Properties system) {
+        return subject.plainLaunch().flatMap(_ -> project(system))
+                .map(project -> project.upgrades(Runtime.version().feature())).orElse(List.of());
+    }
+
+    /** The file can be gone if a replay script outlives a clean build. */
+    private static Optional<ProjectJvm> project(Properties system) {
+        var file = Optional.ofNullable(system.getProperty(ProjectJvm.PROPERTY)).map(Path::of).filter(Files::exists);
+        try {
+            return file.isEmpty() ? Optional.empty() : Optional.of(ProjectJvm.load(file.get()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Optional<Results> run(Run run, Properties system) {
+        var subject = run.subject();
         try {
             Path directory = Files.createTempDirectory("detsim");
             try {
-                return run(subject, ThisJvm.of(subject.type(), system), directory);
+                var here = ThisJvm.of(subject.type(), system);
+                return run.setup() == Setup.UPGRADED ? runUpgraded(subject, here, directory)
+                        : runAsProject(subject, here, directory);
             } finally {
-                Stream.of("args", "subject", "failures", "").forEach(name -> directory.resolve(name).toFile().delete());
+                try (var files = Files.walk(directory)) {
+                    files.toList().reversed().forEach(file -> file.toFile().delete());
+                }
             }
         } catch (IOException | ClassNotFoundException e) {
             throw new IllegalStateException("cannot run " + subject.spoken() + " in another JVM: " + e.getMessage(), e);
         }
     }
 
-    private static Optional<Results> run(Subject subject, ThisJvm here, Path directory)
+    private static Optional<Results> runUpgraded(Subject subject, ThisJvm here, Path directory)
             throws IOException, ClassNotFoundException {
-        var arguments = new ArrayList<>(JvmCommand.replay(here, List.of()));
-        // The result must not depend on the agent, which keeps class loaders reachable even outside a simulation.
-        arguments.removeIf(argument -> argument.matches("-javaagent:.*detsim-agent[^/\\\\]*\\.jar(=.*)?"));
-        arguments.addFirst(subject.type().desiredAssertionStatus() ? "-ea" : "-da");
+        var arguments = arguments(subject, here);
         arguments.addAll(JvmArguments.mainClass(PlainJvm.class));
         arguments.add(directory.toString());
         Files.write(directory.resolve("args"), NativeEncoding.encode(JvmArguments.file(arguments)));
         Files.write(directory.resolve("subject"), Codec.encoded(subject));
-        var builder = new ProcessBuilder(here.java().toString(), "@" + directory.resolve("args"))
-                .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
-        builder.environment().keySet().removeAll(JvmArguments.VARIABLES);
+        Path failures = directory.resolve("failures");
+        return finishes(new ProcessBuilder(here.java().toString(), "@" + directory.resolve("args")))
+                && Files.exists(failures) ? Optional.of(Codec.stored(Files.readAllBytes(failures), Results.class))
+                        : Optional.empty();
+    }
+
+    private static Optional<Results> runAsProject(Subject subject, ThisJvm here, Path directory) throws IOException {
+        var run = new ProjectRun(project(here.properties()).orElseThrow(), subject.plainLaunch().orElseThrow(),
+                directory);
+        var arguments = arguments(subject, here);
+        var options = arguments.subList(0, arguments.lastIndexOf("-cp"));
+        Path results = directory.resolve(ProjectRun.RESULTS);
+        return finishes(run.prepare(subject.type(), options, here)) && Files.exists(results)
+                ? Optional.of(ProjectRun.read(Files.readAllBytes(results)))
+                : Optional.empty();
+    }
+
+    /** Returns the options, followed by the class path. */
+    private static List<String> arguments(Subject subject, ThisJvm here) {
+        var arguments = new ArrayList<>(JvmCommand.replay(here, List.of()));
+        // The result must not depend on the agent, which keeps class loaders reachable even outside a simulation.
+        arguments.removeIf(argument -> argument.matches("-javaagent:.*detsim-agent[^/\\\\]*\\.jar(=.*)?"));
+        arguments.addFirst(subject.type().desiredAssertionStatus() ? "-ea" : "-da");
+        return arguments;
+    }
+
+    private static boolean finishes(ProcessBuilder builder) throws IOException {
+        builder.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).environment().keySet()
+                .removeAll(JvmArguments.VARIABLES);
         Process jvm = builder.start();
         try {
-            Path failures = directory.resolve("failures");
-            return jvm.waitFor(TIMEOUT) && Files.exists(failures)
-                    ? Optional.of(Codec.stored(Files.readAllBytes(failures), Results.class))
-                    : Optional.empty();
+            return jvm.waitFor(TIMEOUT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return Optional.empty();
+            return false;
         } finally {
             jvm.descendants().forEach(ProcessHandle::destroyForcibly);
             jvm.destroyForcibly();

@@ -34,7 +34,9 @@ public record Diagnosis(Category category, long delayNanos, String text) {
         /** The simulation is at fault. */
         SIMULATION_LIMIT("a limit of the simulation"),
         /** The test is broken. */
-        PLAIN_JVM("fails on a plain JVM too");
+        PLAIN_JVM("fails on a plain JVM too"),
+        /** The test passes on the project's own JDK and libraries, but not on those that the build plugin has chosen. */
+        UPGRADE("caused by an upgrade");
 
         private final String text;
 
@@ -44,7 +46,7 @@ public record Diagnosis(Category category, long delayNanos, String text) {
 
         /** Returns whether failures of this class need no preemption, delay or fault, and were compared with a plain JVM. */
         public boolean needsNoTrigger() {
-            return this == TEST_ORDER || this == SIMULATION_LIMIT || this == PLAIN_JVM;
+            return this == TEST_ORDER || this == SIMULATION_LIMIT || this == PLAIN_JVM || this == UPGRADE;
         }
 
         /** Returns a diagnosis without details. */

@@ -1,0 +1,100 @@
+package dev.detsim.runner.failure;
+
+import dev.detsim.runner.jvm.PlainJvm;
+import dev.detsim.runner.jvm.PlainJvm.Results;
+import dev.detsim.runner.jvm.PlainJvm.Setup;
+import dev.detsim.runner.summary.Diagnosis;
+import dev.detsim.runner.summary.Diagnosis.Category;
+import dev.detsim.runner.sweep.FailureKey;
+import dev.detsim.runner.sweep.Subject;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+
+/**
+ * Compares a test that fails in every seed with plain JVMs, to blame the test, an upgrade or the simulation.
+ *
+ * @param upgrades  what the build plugin has changed; empty if this JVM is like the project's own
+ * @param confirmed the root causes for which repeated runs have already blamed the upgrades
+ */
+record PlainComparison(List<String> upgrades, Runs runs, Set<FailureKey> confirmed) {
+    /** The number of pairs of runs that must agree. A test that fails at random gives such a pattern at most once in 256 times. */
+    static final int ROUNDS = 4;
+    private static final Set<FailureKey> CONFIRMED = ConcurrentHashMap.newKeySet();
+
+    /** The plain runs of one subject. */
+    @FunctionalInterface
+    interface Runs {
+        /** Returns the results of a run; empty if it does not finish. */
+        Optional<Results> of(Setup setup, int round);
+    }
+
+    static PlainComparison of(Subject subject, Properties system) {
+        return new PlainComparison(PlainJvm.upgrades(subject, system),
+                (setup, round) -> PlainJvm.results(subject, system, setup, round), CONFIRMED);
+    }
+
+    /** Returns the class of a test's failure; empty if the test passes on a plain JVM, so that the simulation makes the difference. */
+    Optional<Diagnosis> blame(String test, FailureKey simulated) {
+        var failure = simulated.withoutMessages();
+        if (upgrades.isEmpty()) {
+            return passes(test, Setup.UPGRADED, 0) ? Optional.empty()
+                    : Optional.of(ofProject(test, failure, Setup.UPGRADED));
+        } else if (failureOf(test, Setup.PROJECT, 0).isPresent()) {
+            return Optional.of(ofProject(test, failure, Setup.PROJECT));
+        } else if (passes(test, Setup.UPGRADED, 0)) {
+            return Optional.empty();
+        } else if (!passes(test, Setup.PROJECT, 0)) {
+            return Optional.of(unknown("a run without the upgrades (%s) %s".formatted(text(), end(Setup.PROJECT))));
+        }
+        return Optional.of(ofUpgrades(test, simulated));
+    }
+
+    private Diagnosis ofProject(String test, FailureKey failure, Setup setup) {
+        return failureOf(test, setup, 0)
+                .map(plain -> plain.equals(failure) ? Category.PLAIN_JVM.alone()
+                        : unknown("a plain JVM has another failure: " + plain.type()))
+                .orElseGet(() -> unknown("a run on a plain JVM " + end(setup)));
+    }
+
+    /** The test has passed without the upgrades, and not with them. A flaky test can do that by chance. */
+    private Diagnosis ofUpgrades(String test, FailureKey simulated) {
+        var upgraded = failureOf(test, Setup.UPGRADED, 0);
+        if (!upgraded.equals(Optional.of(simulated.withoutMessages()))) {
+            return unknown("it passes without the upgrades (%s). With them, a plain JVM %s".formatted(text(),
+                    upgraded.map(other -> "has another failure: " + other.type())
+                            .orElseGet(() -> end(Setup.UPGRADED))));
+        }
+        var root = simulated.cause().orElse(simulated);
+        boolean isKnown = !root.line().isEmpty() && confirmed.contains(root);
+        if (!isKnown && !IntStream.range(1, ROUNDS).allMatch(round -> passes(test, Setup.PROJECT, round)
+                && failureOf(test, Setup.UPGRADED, round).equals(upgraded))) {
+            return unknown("its result on a plain JVM varies from run to run");
+        }
+        confirmed.add(root);
+        return Category.UPGRADE.with(text());
+    }
+
+    private boolean passes(String test, Setup setup, int round) {
+        return runs.of(setup, round).filter(results -> results.passed(test)).isPresent();
+    }
+
+    private Optional<FailureKey> failureOf(String test, Setup setup, int round) {
+        return runs.of(setup, round).flatMap(results -> results.failure(test)).map(FailureKey::withoutMessages);
+    }
+
+    private String end(Setup setup) {
+        return runs.of(setup, 0).isEmpty() ? "did not finish" : "did not reach the test";
+    }
+
+    private String text() {
+        return String.join(", ", upgrades);
+    }
+
+    private static Diagnosis unknown(String evidence) {
+        return Category.UNKNOWN.with("it needs no trigger, and " + evidence);
+    }
+}

@@ -1,0 +1,145 @@
+package dev.detsim.runner.jvm;
+
+import dev.detsim.runner.launch.JvmArguments;
+import dev.detsim.runner.launch.NativeEncoding;
+import dev.detsim.runner.sweep.FailureKey;
+import dev.detsim.runner.sweep.FailureKind;
+import dev.detsim.runner.sweep.PlainLaunch;
+import dev.detsim.runner.upgrade.JvmOptions;
+import dev.detsim.runner.upgrade.ProjectJvm;
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A run of tests on the project's own JDK and libraries. That JDK may be as old as 8, so the JVM gets only the main class of a
+ * {@link PlainLaunch}, and communicates through files in a directory.
+ *
+ * <p>It reads the property files {@code ids}, whose keys count from zero, and {@code parameters}. It writes {@code results} as a
+ * {@code DataOutput}: for each test or container that passed or failed, the ID and the length of its chain of exceptions. Each exception has
+ * its class, its text and the number of its frames, followed by the class, method and line of each frame.
+ */
+record ProjectRun(ProjectJvm project, PlainLaunch launch, Path directory) {
+    static final String RESULTS = "results";
+    private static final int FIRST_WITH_ARGUMENT_FILES = 9;
+
+    /** Writes the input, and returns the process that runs the tests of a class, given the options and the class path of this JVM. */
+    ProcessBuilder prepare(Class<?> test, List<String> options, ThisJvm here) throws IOException {
+        writeInput();
+        var arguments = new ArrayList<>(List.of(JvmOptions.IGNORE_UNKNOWN));
+        options.stream().filter(option -> !isEncodingOfThisJdk(option, here)).map(this::withOwnJars)
+                .forEach(arguments::add);
+        arguments.addAll(project.options());
+        arguments
+                .addAll(List.of("-cp", classPath(here), launch.main().getName(), directory.toString(), test.getName()));
+        var command = new ArrayList<>(List.of(project.java()));
+        if (project.jdk() < FIRST_WITH_ARGUMENT_FILES) {
+            command.addAll(arguments);
+        } else {
+            command.add(
+                    "@" + Files.write(directory.resolve("args"), NativeEncoding.encode(JvmArguments.file(arguments))));
+        }
+        var builder = new ProcessBuilder(command);
+        // A project that depends on detsim would otherwise simulate its tests there too.
+        builder.environment().keySet().removeIf(name -> name.startsWith("DETSIM_"));
+        return builder;
+    }
+
+    private void writeInput() throws IOException {
+        String name = launch.main().getName().replace('.', '/') + ".class";
+        Path copy = directory.resolve("classes").resolve(name);
+        Files.createDirectories(copy.getParent());
+        try (var original = Objects.requireNonNull(launch.main().getResourceAsStream("/" + name), name)) {
+            Files.copy(original, copy);
+        }
+        store("ids", IntStream.range(0, launch.ids().size()).boxed()
+                .collect(Collectors.toMap(Object::toString, launch.ids()::get)));
+        var parameters = new LinkedHashMap<>(launch.parameters());
+        parameters.keySet().removeIf(key -> key.startsWith("detsim."));
+        parameters.put("detsim.all", "false");
+        store("parameters", parameters);
+    }
+
+    private void store(String name, Map<String, String> values) throws IOException {
+        var properties = new Properties();
+        properties.putAll(values);
+        try (var out = Files.newOutputStream(directory.resolve(name))) {
+            properties.store(out, null);
+        }
+    }
+
+    /** JDK 18 changed the default encoding, so the project's JDK has to choose its own. */
+    private static boolean isEncodingOfThisJdk(String option, ThisJvm here) {
+        return option.matches("-D(file|stdin)\\.encoding=.*") && !here.arguments().contains(option);
+    }
+
+    /** Options name jars in the module path, and as agents. */
+    private String withOwnJars(String option) {
+        String restored = option;
+        for (var jar : project.files().entrySet()) {
+            restored = jar.getValue().isEmpty() ? restored : restored.replace(jar.getKey(), jar.getValue());
+        }
+        return restored;
+    }
+
+    private String classPath(ThisJvm here) {
+        var own = project.files().entrySet().stream().collect(
+                Collectors.toMap(jar -> canonical(jar.getKey()), Map.Entry::getValue, (first, _) -> first));
+        return Stream
+                .concat(here.lastingClassPath().stream().map(entry -> own.getOrDefault(canonical(entry), entry)),
+                        Stream.of(directory.resolve("classes").toString()))
+                .filter(entry -> !entry.isEmpty()).distinct().collect(Collectors.joining(File.pathSeparator));
+    }
+
+    /** Class loaders resolve symbolic links, and build tools do not. */
+    private static String canonical(String file) {
+        try {
+            return new File(file).getCanonicalPath();
+        } catch (IOException e) {
+            return file;
+        }
+    }
+
+    /** Reads the file {@link #RESULTS}. */
+    static PlainJvm.Results read(byte[] file) throws IOException {
+        var tests = new LinkedHashMap<String, Optional<FailureKey>>();
+        var in = new DataInputStream(new ByteArrayInputStream(file));
+        while (in.available() > 0) {
+            String id = in.readUTF();
+            var chain = new ArrayList<Throwable>();
+            for (int left = in.readInt(); left > 0; left--) {
+                var thrown = readException(in);
+                if (!chain.isEmpty()) {
+                    chain.getLast().initCause(thrown);
+                }
+                chain.add(thrown);
+            }
+            tests.put(id, chain.stream().findFirst().map(FailureKey::of));
+        }
+        return new PlainJvm.Results(tests);
+    }
+
+    private static Throwable readException(DataInputStream in) throws IOException {
+        String type = in.readUTF();
+        var thrown = new RemoteThrowable(type, in.readUTF(), null, FailureKind.ofClassName(type));
+        var frames = new ArrayList<StackTraceElement>();
+        for (int left = in.readInt(); left > 0; left--) {
+            frames.add(new StackTraceElement(in.readUTF(), in.readUTF(), null, in.readInt()));
+        }
+        thrown.setStackTrace(frames.toArray(StackTraceElement[]::new));
+        return thrown;
+    }
+}

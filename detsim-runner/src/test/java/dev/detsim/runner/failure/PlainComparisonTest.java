@@ -1,0 +1,81 @@
+package dev.detsim.runner.failure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.detsim.runner.jvm.PlainJvm.Results;
+import dev.detsim.runner.jvm.PlainJvm.Setup;
+import dev.detsim.runner.summary.Diagnosis;
+import dev.detsim.runner.sweep.FailureKey;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Each letter stands for one round: the test passes, fails alike, has another failure or is not reached, or the run times out. */
+class PlainComparisonTest {
+    private static final FailureKey FAILURE = new FailureKey("AssertionError", "A.test:1", "", Optional.empty());
+    private static final FailureKey OTHER = new FailureKey("LinkageError", "A.test:1", "", Optional.empty());
+
+    private final Set<FailureKey> confirmed = new HashSet<>();
+    private final Set<String> started = new HashSet<>();
+
+    private String blame(List<String> upgrades, String project, String upgraded) {
+        return new PlainComparison(upgrades, (setup, round) -> {
+            started.add(setup + " " + round);
+            return results((setup == Setup.PROJECT ? project : upgraded).charAt(round));
+        }, confirmed).blame("test", FAILURE).map(Diagnosis::text).orElse("the simulation");
+    }
+
+    private String blame(String project, String upgraded) {
+        return blame(List.of("JDK 17 to 25"), project, upgraded);
+    }
+
+    private static Optional<Results> results(char letter) {
+        return switch (letter) {
+            case 'p' -> Optional.of(new Results(Map.of("test", Optional.empty())));
+            case 'f' -> Optional.of(new Results(Map.of("test", Optional.of(FAILURE))));
+            case 'o' -> Optional.of(new Results(Map.of("test", Optional.of(OTHER))));
+            case 'n' -> Optional.of(new Results(Map.of()));
+            default -> Optional.empty();
+        };
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            pppp | ffff | 8 | caused by an upgrade: JDK 17 to 25
+            f    | f    | 1 | fails on a plain JVM too
+            p    | p    | 2 | the simulation
+            t    | p    | 2 | the simulation
+            o    | f    | 1 | a plain JVM has another failure: LinkageError
+            n    | f    | 2 | a run without the upgrades (JDK 17 to 25) did not reach the test
+            p    | o    | 2 | it passes without the upgrades (JDK 17 to 25). With them, a plain JVM has another failure: LinkageError
+            p    | t    | 2 | With them, a plain JVM did not finish
+            """)
+    void blamesWhatMakesTheDifferenceWithTheFewestRuns(String project, String upgraded, int runs, String text) {
+        assertThat(blame(project, upgraded)).endsWith(text);
+        assertThat(started).hasSize(runs);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pfpp, ffff", "pppf, ffff", "pppp, fpff", "pppp, fffp", "pppp, ffof"})
+    void aRaceIsNotBlamedOnAnUpgrade(String project, String upgraded) {
+        assertThat(blame(project, upgraded)).startsWith("not classified").endsWith("varies from run to run");
+        assertThat(confirmed).isEmpty();
+    }
+
+    @Test
+    void aConfirmedCauseNeedsOnePairOfRunsInTheNextClass() {
+        assertThat(blame("pppp", "ffff")).isEqualTo(blame("p", "f"));
+        assertThat(blame("f", "f")).isEqualTo("fails on a plain JVM too");
+    }
+
+    @Test
+    void withoutUpgradesOneRunDecides() {
+        assertThat(blame(List.of(), "", "f")).isEqualTo("fails on a plain JVM too");
+        assertThat(blame(List.of(), "", "p")).isEqualTo("the simulation");
+    }
+}
