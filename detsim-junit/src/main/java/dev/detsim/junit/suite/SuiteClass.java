@@ -3,8 +3,10 @@ package dev.detsim.junit.suite;
 import dev.detsim.SimBody;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.junit.host.Lifecycle;
+import dev.detsim.junit.plain.PlainLauncher;
 import dev.detsim.runner.search.TestIndex;
 import dev.detsim.runner.sweep.FailureKey;
+import dev.detsim.runner.sweep.PlainLaunch;
 import dev.detsim.runner.sweep.Subject;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -62,6 +64,11 @@ record SuiteClass(Framework framework, Class<?> type, List<String> tests, Map<St
     public Map<String, Optional<FailureKey>> runPlainly() {
         return new SuiteBody(this).runPlainly().entrySet().stream().filter(test -> !test.getValue().isAborted())
                 .collect(Collectors.toMap(Map.Entry::getKey, test -> test.getValue().thrown().map(FailureKey::of)));
+    }
+
+    @Override
+    public Optional<PlainLaunch> plainLaunch() {
+        return Optional.of(new PlainLaunch(PlainLauncher.class, tests, parameters)).filter(_ -> before().isEmpty());
     }
 
     @Override

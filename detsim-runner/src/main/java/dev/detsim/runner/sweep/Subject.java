@@ -34,6 +34,11 @@ public interface Subject {
         throw new UnsupportedOperationException(spoken() + " runs only in a simulation");
     }
 
+    /** Returns how to run an ordinary subject on the project's own JDK; empty if that needs detsim's classes. */
+    default Optional<PlainLaunch> plainLaunch() {
+        return Optional.empty();
+    }
+
     /** Returns the subject with this {@link #qualified} name, if it is this one or has a test in common with it. */
     default Optional<Subject> overlapping(String name) {
         return PlanText.test(name).equals(PlanText.test(qualified())) ? Optional.of(this) : Optional.empty();

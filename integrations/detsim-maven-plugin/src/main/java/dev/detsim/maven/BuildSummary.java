@@ -1,8 +1,6 @@
 package dev.detsim.maven;
 
-import dev.detsim.agent.JdkVersion;
 import dev.detsim.runner.summary.ClosingTable;
-import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.summary.SummaryRow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,8 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugin.logging.Log;
@@ -20,7 +16,6 @@ import org.apache.maven.plugin.logging.Log;
 final class BuildSummary {
     private final Path directory;
     private final List<String> failures = new ArrayList<>();
-    private final Set<String> upgrades = new TreeSet<>();
     private int modulesLeft;
 
     /** Starts the summary of so many modules, and removes the rows of an earlier build from the directory. */
@@ -51,11 +46,6 @@ final class BuildSummary {
         failures.add(module + ": " + failure.getMessage());
     }
 
-    /** Notes libraries that the tests get in newer versions than the project's. */
-    synchronized void addUpgrades(Set<String> libraries) {
-        upgrades.addAll(libraries);
-    }
-
     /** Notes the end of a module, and returns whether it was the last one. */
     synchronized boolean endModule() {
         return --modulesLeft == 0;
@@ -67,12 +57,6 @@ final class BuildSummary {
         var table =
                 new ClosingTable(Stream.concat(enforced.stream(), SummaryRow.load(directory(true)).stream()).toList());
         table.lines().forEach(log::info);
-        if (table.hasFailureOf(Diagnosis.Category.PLAIN_JVM)) {
-            log.info(
-                    "If a test that fails on a plain JVM passes in your own build, compare the versions. Both runs here used "
-                            + JdkVersion.supported()
-                            + (upgrades.isEmpty() ? "." : ", with " + String.join(", ", upgrades) + "."));
-        }
         if (!failures.isEmpty()) {
             throw new MojoFailureException(String.join("\n", failures));
         }
