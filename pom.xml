@@ -408,6 +408,7 @@
         <module>integrations/detsim-kafka</module>
         <module>verification/services</module>
         <module>verification/jepsen</module>
+        <module>verification/engines</module>
         <module>verification/example-orders</module>
       </modules>
       <build>
@@ -565,6 +566,7 @@
         <module>integrations/detsim-kafka</module>
         <module>verification/services</module>
         <module>verification/jepsen</module>
+        <module>verification/engines</module>
         <module>verification/example-orders</module>
       </modules>
       <properties>

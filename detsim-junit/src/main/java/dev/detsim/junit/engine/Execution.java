@@ -69,9 +69,7 @@ final class Execution {
     }
 
     private void execute(TestDescriptor descriptor) {
-        if (descriptor instanceof Adopted adopted) {
-            adopted.execute(listener);
-        } else if (descriptor instanceof SimulationDescriptor simulation) {
+        if (descriptor instanceof SimulationDescriptor simulation) {
             runOrSkip(simulation);
             remaining--;
         } else if (descriptor instanceof FailingDescriptor) {

@@ -21,7 +21,7 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * Sees what the JUnit Platform has found, and has the tests of Jupiter and JUnit 4 run in worlds where {@code detsim.all} asks for it.
+ * Sees what the JUnit Platform has found, and has the tests of all engines run in worlds where {@code detsim.all} asks for it.
  * It excludes nothing.
  */
 public final class SuiteEntry implements PostDiscoveryFilter {
@@ -39,7 +39,7 @@ public final class SuiteEntry implements PostDiscoveryFilter {
         void filtered();
 
         /** All of them have ended. */
-        void end(TestPlan all);
+        void end();
     }
 
     /** A class of its own, because JUnit 5.7 loads the filter but lacks this interface. */
@@ -87,7 +87,7 @@ public final class SuiteEntry implements PostDiscoveryFilter {
 
         @Override
         public void testPlanExecutionFinished(TestPlan all) {
-            LAST.getAndSet(Optional.empty()).ifPresent(found -> found.end(all));
+            LAST.getAndSet(Optional.empty()).ifPresent(Found::end);
         }
     }
 

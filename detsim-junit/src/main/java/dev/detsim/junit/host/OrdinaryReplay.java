@@ -3,10 +3,12 @@ package dev.detsim.junit.host;
 import dev.detsim.agent.AgentException;
 import java.util.List;
 import java.util.Map;
+import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.PostDiscoveryFilter;
 import org.junit.platform.launcher.TestExecutionListener;
@@ -25,7 +27,10 @@ final class OrdinaryReplay {
     /** Runs those methods, and all of a class that is named without any. */
     static boolean passes(Map<String, List<String>> tests, Map<String, String> parameters) {
         var outcome = new Outcome();
-        var classes = tests.keySet().stream().map(DiscoverySelectors::selectClass).toList();
+        var classes = tests.keySet().stream().<DiscoverySelector>map(
+                name -> name.startsWith("[") ? DiscoverySelectors.selectUniqueId(name)
+                        : DiscoverySelectors.selectClass(name))
+                .toList();
         var request = LauncherDiscoveryRequestBuilder.request().selectors(classes).filters(new Named(tests))
                 .configurationParameters(parameters).build();
         try (var session = LauncherFactory.openSession()) {
@@ -42,8 +47,15 @@ final class OrdinaryReplay {
     private record Named(Map<String, List<String>> tests) implements PostDiscoveryFilter {
         @Override
         public FilterResult apply(TestDescriptor test) {
-            return FilterResult.includedIf(test.getSource().filter(MethodSource.class::isInstance)
+            return FilterResult.includedIf(isInWhole(test) || test.getSource().filter(MethodSource.class::isInstance)
                     .map(MethodSource.class::cast).map(this::isNamed).orElse(true));
+        }
+
+        /** Returns whether a test is in a class or suite that is named without methods. */
+        private boolean isInWhole(TestDescriptor test) {
+            var name = test.getSource().orElse(null) instanceof ClassSource type ? type.getClassName()
+                    : test.getUniqueId().toString();
+            return List.of().equals(tests.get(name)) || test.getParent().filter(this::isInWhole).isPresent();
         }
 
         private boolean isNamed(MethodSource test) {

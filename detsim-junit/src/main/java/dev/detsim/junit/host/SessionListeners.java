@@ -1,29 +1,49 @@
 package dev.detsim.junit.host;
 
 import dev.detsim.agent.ClassFileReader;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.CodeSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import org.junit.platform.commons.support.ReflectionSupport;
 import org.junit.platform.launcher.LauncherSessionListener;
 
 /**
- * The project's session listeners that use the session's store. They run again in each world, because a test must not share objects with other
- * seeds, and a forked JVM has no outer session. Other listeners belong to the build, and stay outside.
+ * The session listeners that run again in worlds. Those that use the session's store run in each world, because a test must not share objects with
+ * other seeds, and a forked JVM has no outer session. The project's other listeners run in the joint run of all classes, where they see what
+ * the tests have done. Listeners from libraries belong to the build, and stay outside.
  */
-final class SessionListeners {
+public final class SessionListeners {
     /** Found by the class initializer, which leaves no trace in the world that happens to run it. */
+    private static final List<Class<? extends LauncherSessionListener>> ALL =
+            ServiceLoader.load(LauncherSessionListener.class).stream()
+                    .<Class<? extends LauncherSessionListener>>map(ServiceLoader.Provider::type)
+                    .filter(type -> !type.getName().startsWith("dev.detsim.junit.")).toList();
     private static final List<Class<? extends LauncherSessionListener>> STORING =
-            storing(Thread.currentThread().getContextClassLoader());
+            ALL.stream().filter(type -> Stream.of(type.getNestMembers()).anyMatch(SessionListeners::usesStore))
+                    .toList();
+    private static final List<Class<? extends LauncherSessionListener>> OWN =
+            ALL.stream().filter(type -> directoryOf(type).isPresent()).toList();
 
     private SessionListeners() {
     }
 
-    static List<Class<? extends LauncherSessionListener>> storing(ClassLoader loader) {
-        return ServiceLoader.load(LauncherSessionListener.class, loader).stream()
-                .<Class<? extends LauncherSessionListener>>map(ServiceLoader.Provider::type)
-                .filter(type -> Stream.of(type.getNestMembers()).anyMatch(SessionListeners::usesStore)).toList();
+    /** Returns whether the project has written a session listener. */
+    public static boolean hasOwn() {
+        return !OWN.isEmpty();
+    }
+
+    /** Returns the directory from which a class was loaded; empty for a class of a jar. */
+    public static Optional<Path> directoryOf(Class<?> type) {
+        return Optional.ofNullable(type.getProtectionDomain().getCodeSource()).map(CodeSource::getLocation)
+                .filter(url -> url.getProtocol().equals("file"))
+                .map(url -> Path.of(URLDecoder.decode(url.getPath().replace("+", "%2B"), StandardCharsets.UTF_8)))
+                .filter(Files::isDirectory);
     }
 
     private static boolean usesStore(Class<?> type) {
@@ -32,9 +52,10 @@ final class SessionListeners {
                 && new String(classFile, StandardCharsets.ISO_8859_1).contains("NamespacedHierarchicalStore");
     }
 
-    /** Returns a new instance of each. */
-    static LauncherSessionListener[] create() {
-        return STORING.stream().map(SessionListeners::create).toArray(LauncherSessionListener[]::new);
+    /** Returns a new instance of each listener that uses the store, and optionally of the project's other listeners. */
+    static LauncherSessionListener[] create(boolean withOwn) {
+        return ALL.stream().filter(type -> STORING.contains(type) || (withOwn && OWN.contains(type)))
+                .map(SessionListeners::create).toArray(LauncherSessionListener[]::new);
     }
 
     private static LauncherSessionListener create(Class<? extends LauncherSessionListener> type) {

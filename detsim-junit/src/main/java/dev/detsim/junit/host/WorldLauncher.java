@@ -15,8 +15,10 @@ import org.junit.jupiter.api.extension.Extension;
 import org.junit.platform.commons.util.ClassNamePatternFilterUtils;
 import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.TestEngine;
+import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.Launcher;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
+import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.PostDiscoveryFilter;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
@@ -30,6 +32,7 @@ public final class WorldLauncher {
     private static final String ORDER = "junit.jupiter.execution.order.random.seed";
     private static final String DETECTION = "junit.jupiter.extensions.autodetection.";
     private static final String EXTENSIONS = "META-INF/services/org.junit.jupiter.api.extension.Extension";
+    private static final boolean HAS_JUPITER = Requirements.hasClass("org.junit.jupiter.engine.JupiterTestEngine");
     /** Before JUnit 5.12, extension detection cannot be limited by a parameter. */
     private static final boolean CAN_LIMIT_DETECTION =
             Requirements.hasClass("org.junit.jupiter.api.extension.PreInterruptCallback");
@@ -37,7 +40,8 @@ public final class WorldLauncher {
     private static final Map<String, String> FORCED = Map.of("junit.jupiter.execution.parallel.enabled", "false",
             "junit.vintage.execution.parallel.enabled", "false", "junit.vintage.discovery.issue.reporting.enabled",
             "false",
-            "junit.platform.output.capture.stdout", "false", "junit.platform.output.capture.stderr", "false");
+            "junit.platform.output.capture.stdout", "false", "junit.platform.output.capture.stderr", "false",
+            "testng.parallel", "none", "cucumber.execution.parallel.enabled", "false");
 
     private WorldLauncher() {
     }
@@ -48,16 +52,30 @@ public final class WorldLauncher {
     }
 
     /** Returns such a launcher for running tests, with the listeners that fill the session's store. */
-    public static Launcher withSession(TestEngine... engines) {
-        return LauncherFactory.create(config(engines).addLauncherSessionListeners(SessionListeners.create()).build());
+    public static Launcher withSession(TestEngine engine) {
+        return LauncherFactory.create(sessionConfig(engine, false));
     }
 
-    private static LauncherConfig.Builder config(TestEngine... engines) {
+    /** Opens a session of such a launcher. */
+    public static LauncherSession openSession(TestEngine engine) {
+        return LauncherFactory.openSession(sessionConfig(engine, false));
+    }
+
+    /** Returns a launcher that also has all session listeners that the project has written. */
+    public static Launcher withOwnListeners(TestEngine engine) {
+        return LauncherFactory.create(sessionConfig(engine, true));
+    }
+
+    private static LauncherConfig sessionConfig(TestEngine engine, boolean withOwn) {
+        return config(engine).addLauncherSessionListeners(SessionListeners.create(withOwn)).build();
+    }
+
+    private static LauncherConfig.Builder config(TestEngine engine) {
         return LauncherConfig.builder().enableLauncherSessionListenerAutoRegistration(false)
                 .enableLauncherDiscoveryListenerAutoRegistration(false)
                 .enableTestExecutionListenerAutoRegistration(false)
                 .enableTestEngineAutoRegistration(false).enablePostDiscoveryFilterAutoRegistration(false)
-                .addTestEngines(engines);
+                .addTestEngines(engine);
     }
 
     /** Returns a request with the project's parameters, overridden by {@code more}. */
@@ -70,6 +88,16 @@ public final class WorldLauncher {
         return LauncherDiscoveryRequestBuilder.request().selectors(selectors).filters(filter)
                 .configurationParameters(parameters)
                 .enableImplicitConfigurationParameters(false).build();
+    }
+
+    /** Returns the parameters that plain tests get in a world, whatever their engine. A suite passes them on to its engines. */
+    public static Map<String, String> parameters(Map<String, String> own, long seed) {
+        var parameters =
+                new HashMap<>(Map.of("testng.useDefaultListeners", "false", "cucumber.publish.enabled", "false"));
+        if (HAS_JUPITER) {
+            parameters.putAll(jupiterParameters(own, seed));
+        }
+        return parameters;
     }
 
     /** Returns the parameters that make Jupiter's random orders follow the seed, and register {@link WorldExtension}. */
@@ -92,7 +120,8 @@ public final class WorldLauncher {
 
     /** Returns listeners that include {@code listener}, and keep an older Jupiter from detecting extensions that the project does not want. */
     public static TestExecutionListener[] listeners(TestExecutionListener listener, Map<String, String> own) {
-        return CAN_LIMIT_DETECTION || JupiterFeatures.detectsExtensions(own) ? new TestExecutionListener[] {listener}
+        return CAN_LIMIT_DETECTION || !HAS_JUPITER || JupiterFeatures.detectsExtensions(own)
+                ? new TestExecutionListener[] {listener}
                 : new TestExecutionListener[] {new OnlyOurExtension(Thread.currentThread().getContextClassLoader()),
                     listener};
     }
@@ -110,8 +139,19 @@ public final class WorldLauncher {
 
         @Override
         public void executionStarted(TestIdentifier test) {
-            if (test.getParentId().isEmpty()) {
-                Thread.currentThread().setContextClassLoader(getParent());
+            switch (test.getUniqueIdObject().getLastSegment().getType()) {
+                case "engine" -> Thread.currentThread().setContextClassLoader(getParent());
+                case "suite" -> Thread.currentThread().setContextClassLoader(this);
+                default -> {
+                }
+            }
+        }
+
+        /** The next engine of a suite may be Jupiter. */
+        @Override
+        public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+            if (test.getUniqueIdObject().getLastSegment().getType().equals("engine")) {
+                Thread.currentThread().setContextClassLoader(test.getParentId().isPresent() ? this : getParent());
             }
         }
 

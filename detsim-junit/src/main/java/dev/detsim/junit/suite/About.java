@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestSource;
 import org.junit.platform.engine.support.descriptor.ClassSource;
@@ -26,13 +27,13 @@ record About(Names names, TestDescriptor.Type type, Optional<TestSource> source,
         return new About(names, type, source, skipped, alone, Stream.concat(reported.stream(), more).toList());
     }
 
-    /** Returns an equal source that holds no {@code Class}. A result file may not name a serializable class of the tests. */
-    static TestSource byName(TestSource source) {
+    /** Returns an equal source that holds no {@code Class}. A result file may not name a serializable class of the tests or their engine. */
+    static @Nullable TestSource byName(TestSource source) {
         return switch (source) {
             case ClassSource type -> ClassSource.from(type.getClassName(), type.getPosition().orElse(null));
             case MethodSource method ->
                 MethodSource.from(method.getClassName(), method.getMethodName(), method.getMethodParameterTypes());
-            default -> source;
+            default -> source.getClass().getName().startsWith("org.junit.") ? source : null;
         };
     }
 

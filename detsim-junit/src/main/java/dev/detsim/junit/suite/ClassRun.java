@@ -11,92 +11,158 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.TestDescriptor;
-import org.junit.platform.engine.UniqueId;
-import org.junit.platform.engine.support.descriptor.ClassSource;
+import org.junit.platform.engine.TestEngine;
 
-/** The sweep of one top-level class; its nodes in the engine's tree only tell what it has found. */
+/** The sweeps of one {@link TestUnit}, which is usually a top-level class. */
 final class ClassRun {
     private final Suites suites;
-    private final Framework framework;
-    private @Nullable TestResult result;
-    private boolean isReal;
-    /** The IDs whose results the engine has asked for. */
-    private final Set<String> told = ConcurrentHashMap.newKeySet();
-    private final Map<String, Result> results = new LinkedHashMap<>();
+    private final Class<?> engine;
+    /** The class, or the engine's root if all of its tests share a world. */
+    private final TestDescriptor top;
+    /** The IDs of the leaves that are to be simulated. */
+    private final List<String> leaves;
+    private @Nullable Discovered discovered;
+    private boolean hasRun;
+    private Optional<ClassResults> results = Optional.empty();
 
-    ClassRun(Suites suites, Framework framework) {
-        this.suites = suites;
-        this.framework = framework;
+    /** The whole unit, and the IDs of the leaves that its engine finds in it without any filter. */
+    private record Discovered(SuiteClass whole, Set<String> leaves) {
     }
 
-    /** Runs what filters have left of {@code top}, the class. Where a test ended the worlds of all seeds, those after it run without it. */
-    void run(TestDescriptor top) {
-        var selection = selection(top);
-        var failed = new FailedWorlds(suites, leaves(top).toList());
-        var all = SuiteBody.tests(selection.selecting(List.of()));
+    ClassRun(Suites suites, TestEngine engine, TestDescriptor top, Predicate<TestDescriptor> isSimulated) {
+        this.suites = suites;
+        this.engine = engine.getClass();
+        this.top = top;
+        this.leaves = TestTree.leaves(top).filter(isSimulated).map(leaf -> LastingId.of(leaf.getUniqueId())).toList();
+    }
+
+    /** Returns the subject that runs the passed tests of several units in one world. */
+    static SuiteClass jointly(List<ClassRun> runs) {
+        var first = runs.getFirst();
+        var tops = runs.stream().flatMap(run -> run.roots().stream()).toList();
+        var whole = first.suite(unit(first.engine, tops, true));
+        return runs.stream().allMatch(run -> Set.copyOf(run.passedTests()).equals(run.discovered().leaves)) ? whole
+                : whole.selecting(runs.stream().flatMap(run -> run.passedTests().stream()).toList());
+    }
+
+    private static TestUnit unit(Class<?> engine, List<TestDescriptor> tops, boolean isTeardown) {
+        return new TestUnit(engine, tops.stream().map(node -> node.getUniqueId().toString()).toList(),
+                tops.stream().flatMap(node -> TestTree.classOf(node).stream()).map(Class::getName).toList(), Map.of(),
+                isTeardown);
+    }
+
+    TestDescriptor top() {
+        return top;
+    }
+
+    /** Returns the unit's top-level nodes. */
+    List<TestDescriptor> roots() {
+        return top.isRoot() ? List.copyOf(top.getChildren()) : List.of(top);
+    }
+
+    /** Returns the class after which the unit is named: its first class, or else that of its engine. */
+    Class<?> type() {
+        return roots().stream().flatMap(node -> TestTree.classOf(node).stream()).findFirst().orElse(engine);
+    }
+
+    /** Runs the unit, and returns its results; empty if its engine has to run all of it without simulation. */
+    Optional<ClassResults> run() {
+        try {
+            var obstacle = whyNotSelectable();
+            obstacle.ifPresent(reason -> suites.fallBack(type().getName(), leaves.size(), reason));
+            results = obstacle.isPresent() ? Optional.empty() : sweep(selection());
+            return results;
+        } finally {
+            hasRun = true;
+        }
+    }
+
+    /** A world in which the engine does not find the tests would skip them all, and the build would pass. */
+    private Optional<String> whyNotSelectable() {
+        if (Stream.of(engine.getConstructors()).noneMatch(each -> each.getParameterCount() == 0)) {
+            return Optional.of("its engine " + engine.getName() + " has no public constructor without parameters");
+        }
+        var all = discovered().leaves;
+        boolean isFound = Set.copyOf(leaves).equals(all) || (all.containsAll(leaves)
+                && SuiteBody.tests(selection().selecting(leaves)).keySet()
+                        .containsAll(leaves.stream().filter(LastingId::selects).toList()));
+        return isFound ? Optional.empty()
+                : Optional.of("its engine does not find the same tests again by their class or IDs");
+    }
+
+    /** If a test has ended the worlds of all seeds, the tests after it run without it. */
+    private Optional<ClassResults> sweep(SuiteClass selection) {
+        var failed = new FailedWorlds(suites, leaves);
+        var all = discovered().leaves;
         var earlier = failed.earlier(top);
-        var worlds = earlier.isEmpty() ? worlds(selection.type(), selection.tests(), all)
-                : earlier.stream().map(selection::selecting).toList();
+        var worlds = earlier.isEmpty() ? worlds(selection) : earlier.stream().map(selection::selecting).toList();
         // A runner of JUnit 4 can report tests that it has not announced, so only those that are known to be unselected are left out.
         var judged = suites.judge(
                 id -> selection.includes(id) || all.stream().noneMatch(test -> TestIndex.areRelated(id, test)),
                 session -> simulate(session, selection, worlds));
-        result = judged;
         failed.record(judged);
-        isReal = !judged.hasFailed() && judged.refusals().stream().anyMatch(refusal -> refusal.part().isEmpty());
-        if (!isReal) {
-            judged.tests().forEach((id, verdict) -> {
-                addContainersOf(UniqueId.parse(id), top, judged);
-                results.put(id, Result.of(verdict));
-            });
+        var own = new ClassResults(top, judged);
+        var refused = listRefused(judged, selection, own);
+        if (!judged.hasFailed() && judged.refusals().stream().anyMatch(refusal -> refusal.part().isEmpty())) {
+            return Optional.empty();
+        } else if (refused.isEmpty() && suites.expectsResults() && own.isEmpty()) {
+            suites.fallBack(type().getName(), leaves.size(), "its engine has run none of its tests in a simulation");
+            return Optional.empty();
+        } else if (!refused.isEmpty()) {
+            own.addPlain(new SuiteBody(selection.selecting(refused)).runPlainly());
         }
-        var plain = new LinkedHashSet<String>();
+        return Optional.of(own);
+    }
+
+    /** Adds the refused tests to the closing table, and returns their IDs. */
+    private List<String> listRefused(TestResult judged, SuiteClass selection, ClassResults own) {
+        var refused = new LinkedHashSet<String>();
         for (var refusal : judged.refusals()) {
-            long count = selection.tests().stream()
-                    .filter(test -> refusal.appliesTo(test) && plain.add(test) && !hasFailureIn(test)).count();
+            var added = selection.tests().stream().filter(test -> refusal.appliesTo(test) && !refused.contains(test))
+                    .toList();
+            refused.addAll(added);
+            long count = added.stream().filter(test -> !own.hasFailureIn(test)).count();
             if (count > 0) {
-                suites.addUnsimulated(refusal.part().map(Subject::qualified).orElse(type(top).getName()), count,
+                suites.addUnsimulated(refusal.part().map(Subject::qualified).orElse(type().getName()), count,
                         refusal.reason());
             }
         }
-        if (!isReal && !plain.isEmpty()) {
-            runPlainly(selection.selecting(List.copyOf(plain)));
+        return List.copyOf(refused);
+    }
+
+    /** Returns the tests that the build has selected. */
+    SuiteClass selection() {
+        return discovered().whole.selecting(leaves.stream().flatMap(this::selected).toList());
+    }
+
+    private Stream<String> selected(String leaf) {
+        var dynamic = suites.dynamic(leaf);
+        return dynamic.isEmpty() ? Stream.of(leaf) : dynamic.stream();
+    }
+
+    private Discovered discovered() {
+        if (discovered == null) {
+            var unit = top.isRoot() ? unit(engine, roots(), false) : TestUnit.ofClass(engine);
+            var tests = SuiteBody.tests(suite(unit));
+            boolean hasJavaNames = unit.isSingleClass() && TestMethod.canRead(top.getUniqueId());
+            discovered = new Discovered(suite(hasJavaNames ? unit : unit.naming(tests)), tests.keySet());
         }
+        return discovered;
     }
 
-    /** A dynamic container has no verdict if one of its tests has ended every run, but the engine needs it to report that test. */
-    private void addContainersOf(UniqueId test, TestDescriptor top, TestResult judged) {
-        var parent = test.removeLastSegment();
-        if (framework == Framework.JUPITER && parent.hasPrefix(top.getUniqueId())
-                && !judged.tests().containsKey(parent.toString())
-                && top.findByUniqueId(parent).isEmpty()) {
-            addContainersOf(parent, top, judged);
-            results.putIfAbsent(parent.toString(), Result.ofUnfinishedContainer(parent.getLastSegment().getValue()));
-        }
-    }
-
-    /** Runs a class that was refused as a whole, if its own engine will not do so. */
-    void runAllPlainly(TestDescriptor top) {
-        runPlainly(selection(top));
-    }
-
-    private void runPlainly(SuiteClass suite) {
-        new SuiteBody(suite).runPlainly().forEach((id, plain) -> results.merge(id, plain, Result::and));
-    }
-
-    /** Returns what filters have left of a class. */
-    SuiteClass selection(TestDescriptor top) {
-        return suite(type(top), leaves(top).flatMap(this::selected).toList());
+    private SuiteClass suite(TestUnit unit) {
+        return new SuiteClass(unit, type(), List.of(), suites.settings(), suites.options().strict(), Optional.empty(),
+                new SuiteClass.Order(unit.isSingleClass() ? suites.options().after() : List.of(), Optional.empty()));
     }
 
     private void simulate(TestSession session, SuiteClass selection, List<SuiteClass> worlds) {
-        var classes = suites.left();
-        for (var next = 0; next < worlds.size() && !session.isRefused(); next++) {
+        long classes = suites.left();
+        for (int next = 0; next < worlds.size() && !session.isRefused(); next++) {
             suites.run(session, worlds.get(next), classes * (worlds.size() - next));
         }
         for (List<String> left = missed(session.soFar(), selection), tried = List.of(); !left.isEmpty()
@@ -106,8 +172,7 @@ final class ClassRun {
             left = missed(session.soFar(), selection);
         }
         var tests = session.soFar().tests();
-        for (String method : selection.tests().stream()
-                .filter(id -> !tests.containsKey(id) && framework != Framework.VINTAGE).toList()) {
+        for (String method : selection.tests().stream().filter(id -> !tests.containsKey(id)).toList()) {
             tests.values().stream().filter(test -> test.id().startsWith(method + "/") && test.evidence().isSwept())
                     .reduce((_, last) -> last)
                     .filter(last -> last.outcome() instanceof TestOutcome.Aborted)
@@ -116,20 +181,17 @@ final class ClassRun {
         }
     }
 
-    /** What shares a world. A class of which all is selected goes by its own name. */
-    private List<SuiteClass> worlds(Class<?> type, List<String> selected, Set<String> all) {
-        var planned = suites.plannedTest().flatMap(suite(type, selected)::overlapping);
+    /** Returns the subjects, each of which gets its own worlds. A class whose tests are all selected goes by its own name. */
+    private List<SuiteClass> worlds(SuiteClass selection) {
+        var planned = suites.plannedTest().flatMap(selection::overlapping);
         if (planned.isPresent()) {
             return List.of((SuiteClass) planned.get());
+        } else if (suites.options().perMethod() && selection.unit().isSingleClass()) {
+            return selection.tests().stream()
+                    .collect(Collectors.groupingBy(selection::methodOf, LinkedHashMap::new, Collectors.toList()))
+                    .values().stream().map(selection::selecting).toList();
         }
-        if (suites.options().perMethod()) {
-            return selected.stream()
-                    .collect(Collectors.groupingBy(test -> TestMethod.of(type, test), LinkedHashMap::new,
-                            Collectors.toList()))
-                    .values().stream().map(tests -> suite(type, tests)).toList();
-        }
-        var whole = suite(type, List.of());
-        return List.of(Set.copyOf(selected).equals(all) ? whole : suite(type, selected));
+        return List.of(Set.copyOf(selection.tests()).equals(discovered().leaves) ? discovered().whole : selection);
     }
 
     /** Returns the tests that no sweep has reached, and that can run alone. An empty suite of JUnit 3 has none. */
@@ -143,78 +205,16 @@ final class ClassRun {
                 .toList();
     }
 
-    private SuiteClass suite(Class<?> type, List<String> tests) {
-        return new SuiteClass(framework, type, tests, suites.settings(), suites.options().strict(),
-                Optional.empty(), new SuiteClass.Order(
-                        suites.options().after(), Optional.empty()));
-    }
-
-    private static Stream<String> leaves(TestDescriptor node) {
-        return node.getChildren().isEmpty() ? Stream.of(LastingId.of(node.getUniqueId()))
-                : node.getChildren().stream().flatMap(ClassRun::leaves);
-    }
-
-    private Stream<String> selected(String leaf) {
-        var dynamic = suites.dynamic(leaf);
-        return dynamic.isEmpty() ? Stream.of(leaf) : dynamic.stream();
-    }
-
-    /** The verdict on a test or container; empty if no world came so far. */
-    Optional<Result> verdict(UniqueId id) {
-        told.add(LastingId.of(id));
-        return Optional.ofNullable(results.get(LastingId.of(id)));
-    }
-
     boolean hasRun() {
-        return result != null;
+        return hasRun;
     }
 
-    /** The class at the top of a tree. */
-    static Class<?> type(TestDescriptor top) {
-        return ((ClassSource) top.getSource().orElseThrow()).getJavaClass();
+    boolean hasFailed() {
+        return results.filter(ClassResults::hasFailed).isPresent();
     }
 
-    /** Whether the class cannot run in worlds, and runs as ever. */
-    boolean isReal() {
-        return isReal;
-    }
-
-    /** Returns what failed the class outside its tests, or else a failure for which the engine has had no node so far. */
-    Optional<Throwable> failure() {
-        return Optional.ofNullable(result).map(judged -> judged.whole().outcome()).filter(TestOutcome::isFailed)
-                .flatMap(TestOutcome::thrown)
-                .or(() -> results.entrySet().stream()
-                        .filter(test -> test.getValue().isFailed() && !told.contains(test.getKey())).findFirst()
-                        .flatMap(test -> test.getValue().thrown()));
-    }
-
-    /** Returns whether a test, or anything in a container, has failed. Such a node must not be skipped. */
-    boolean hasFailureIn(UniqueId node) {
-        return hasFailureIn(LastingId.of(node));
-    }
-
-    private boolean hasFailureIn(String node) {
-        return results.entrySet().stream()
-                .anyMatch(test -> test.getValue().isFailed() && (test.getKey() + "/").startsWith(node + "/"));
-    }
-
-    /** Whether a test in this container has ended. */
-    boolean hasAnyIn(UniqueId container) {
-        var inside = LastingId.of(container) + "/";
-        return results.keySet().stream().anyMatch(id -> id.startsWith(inside));
-    }
-
-    /** The children of a node that came to be while it ran, in their order. */
-    List<UniqueId> dynamic(TestDescriptor node) {
-        var known = node.getChildren().stream().map(child -> LastingId.of(child.getUniqueId()))
-                .collect(Collectors.toSet());
-        var parent = LastingId.of(node.getUniqueId());
-        return results.keySet().stream().filter(id -> !known.contains(id)).map(UniqueId::parse)
-                .filter(id -> id.removeLastSegment().toString().equals(parent)).toList();
-    }
-
-    /** What was seen of a test or container that has a verdict. */
-    About about(UniqueId id) {
-        return verdict(id).orElseThrow().about();
+    /** Returns the IDs of the leaves that have passed in a simulation. */
+    List<String> passedTests() {
+        return results.map(own -> leaves.stream().filter(own::hasPassed).toList()).orElse(List.of());
     }
 }

@@ -6,9 +6,9 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ModifierSupport;
@@ -18,8 +18,10 @@ import org.junit.platform.commons.support.ReflectionSupport;
 final class Couplings {
     private static final Set<String> ORDERS =
             Set.of("org.junit.jupiter.api.TestMethodOrder", "org.junit.jupiter.api.TestClassOrder",
-                    "org.junit.FixMethodOrder", "org.junit.runner.OrderWith");
+                    "org.junit.FixMethodOrder", "org.junit.runner.OrderWith", "spock.lang.Stepwise");
     private static final String TESTNG = "org.testng.annotations.";
+    private static final Pattern SUITE_LEVEL =
+            Pattern.compile(Pattern.quote(TESTNG) + "(Before|After)(Suite|Test|Groups)");
 
     private Couplings() {
     }
@@ -37,19 +39,23 @@ final class Couplings {
                         .anyMatch(nested -> hasFixedOrder(nested, parameters));
     }
 
-    /** Returns the reason why a class of TestNG cannot run without the other classes of its suite. */
-    static Optional<String> needOfOthers(Class<?> type, List<Class<?>> suite) {
-        if (testNg(type, "Test").anyMatch(test -> !strings(test, "dependsOnGroups").isEmpty()
-                || strings(test, "dependsOnMethods").stream().anyMatch(method -> method.contains(".")))) {
-            return Optional.of("it depends on groups or on methods of other classes");
-        }
-        return suite.stream().flatMap(other -> ReflectionSupport.findMethods(other,
-                method -> !method.getDeclaringClass().isAssignableFrom(type) && Stream.of(method.getAnnotations())
-                        .anyMatch(each -> each.annotationType().getName()
-                                .matches(Pattern.quote(TESTNG) + "Before(Suite|Test|Groups)")),
-                HierarchyTraversalMode.TOP_DOWN).stream()).findFirst()
-                .map(method -> "it may need the set-up in " + method.getDeclaringClass().getName() + "."
-                        + method.getName());
+    /** Returns whether some of these classes need the others. TestNG applies listeners and suite-level methods to all classes of a run. */
+    static boolean areCoupled(List<Class<?>> classes) {
+        return classes.size() > 1 && (classes.stream().map(Couplings::suiteLevel).distinct().count() > 1
+                || classes.stream().flatMap(type -> testNg(type, "Test"))
+                        .anyMatch(test -> !strings(test, "dependsOnGroups").isEmpty()
+                                || strings(test, "dependsOnMethods").stream()
+                                        .anyMatch(method -> method.contains("."))));
+    }
+
+    /** Returns the listeners and the methods through which a TestNG class acts on other classes. */
+    private static Set<Object> suiteLevel(Class<?> type) {
+        var listeners = annotations(type).filter(each -> each.annotationType().getName().equals(TESTNG + "Listeners"))
+                .flatMap(each -> Stream.of((Object[]) attribute(each, "value")));
+        var methods = ReflectionSupport.findMethods(type, method -> Stream.of(method.getAnnotations())
+                .anyMatch(each -> SUITE_LEVEL.matcher(each.annotationType().getName()).matches()),
+                HierarchyTraversalMode.TOP_DOWN);
+        return Stream.concat(listeners, methods.stream()).collect(Collectors.toSet());
     }
 
     private static Stream<Annotation> testNg(Class<?> type, String name) {
@@ -59,7 +65,7 @@ final class Couplings {
     }
 
     /** Returns the annotations of a class and its supertypes, and the annotations on those. */
-    private static Stream<Annotation> annotations(Class<?> type) {
+    static Stream<Annotation> annotations(Class<?> type) {
         return Stream.concat(Stream.of(type.getAnnotations())
                 .flatMap(each -> Stream.concat(Stream.of(each), Stream.of(each.annotationType().getAnnotations()))),
                 Stream.concat(Stream.<Class<?>>ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))

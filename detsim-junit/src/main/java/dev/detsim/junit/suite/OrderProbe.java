@@ -5,14 +5,13 @@ import dev.detsim.Sim;
 import dev.detsim.SimBody;
 import dev.detsim.core.run.HostedBody;
 import dev.detsim.core.run.Worlds;
+import dev.detsim.junit.host.WorldLauncher;
 import dev.detsim.runner.sweep.Subject;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 
 /**
  * The tests of a {@link TestSequence} as the subject of one run, which yields the results of all of them.
@@ -55,12 +54,10 @@ record OrderProbe(Class<?> type, List<String> names, Map<String, String> paramet
     public void run(Sim sim) {
         sim.allowUncaught(Throwable.class);
         SuiteBody.prepareProcess();
-        var more = new HashMap<String, String>();
-        Stream.of(Framework.values()).forEach(framework -> more.putAll(framework.worldly(parameters, sim.seed())));
         new TestSequence(names, type.getClassLoader(), parameters).run(
                 _ -> new TestRecorder(findsLeaks ? (test, _, _) -> countLeak(sim, test) : TestSink.of(Worlds.tests()),
                         Optional.empty()),
-                more);
+                WorldLauncher.parameters(parameters, sim.seed()));
     }
 
     /** The pause itself takes one step. */

@@ -37,6 +37,11 @@ record Result(TestExecutionResult result, About about) {
                         Optional.empty(), false, List.of()));
     }
 
+    /** Returns the result of an engine that has failed outside all of its classes. */
+    static Result ofEngine(Throwable failure) {
+        return new Result(TestExecutionResult.failed(failure), ofUnfinishedContainer("engine").about());
+    }
+
     boolean isFailed() {
         return result.getStatus() == TestExecutionResult.Status.FAILED;
     }

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.platform.engine.TestDescriptor;
-import org.junit.platform.engine.support.descriptor.ClassSource;
 
 /**
  * Which classes run in worlds.
@@ -53,14 +52,13 @@ record Selection(List<String> in, List<String> out) {
         return words.contains(name.toLowerCase(Locale.ROOT)) || name.equalsIgnoreCase(another);
     }
 
-    /** Whether a class that was found is to run in worlds. */
-    boolean contains(TestDescriptor found) {
-        return found.getSource().filter(ClassSource.class::isInstance).map(ClassSource.class::cast).filter(
-                source -> matches(in, source.getClassName(), found) && !matches(out, source.getClassName(), found))
-                .isPresent();
+    /** Returns whether a test is to run in worlds, given its top-level class and the suites around that. */
+    boolean contains(List<TestDescriptor> tops) {
+        return tops.stream().anyMatch(top -> matches(in, top)) && tops.stream().noneMatch(top -> matches(out, top));
     }
 
-    private static boolean matches(List<String> names, String className, TestDescriptor found) {
+    private static boolean matches(List<String> names, TestDescriptor found) {
+        var className = found.getSource().flatMap(TestTree::classNameOf).orElse("");
         return names.stream().anyMatch(name -> isNameOf(name, className)
                 || name.startsWith(TAG) && isTagged(found, name.substring(TAG.length())));
     }

@@ -15,15 +15,16 @@ import dev.detsim.junit.host.WorldLauncher;
 import dev.detsim.runner.report.LaunchTool;
 import dev.detsim.runner.sweep.LeakedThreadsError;
 import dev.detsim.runner.sweep.SilentInput;
+import dev.detsim.runner.verdict.TestRecord;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.platform.engine.DiscoverySelector;
+import org.junit.platform.engine.FilterResult;
+import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
@@ -53,10 +54,12 @@ record SuiteBody(SuiteClass suite) implements HostedBody {
             sim.allowUncaught(Throwable.class);
         }
         prepareProcess();
-        var recorder = new TestRecorder(TestSink.of(Worlds.tests()), suite.last());
+        // The tests of a joint run have their verdicts already, so any failure is that of the run.
+        var recorder = new TestRecorder(
+                suite.unit().isTeardown() ? TestSink.withoutResults() : TestSink.of(Worlds.tests()), suite.last());
         run(Worlds.settings().get(PlanSettings.Option.AFTER).map(names -> List.of(names.split(",")))
                 .orElse(suite.before()),
-                recorder, suite.framework().worldly(suite.parameters(), sim.seed()));
+                recorder, WorldLauncher.parameters(suite.parameters(), sim.seed()));
         if (!isStrict) {
             recorder.throwFirst();
         }
@@ -79,18 +82,19 @@ record SuiteBody(SuiteClass suite) implements HostedBody {
     /** Runs the tests on the calling thread without simulation, and returns their results in the order in which they ended. */
     Map<String, Result> runPlainly() {
         var results = new LinkedHashMap<String, Result>();
-        run(suite.before(),
-                new TestRecorder((id, failure, about) -> results.put(id, Result.ofPlainRun(failure, about)),
-                        Optional.empty()),
-                suite.framework() == Framework.TESTNG ? Map.of("testng.parallel", "none") : Map.of());
+        var recorder = new TestRecorder((id, failure, about) -> results.put(id, Result.ofPlainRun(failure, about)),
+                Optional.empty());
+        run(suite.before(), recorder, Map.of());
+        recorder.engineFailure().ifPresent(failure -> results.put(TestRecord.WHOLE, Result.ofEngine(failure)));
         return results;
     }
 
     /** Runs the tests after some others, with these parameters besides their own. The results of other classes are dropped. */
     private void run(List<String> before, TestExecutionListener listener, Map<String, String> more) {
         if (before.isEmpty()) {
-            WorldLauncher.withSession(suite.framework().engine()).execute(request(more),
-                    WorldLauncher.listeners(listener, suite.parameters()));
+            var engine = suite.unit().newEngine();
+            (suite.unit().isTeardown() ? WorldLauncher.withOwnListeners(engine) : WorldLauncher.withSession(engine))
+                    .execute(request(more), WorldLauncher.listeners(listener, suite.parameters()));
             return;
         }
         Stream<String> own = suite.tests().isEmpty() ? Stream.of(suite.type().getName())
@@ -114,21 +118,41 @@ record SuiteBody(SuiteClass suite) implements HostedBody {
                 .filter(name -> !name.equals("main")).sorted().toList();
     }
 
-    /** The unique ids of all tests of a class, as far as they are known before it runs. Makes no world. */
-    static Set<String> tests(SuiteClass suite) {
-        var body = new SuiteBody(suite);
-        var plan = WorldLauncher.of(suite.framework().engine()).discover(body.request(Map.of()));
-        return plan.getRoots().stream().flatMap(root -> plan.getDescendants(root).stream())
-                .filter(test -> plan.getChildren(test).isEmpty()).map(TestIdentifier::getUniqueId).map(LastingId::of)
-                .collect(Collectors.toSet());
+    /** Returns the tests that are known before the class runs, by their IDs. Makes no world. */
+    static Map<String, TestMethod> tests(SuiteClass suite) {
+        var plan = WorldLauncher.of(suite.unit().newEngine()).discover(new SuiteBody(suite).request(Map.of()));
+        var tests = new LinkedHashMap<String, TestMethod>();
+        plan.getRoots().stream().flatMap(root -> plan.getDescendants(root).stream())
+                .filter(test -> !isEngine(test) && plan.getDescendants(test).stream().allMatch(SuiteBody::isEngine))
+                .forEach(test -> tests.put(LastingId.of(test.getUniqueId()), TestMethod.of(test)));
+        return tests;
+    }
+
+    private static boolean isEngine(TestIdentifier test) {
+        return TestTree.isEngine(test.getUniqueIdObject().getLastSegment());
+    }
+
+    /** Returns whether a test is a simulation, which detsim's engine runs. A suite has that engine among its own. */
+    static boolean isSimulation(TestDescriptor test) {
+        return SimulationFilter.isSimulation(test) || TestTree.isSimulation(test.getUniqueId());
     }
 
     private LauncherDiscoveryRequest request(Map<String, String> more) {
-        return WorldLauncher.request(selectors(), new SimulationFilter(), suite.parameters(), more);
+        return WorldLauncher.request(selectors(), test -> FilterResult.includedIf(!isSimulation(test)
+                && (suite.unit().hasJavaNames() || TestTree.isIdleEngine(test)
+                        || suite.includes(LastingId.of(test.getUniqueId())))),
+                suite.parameters(), more);
     }
 
+    /** Not every engine resolves the IDs of its tests, least of all within a suite. So other engines get whole classes, which are then filtered. */
     private List<? extends DiscoverySelector> selectors() {
-        return suite.tests().isEmpty() ? List.of(selectClass(suite.type()))
-                : suite.tests().stream().map(id -> selectUniqueId(id)).toList();
+        var unit = suite.unit();
+        if (unit.hasJavaNames() && !suite.tests().isEmpty()) {
+            return suite.tests().stream().map(id -> selectUniqueId(id)).toList();
+        }
+        return unit.isSingleClass() ? List.of(selectClass(suite.type()))
+                : unit.hasOnlyClasses()
+                        ? unit.classes().stream().map(name -> selectClass(suite.type().getClassLoader(), name)).toList()
+                        : unit.roots().stream().map(id -> selectUniqueId(id)).toList();
     }
 }

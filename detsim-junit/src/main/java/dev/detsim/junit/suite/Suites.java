@@ -1,5 +1,8 @@
 package dev.detsim.junit.suite;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.detsim.agent.AgentException;
 import dev.detsim.core.race.RaceRules;
 import dev.detsim.core.run.OwnLoggers;
 import dev.detsim.junit.engine.DetsimEngine;
@@ -11,105 +14,108 @@ import dev.detsim.runner.session.SubjectRunner;
 import dev.detsim.runner.session.TestSession;
 import dev.detsim.runner.trial.Defaults;
 import dev.detsim.runner.trial.Planner;
+import dev.detsim.runner.verdict.TestOutcome;
 import dev.detsim.runner.verdict.TestResult;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.ConfigurationParameters;
 import org.junit.platform.engine.TestDescriptor;
-import org.junit.platform.engine.TestTag;
-import org.junit.platform.engine.UniqueId;
+import org.junit.platform.engine.TestEngine;
 import org.junit.platform.engine.discovery.UniqueIdSelector;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
-import org.junit.platform.launcher.TestIdentifier;
-import org.junit.platform.launcher.TestPlan;
 
 /**
- * The tests of one request, some of which run in worlds: each of their top-level classes is replaced by one with the same id and tree.
+ * The plain tests of one request, and the runner that all of their engines share.
  *
- * <p>Build tools discover each class by itself before they run any, so that nothing is printed, drawn or started before the first
- * class runs.
+ * <p>Build tools discover each class by itself before they run any, so nothing is printed, chosen or started before the first engine runs.
  */
 public final class Suites implements SuiteEntry.Found {
     private static final Defaults DEFAULTS = Defaults.ofPlainTest(10, 1, RaceRules.NOTICE);
-    private static final String OTHERS = "detsim: the tests of %s ran without simulation (%d in total): %s";
-    private static final String NOT_JUPITER =
-            "to simulate them, annotate them with org.junit.jupiter.api.Test";
-    private static final String SUITE =
-            "a @Suite class starts its own test engines; to simulate its tests, run their classes directly";
+    private static final Defaults JOINT = Defaults.ofPlainTest(1, 1, RaceRules.OFF);
+
     private final LauncherDiscoveryRequest request;
     private final Settings settings;
     private final Selection selection;
-    private final Map<TestDescriptor, ClassRun> classes = new LinkedHashMap<>();
-    private final Map<String, TestDescriptor> engines = new HashMap<>();
-    /** The classes of TestNG that stay with their own engine, with the reasons. */
-    private final Map<String, String> coupled = new HashMap<>();
-    private boolean hasSimulations;
+    private final Optional<LauncherEngines> launcher;
+    /** The engines by the roots of their trees. */
+    private final Map<TestDescriptor, TestEngine> engines = new LinkedHashMap<>();
+    private final Map<TestDescriptor, EngineRun> runs = new LinkedHashMap<>();
+    /** The tags of the top-level classes, which are noted before plain runs change the trees. */
+    private final Set<String> tags = new HashSet<>();
+    private final List<TestDescriptor> simulations = new ArrayList<>();
+    private boolean hasTests;
     private @Nullable Means means;
 
     private record Means(SubjectRunner runner, Optional<Hunt> hunt) {
     }
 
-    /** For what the platform was asked for: runs the classes that {@code detsim.all} names; in a hunt, all if it names none. */
+    /** Takes over the engines that are about to discover the request. A flaky-test search selects all classes, unless {@code detsim.all} names some. */
     public Suites(LauncherDiscoveryRequest request) {
         this.request = request;
         this.settings = settings(request.getConfigurationParameters());
         var plainTests = settings.plainTests();
         this.selection = plainTests.selection().map(Selection::of)
                 .orElse(plainTests.areSimulated() ? Selection.ALL : Selection.NOTHING);
-        if (selection != Selection.NOTHING) {
+        if (selection.equals(Selection.NOTHING)) {
+            launcher = Optional.empty();
+        } else {
             OwnLoggers.begin();
+            launcher = Optional.of(new LauncherEngines(
+                    engine -> engine instanceof DetsimEngine ? engine : new SimulatedEngine(engine, this)));
         }
     }
 
-    /** Where a knob has a value that cannot be used, the engine fails, and no ordinary test runs in a world. */
+    /** If an option has an invalid value, detsim's engine fails, and no plain test is simulated. */
     private static Settings settings(ConfigurationParameters parameters) {
         var around = ReplayMain.surroundings();
         var options = around.options(parameters::get, parameters.keySet());
         return options.errors(around::isSetOutside).isEmpty() ? Settings.of(options) : Settings.DEFAULT;
     }
 
+    void add(TestEngine engine, TestDescriptor root) {
+        engines.put(root, engine);
+    }
+
     @Override
-    public void by(TestDescriptor engine) {
-        engines.put(engine.getUniqueId().getEngineId().orElse(""), engine);
-        Framework.of(engine.getUniqueId()).filter(framework -> framework != Framework.TESTNG).ifPresent(framework -> {
-            for (var found : List.copyOf(engine.getChildren())) {
-                engine.removeChild(found);
-                engine.addChild(selection.contains(found) ? inWorlds(framework, found) : found);
-                found.setParent(engine);
-            }
-        });
+    public void by(TestDescriptor root) {
+        if (TestTree.isSimulation(root.getUniqueId())) {
+            simulations.add(root);
+        } else if (launcher.isPresent() && !root.getChildren().isEmpty() && !engines.containsKey(root)) {
+            throw new AgentException(LauncherEngines.UNREACHABLE);
+        }
     }
 
     @Override
     public void filtered() {
-        var own = engines.get("detsim");
-        var testNg = engines.get("testng");
-        hasSimulations =
-                own != null && own.getDescendants().stream().anyMatch(test -> test.isTest() || test.mayRegisterTests());
-        if (own == null || testNg == null) {
-            return;
+        launcher.ifPresent(LauncherEngines::close);
+    }
+
+    /** Returns the run of an engine. The first call plans those of all engines, because they share the time budget. */
+    synchronized EngineRun runOf(TestDescriptor root) {
+        if (runs.isEmpty()) {
+            engines.forEach((tree, engine) -> {
+                hasTests |= !tree.getChildren().isEmpty();
+                tree.getChildren().forEach(top -> top.getTags().forEach(tag -> tags.add(tag.getName())));
+                runs.put(tree, new EngineRun(this, engine, tree));
+            });
         }
-        var found = testNg.getChildren().stream().filter(type -> !type.getChildren().isEmpty()).toList();
-        var types = found.stream().<Class<?>>map(ClassRun::type).toList();
-        found.forEach(type -> Couplings.needOfOthers(ClassRun.type(type), types)
-                .ifPresent(reason -> coupled.put(type.getUniqueId().toString(), reason)));
-        // A class that stays behind may need any of the others.
-        for (var type : coupled.isEmpty() ? found : List.<TestDescriptor>of()) {
-            if (selection.contains(type)) {
-                testNg.removeChild(type);
-                own.addChild(inWorlds(Framework.TESTNG, type));
-            }
-        }
+        return requireNonNull(runs.get(root));
+    }
+
+    /** Returns whether a leaf of an engine's tree is to be simulated as a plain test. */
+    boolean isSelected(TestDescriptor leaf) {
+        return !TestTree.isSimulation(leaf.getUniqueId()) && selection.contains(TestTree.topLevelAbove(leaf).toList());
     }
 
     /** Records tests that run without simulation, for the closing table. */
@@ -117,11 +123,10 @@ public final class Suites implements SuiteEntry.Found {
         means().runner.summary().addUnsimulated(name, tests, reason);
     }
 
-    private TestDescriptor inWorlds(Framework framework, TestDescriptor found) {
-        var run = new ClassRun(this, framework);
-        var node = framework.inWorlds(found, run);
-        classes.put(node, run);
-        return node;
+    /** Does the same for selected tests that no run has refused, and says so at once. */
+    synchronized void fallBack(String name, long tests, String reason) {
+        means().runner.print("detsim: %s runs without simulation: %s".formatted(name, reason));
+        addUnsimulated(name, tests, reason);
     }
 
     /** Runs the subjects of a class, and returns its result. Only seeds run in parallel, so classes wait for each other. */
@@ -133,16 +138,39 @@ public final class Suites implements SuiteEntry.Found {
         return result;
     }
 
-    /** Runs a class, or some of its tests: one of so many subjects that are left. */
+    /** Runs a class, or some of its tests, as one of the given number of subjects that are left. */
     void run(TestSession session, SuiteClass suite, long subjects) {
         means().hunt.ifPresentOrElse(hunt -> hunt.run(session, suite, subjects),
                 () -> session.run(suite, DEFAULTS, subjects, _ -> false));
     }
 
-    /** The same for those tests of a class that no world has come to. */
+    /** Does the same for those tests of a class that no world has reached. */
     void runRest(TestSession session, SuiteClass suite, long subjects) {
         means().hunt.ifPresentOrElse(hunt -> hunt.run(session, suite, subjects),
                 () -> session.runRest(suite, DEFAULTS, subjects));
+    }
+
+    /** Returns whether a sweep has a result for each test. A shard may have no seed, and leaves its results to the merge step. */
+    boolean expectsResults() {
+        return !(settings.mode() instanceof Mode.Shard);
+    }
+
+    /** Returns whether classes may share a world. Shards leave that run to their merge step. */
+    boolean allowsJointRun() {
+        return expectsResults() && !Boolean.getBoolean("dev.detsim.isolated");
+    }
+
+    /** Runs several classes in one world with one seed, and returns the failure. */
+    synchronized Optional<Throwable> runJointly(SuiteClass classes) {
+        if (plannedTest().filter(name -> classes.overlapping(name).isEmpty()).isPresent()) {
+            return Optional.empty();
+        }
+        var session = means().runner.open(_ -> true, () -> false);
+        session.runOnce(classes, JOINT);
+        var result = session.finish();
+        result.refusals().forEach(refusal -> addUnsimulated(classes.qualified(), 0,
+                "the run of all classes together was not checked: " + refusal.reason()));
+        return Optional.of(result.whole().outcome()).filter(TestOutcome::isFailed).flatMap(TestOutcome::thrown);
     }
 
     /** Returns the name of the test in {@code detsim.plan}. */
@@ -152,100 +180,65 @@ public final class Suites implements SuiteEntry.Found {
 
     private Means means() {
         if (means == null) {
-            var runner = new SubjectRunner(ReplayMain.surroundings(settings()), settings, !hasSimulations);
-            means = new Means(runner, settings.mode() instanceof Mode.FlakySearch(Duration budget)
-                    ? Optional
-                            .of(new Hunt(
-                                    Collections.min(List.of(budget, settings.execution().budget()
-                                            .map(whole -> whole.dividedBy(hasSimulations ? 2 : 1)).orElse(budget))),
-                                    runner, this::selections))
+            boolean isAlone = simulations.stream().flatMap(root -> root.getDescendants().stream())
+                    .noneMatch(test -> test.isTest() || test.mayRegisterTests());
+            var runner = new SubjectRunner(ReplayMain.surroundings(settings()), settings, isAlone);
+            means = new Means(runner, settings.mode() instanceof Mode.FlakySearch(Duration time)
+                    ? Optional.of(new Hunt(Collections.min(List.of(time, settings.execution().budget()
+                            .map(whole -> whole.dividedBy(isAlone ? 1 : 2)).orElse(time))), runner,
+                            this::singleClasses))
                     : Optional.empty());
         }
         return means;
     }
 
-    private List<SuiteClass> selections() {
-        return classes.entrySet().stream().filter(one -> one.getKey().getParent().isPresent())
-                .map(one -> one.getValue().selection(one.getKey())).toList();
+    private Stream<ClassRun> units() {
+        return runs.values().stream().flatMap(run -> run.units().stream());
+    }
+
+    private List<SuiteClass> singleClasses() {
+        return units().map(ClassRun::selection).filter(suite -> suite.unit().isSingleClass()).toList();
+    }
+
+    LauncherDiscoveryRequest request() {
+        return request;
     }
 
     Settings.PlainTests options() {
         return settings.plainTests();
     }
 
-    /** How many classes have yet to run. Those that filters have removed have no parent any more. */
+    /** Returns the number of units that have yet to run. */
     long left() {
-        return classes.entrySet().stream()
-                .filter(one -> one.getKey().getParent().isPresent() && !one.getValue().hasRun()).count();
+        return units().filter(unit -> !unit.hasRun()).count();
     }
 
-    /** The ids of those dynamic tests of a method that the request names; empty if it names the method. */
+    /** Returns the IDs of those dynamic tests of a method that the request names; empty if it names the method. */
     List<String> dynamic(String method) {
         return request.getSelectorsByType(UniqueIdSelector.class).stream()
                 .map(selector -> selector.getUniqueId().toString()).filter(id -> id.startsWith(method + "/")).toList();
     }
 
-    /** The configuration parameters. */
+    /** Returns the configuration parameters. */
     Map<String, String> settings() {
         return DetsimEngine.parameters(request.getConfigurationParameters());
     }
 
     @Override
-    public void end(TestPlan all) {
-        if (selection.equals(Selection.NOTHING)) {
-            return;
-        }
-        try (var runner = means().runner) {
-            means().hunt.ifPresent(Hunt::print);
-            others(all).forEach(runner::print);
-            missing(all).forEach(runner::print);
-            all.getRoots().forEach(engine -> addOthers(all, engine));
-        }
-    }
-
-    /** Records the classes of an engine that no simulation has been tried for. */
-    private void addOthers(TestPlan plan, TestIdentifier engine) {
-        var tried = classes.keySet().stream().map(TestDescriptor::getUniqueId).collect(Collectors.toSet());
-        for (var type : plan.getChildren(engine)) {
-            if (!engine.getUniqueId().equals("[engine:detsim]") && !tried.contains(type.getUniqueIdObject())) {
-                addUnsimulated(type.getLegacyReportingName(),
-                        Math.max(1, plan.getDescendants(type).stream().filter(TestIdentifier::isTest).count()),
-                        whyUnsimulated(engine, type));
+    public void end() {
+        if (launcher.isPresent()) {
+            try (var runner = means().runner) {
+                means().hunt.ifPresent(Hunt::print);
+                missing().forEach(runner::print);
             }
         }
     }
 
-    private String whyUnsimulated(TestIdentifier engine, TestIdentifier type) {
-        if (Framework.of(engine.getUniqueIdObject()).isEmpty()) {
-            return "the engine " + engine.getDisplayName() + " is not supported";
-        }
-        return coupled.getOrDefault(type.getUniqueId(),
-                engine.getUniqueId().equals("[engine:testng]") && !coupled.isEmpty()
-                        ? "other classes of its TestNG suite may need it" : "detsim.all does not select it");
-    }
-
-    /** What {@code detsim.all} names and nothing is. */
-    private Stream<String> missing(TestPlan plan) {
-        var here = plan.getRoots().stream().filter(root -> Framework.of(root.getUniqueIdObject()).isPresent())
-                .flatMap(root -> plan.getChildren(root).stream()).toList();
-        var tags = here.stream().flatMap(type -> type.getTags().stream()).map(TestTag::getName)
-                .collect(Collectors.toSet());
+    /** Returns a warning for each name in {@code detsim.all} that matches nothing. */
+    private Stream<String> missing() {
         var names = Stream.concat(MissingNames.of(selection, Thread.currentThread().getContextClassLoader()),
                 MissingNames.slips(selection, tags)).toList();
-        return names.isEmpty() && classes.isEmpty() && !here.isEmpty()
+        return names.isEmpty() && hasTests && units().findAny().isEmpty()
                 ? options().selection().stream().flatMap(MissingNames::idle) : names.stream();
-    }
-
-    /** A sentence on each other engine that has found tests. */
-    private static Stream<String> others(TestPlan plan) {
-        return plan.getRoots().stream().filter(root -> !isSimulated(root.getUniqueIdObject()))
-                .filter(root -> !plan.getChildren(root).isEmpty())
-                .map(root -> OTHERS.formatted(root.getDisplayName(),
-                        plan.getDescendants(root).stream().filter(TestIdentifier::isTest).count(),
-                        root.getUniqueId().equals("[engine:junit-platform-suite]") ? SUITE : NOT_JUPITER));
-    }
-
-    private static boolean isSimulated(UniqueId engine) {
-        return Framework.of(engine).isPresent() || engine.getEngineId().filter("detsim"::equals).isPresent();
     }
 }

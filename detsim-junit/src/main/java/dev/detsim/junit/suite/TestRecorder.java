@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.TestExecutionResult;
@@ -20,6 +21,7 @@ final class TestRecorder implements TestExecutionListener {
     private final Optional<String> last;
     private final Deque<Running> running = new ArrayDeque<>();
     private @Nullable Throwable first;
+    private @Nullable Throwable engineFailure;
 
     /** A test or container that has begun. */
     private static final class Running {
@@ -44,7 +46,7 @@ final class TestRecorder implements TestExecutionListener {
     }
 
     @Override
-    public void executionStarted(TestIdentifier test) {
+    public synchronized void executionStarted(TestIdentifier test) {
         if (!isEngine(test)) {
             running.push(new Running(test));
             begin(running.element());
@@ -55,29 +57,50 @@ final class TestRecorder implements TestExecutionListener {
     }
 
     @Override
-    public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+    public synchronized void executionFinished(TestIdentifier test, TestExecutionResult result) {
         if (isOutsideJupiter(test)) {
             log.leaveMethod();
         }
-        // The engine fails, for example, if a resource in its root store cannot be closed.
-        if (result.getStatus() == Status.FAILED && isEngine(test)) {
-            result.getThrowable().ifPresent(this::failOutsideTests);
-        } else if (result.getStatus() == Status.FAILED && first == null) {
-            first = result.getThrowable().orElse(null);
-        }
         if (isEngine(test)) {
+            // The engine fails, for example, if a resource in its root store cannot be closed.
+            if (result.getStatus() == Status.FAILED) {
+                var _ = failure(test, result);
+            }
             return;
         }
-        // TestNG can run the invocations of a method in parallel, so they may end in any order.
-        if (running.stream().noneMatch(each -> each.test.equals(test))) {
-            running.push(new Running(test));
-        }
-        // The engine of JUnit 4 does not end suites with an empty one in them.
-        while (!running.element().test.equals(test)) {
-            end(running.pop(), null, Optional.empty());
-        }
+        // Engines can run tests in parallel, so they may end in any order. The engine of JUnit 4 does not end suites with an empty one in them.
+        running.stream().filter(
+                each -> !each.test.equals(test) && each.test.getUniqueIdObject().hasPrefix(test.getUniqueIdObject()))
+                .toList().forEach(inner -> end(inner, null, Optional.empty()));
         var thrown = result.getThrowable().orElse(null);
-        end(running.pop(), result.getStatus() == Status.ABORTED ? aborted(thrown) : thrown, Optional.empty());
+        end(running(test).orElseGet(() -> new Running(test)),
+                switch (result.getStatus()) {
+                    case SUCCESSFUL -> null;
+                    case ABORTED -> aborted(thrown);
+                    case FAILED -> failure(test, result);
+                }, Optional.empty());
+    }
+
+    private Optional<Running> running(TestIdentifier test) {
+        return running.stream().filter(each -> each.test.equals(test)).findFirst();
+    }
+
+    /** An engine may report a failure without an exception. */
+    private Throwable failure(TestIdentifier test, TestExecutionResult result) {
+        var failure = result.getThrowable()
+                .orElseGet(() -> new AssertionError(test.getDisplayName() + " failed without an exception"));
+        if (isEngine(test)) {
+            engineFailure = failure;
+            failOutsideTests(failure);
+        } else if (first == null) {
+            first = failure;
+        }
+        return failure;
+    }
+
+    /** Returns the failure of the engine itself. */
+    Optional<Throwable> engineFailure() {
+        return Optional.ofNullable(engineFailure);
     }
 
     /** The engine of JUnit 4 has an exception of its own for it. */
@@ -86,19 +109,23 @@ final class TestRecorder implements TestExecutionListener {
     }
 
     @Override
-    public void executionSkipped(TestIdentifier test, String reason) {
-        end(new Running(test), new TestAbortedException(reason), Optional.of(reason));
+    public synchronized void executionSkipped(TestIdentifier test, @Nullable String reason) {
+        if (!isEngine(test)) {
+            var text = Objects.requireNonNullElse(reason, "");
+            end(running(test).orElseGet(() -> new Running(test)), new TestAbortedException(text), Optional.of(text));
+        }
     }
 
     @Override
-    public void reportingEntryPublished(TestIdentifier test, ReportEntry entry) {
-        var now = running.element();
-        now.reported.add(new About.Reported(test.getUniqueId(), entry.getKeyValuePairs(), now.childrenEnded));
+    public synchronized void reportingEntryPublished(TestIdentifier test, ReportEntry entry) {
+        Optional.ofNullable(running.peek()).ifPresent(
+                now -> now.reported
+                        .add(new About.Reported(test.getUniqueId(), entry.getKeyValuePairs(), now.childrenEnded)));
     }
 
     /** Jupiter reports the start and end of the method itself, through {@code WorldExtension}. */
     private static boolean isOutsideJupiter(TestIdentifier test) {
-        return test.isTest() && Framework.of(test.getUniqueIdObject()).orElse(null) != Framework.JUPITER;
+        return test.isTest() && !TestTree.engineOf(test.getUniqueIdObject()).equals(TestMethod.JUPITER);
     }
 
     private static boolean isEngine(TestIdentifier test) {
@@ -110,6 +137,7 @@ final class TestRecorder implements TestExecutionListener {
     }
 
     private void end(Running test, @Nullable Throwable failure, Optional<String> skipped) {
+        running.remove(test);
         log.end(LastingId.of(test.test.getUniqueId()), failure, test.about(skipped, log.isAlone()));
         if (last.filter(LastingId.of(test.test.getUniqueId())::equals).isPresent()) {
             log.endRun(failure == null ? new AssertionError("the test passed") : failure);

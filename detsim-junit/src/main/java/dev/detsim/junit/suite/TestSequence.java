@@ -2,17 +2,19 @@ package dev.detsim.junit.suite;
 
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
-import dev.detsim.junit.engine.SimulationFilter;
+import dev.detsim.junit.engine.DetsimEngine;
+import dev.detsim.junit.extension.Requirements;
 import dev.detsim.junit.host.WorldLauncher;
 import dev.detsim.runner.search.OrderSearch;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.ServiceLoader;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestEngine;
+import org.junit.platform.engine.UniqueId;
 import org.junit.platform.launcher.PostDiscoveryFilter;
 import org.junit.platform.launcher.TestExecutionListener;
 
@@ -22,11 +24,15 @@ import org.junit.platform.launcher.TestExecutionListener;
  */
 record TestSequence(List<String> names, ClassLoader loader, Map<String, String> parameters) {
     private static final String LISTENERS = "testng.listeners";
+    /** Found by the class initializer, which leaves no trace in the world that happens to run it. */
+    private static final List<Class<?>> ENGINES = ServiceLoader.load(TestEngine.class).stream()
+            .<Class<?>>map(ServiceLoader.Provider::type).filter(type -> type != DetsimEngine.class).toList();
 
     /** Returns the name of a test, or that of its class if the methods cannot run separately. */
     static String nameOf(Class<?> top, String id, Map<String, String> parameters) {
         String method = TestMethod.of(top, id).name();
-        return method.equals("*") || Couplings.hasFixedOrder(top, parameters) ? top.getName()
+        return method.equals("*") || TestTree.isInSuite(UniqueId.parse(id)) || Couplings.hasFixedOrder(top, parameters)
+                ? top.getName()
                 : top.getName() + "#" + method;
     }
 
@@ -45,12 +51,11 @@ record TestSequence(List<String> names, ClassLoader loader, Map<String, String> 
         Class<?> type = load(OrderSearch.classOf(ofClass.getFirst()));
         List<String> methods =
                 ofClass.stream().filter(name -> name.contains("#")).map(name -> name.split("#", 2)[1]).toList();
-        List<Framework> frameworks = Stream.of(Framework.values()).filter(Framework::isPresent).toList();
         var settings = new HashMap<>(more);
         if (!methods.isEmpty()) {
             settings.put("junit.jupiter.testmethod.order.default", ListedMethodOrder.class.getName());
             settings.put(ListedMethodOrder.METHODS, String.join("\n", methods));
-            if (frameworks.contains(Framework.TESTNG)) {
+            if (Requirements.hasClass("org.testng.TestNG")) {
                 System.setProperty(ListedMethodOrder.METHODS, String.join("\n", methods));
                 String own = parameters.containsKey(LISTENERS) ? parameters.get(LISTENERS) + "," : "";
                 settings.put(LISTENERS, own + "dev.detsim.junit.suite.TestNgOrder");
@@ -66,12 +71,18 @@ record TestSequence(List<String> names, ClassLoader loader, Map<String, String> 
             }
             String method = TestMethod.of(type, test.getUniqueId().toString()).name();
             unseen.remove(method);
-            return FilterResult.includedIf(!SimulationFilter.isSimulation(test)
+            return FilterResult.includedIf(!SuiteBody.isSimulation(test)
                     && (ofClass.contains(type.getName()) || methods.contains(method)));
         };
-        WorldLauncher.withSession(frameworks.stream().map(Framework::engine).toArray(TestEngine[]::new)).execute(
-                WorldLauncher.request(List.of(selectClass(type)), filter, parameters, settings),
-                WorldLauncher.listeners(listener, parameters));
+        for (Class<?> engine : ENGINES) {
+            try (var session = WorldLauncher.openSession(TestUnit.create(engine))) {
+                var plan = session.getLauncher()
+                        .discover(WorldLauncher.request(List.of(selectClass(type)), filter, parameters, settings));
+                if (plan.getRoots().stream().anyMatch(root -> !plan.getChildren(root).isEmpty())) {
+                    session.getLauncher().execute(plan, WorldLauncher.listeners(listener, parameters));
+                }
+            }
+        }
         if (!unseen.isEmpty()) {
             throw new IllegalArgumentException("detsim.after names " + unseen + " of [" + type.getName()
                     + "]: expected test methods of that class");

@@ -25,9 +25,28 @@ interface TestSink {
         return false;
     }
 
+    /** Returns a sink for a world that keeps no results. */
+    static TestSink withoutResults() {
+        return (InWorld) (_, _, _) -> {
+        };
+    }
+
+    /** Tells the containers of the calling world when a test method runs. */
+    interface InWorld extends TestSink {
+        @Override
+        default void enterMethod() {
+            Worlds.containers().ifPresent(Containers::enterTest);
+        }
+
+        @Override
+        default void leaveMethod() {
+            Worlds.containers().ifPresent(Containers::leaveTest);
+        }
+    }
+
     /** Returns the sink that writes to the log of a world. */
     static TestSink of(TestLog log) {
-        return new TestSink() {
+        return new InWorld() {
             @Override
             public void end(String test, @Nullable Throwable failure, About about) {
                 log.end(test, failure, about);
@@ -41,16 +60,6 @@ interface TestSink {
             @Override
             public void endRun(Throwable why) {
                 log.endRun(why);
-            }
-
-            @Override
-            public void enterMethod() {
-                Worlds.containers().ifPresent(Containers::enterTest);
-            }
-
-            @Override
-            public void leaveMethod() {
-                Worlds.containers().ifPresent(Containers::leaveTest);
             }
 
             @Override

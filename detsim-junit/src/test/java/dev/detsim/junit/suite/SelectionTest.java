@@ -2,6 +2,7 @@ package dev.detsim.junit.suite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +32,7 @@ class SelectionTest {
     }
 
     private static boolean runs(String text, String type) {
-        return Selection.of(text).contains(new Found(type));
+        return Selection.of(text).contains(List.of(new Found(type)));
     }
 
     @ParameterizedTest

@@ -10,11 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.engine.JupiterTestEngine;
 
 class SuiteClassTest {
     private static final String TYPE = "[engine:junit-jupiter]/[class:" + OneAfterAnother.class.getName() + "]/";
     private static final SuiteClass SUITE =
-            new SuiteClass(Framework.JUPITER, OneAfterAnother.class, List.of(), Map.of(), false, Optional.empty(),
+            new SuiteClass(TestUnit.ofClass(JupiterTestEngine.class), OneAfterAnother.class, List.of(), Map.of(), false,
+                    Optional.empty(),
                     new SuiteClass.Order(List.of(), Optional.empty()));
 
     /** What a failure takes is looked for without the tests that come later. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.engine.JupiterTestEngine;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.platform.engine.UniqueId;
@@ -49,11 +50,13 @@ class TestMethodTest {
 
     @Test
     void belongsToItsNestedClass() {
-        var own = JUPITER.append("nested-class", "Own").append("test-template", "pays(int)")
+        var outer = JUPITER.removeLastSegment().append("class", Outer.class.getName());
+        var own = outer.append("nested-class", "Own").append("test-template", "pays(int)")
                 .append("test-template-invocation", "#2").toString();
-        var inherited = JUPITER.append("nested-class", "Inner").append("method", "ships()").toString();
+        var inherited = outer.append("nested-class", "Inner").append("method", "ships()").toString();
         assertThat(TestMethod.of(Outer.class, own)).isEqualTo(new TestMethod(Outer.Own.class.getName(), "pays"));
-        assertThat(new SuiteClass(Framework.JUPITER, Outer.class, List.of(own, inherited), Map.of(), false,
+        assertThat(new SuiteClass(TestUnit.ofClass(JupiterTestEngine.class), Outer.class, List.of(own, inherited),
+                Map.of(), false,
                 Optional.empty(), new SuiteClass.Order(List.of(), Optional.empty())).selected())
                 .isEqualTo(Map.of(Outer.Own.class.getName(), List.of("pays"), Base.Inner.class.getName(),
                         List.of("ships"), Outer.class.getName(), List.of("ships")));

@@ -67,6 +67,9 @@ public final class ReproduceCommand {
     private static Stream<String> selection(LaunchTool.Kind kind, String command, Subject test) {
         boolean isFailsafe = kind == LaunchTool.Kind.FAILSAFE || kind == LaunchTool.Kind.FAILSAFE_MODULES;
         var arguments = new ArrayList<String>();
+        if (test.selected().isEmpty()) {
+            return Stream.empty();
+        }
         if (kind != LaunchTool.Kind.MAVEN && !command.contains(IN_ALL_MODULES)) {
             arguments.add("-D" + IN_ALL_MODULES + "=false");
         }

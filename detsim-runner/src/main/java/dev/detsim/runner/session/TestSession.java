@@ -66,6 +66,14 @@ public final class TestSession {
         }
     }
 
+    /** Runs a subject with one seed, whatever number the options ask for. No shard runs it, so the merge step does. */
+    public void runOnce(Subject subject, Defaults defaults) {
+        var mode = runner.settings().mode();
+        run(subject, defaults,
+                phases(mode instanceof Mode.Merge ? new Mode.Sweep() : mode, SeedRules.until(seen -> seen.seeds() > 0)),
+                Deadline.NONE);
+    }
+
     /**
      * Runs a subject of a flaky-test search until a deadline, and returns its record. When a build tool reruns a failed test, the search still
      * goes as far as the seeds that failed.

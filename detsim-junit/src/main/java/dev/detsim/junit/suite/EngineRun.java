@@ -1,0 +1,142 @@
+package dev.detsim.junit.suite;
+
+import dev.detsim.junit.extension.Requirements;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.platform.engine.ExecutionRequest;
+import org.junit.platform.engine.TestDescriptor;
+import org.junit.platform.engine.TestEngine;
+import org.junit.platform.engine.TestExecutionResult;
+
+/** Executes the tree of one engine: first each {@link TestUnit} in worlds, and then all remaining tests in a plain run. */
+final class EngineRun {
+    private static final boolean CAN_CANCEL = Requirements.hasClass("org.junit.platform.engine.CancellationToken");
+    private static final String UNSELECTED = "detsim.all does not select it";
+
+    private final Suites suites;
+    private final TestEngine engine;
+    private final TestDescriptor root;
+    private final List<ClassRun> units = new ArrayList<>();
+    /** The leaves that run without simulation. */
+    private final Set<TestDescriptor> plain = new LinkedHashSet<>();
+
+    /** Divides a tree, to which all filters have been applied, into units. */
+    EngineRun(Suites suites, TestEngine engine, TestDescriptor root) {
+        this.suites = suites;
+        this.engine = engine;
+        this.root = root;
+        List<TestDescriptor> tops = List.copyOf(root.getChildren());
+        tops.stream().flatMap(TestTree::leaves).filter(leaf -> !suites.isSelected(leaf)).forEach(plain::add);
+        var classes = tops.stream().flatMap(top -> TestTree.classOf(top).stream()).toList();
+        boolean isCoupled = classes.size() < tops.size()
+                || (engine.getId().equals(TestMethod.TESTNG) && Couplings.areCoupled(classes));
+        if (!isCoupled) {
+            tops.stream().filter(top -> !plain.containsAll(TestTree.leaves(top).toList()))
+                    .forEach(top -> units.add(new ClassRun(suites, engine, top, this::isSimulated)));
+        } else if (plain.isEmpty()) {
+            units.add(new ClassRun(suites, engine, root, this::isSimulated));
+        } else {
+            TestTree.leaves(root).forEach(plain::add);
+        }
+    }
+
+    List<ClassRun> units() {
+        return units;
+    }
+
+    private boolean isSimulated(TestDescriptor leaf) {
+        return !plain.contains(leaf);
+    }
+
+    void execute(ExecutionRequest request) {
+        listUnselected();
+        var events = new EngineEvents(request.getEngineExecutionListener());
+        try {
+            if (!units.isEmpty()) {
+                events.executionStarted(root);
+                units.forEach(unit -> simulate(unit, request, events));
+                checkTeardown(request, events);
+            }
+            if (units.isEmpty() || !plain.isEmpty()) {
+                new PlainExecution(engine, suites.request(), request).run(plain, events);
+                events.unannounced().stream().filter(top -> TestTree.classOf(top).isPresent() && top.isContainer())
+                        .forEach(
+                                top -> suites.fallBack(nameOf(top), count(TestTree.leaves(top)),
+                                        "its engine did not list it before the run"));
+            }
+        } finally {
+            events.finishAll();
+        }
+    }
+
+    private void simulate(ClassRun unit, ExecutionRequest request, EngineEvents events) {
+        var top = unit.top();
+        if (isCanceled(request)) {
+            unit.roots().forEach(node -> events.executionSkipped(node, "the run was canceled"));
+            return;
+        }
+        if (!SkipHints.mayBeSkipped(top)) {
+            events.executionStarted(top);
+        }
+        Optional<ClassResults> results;
+        try {
+            results = unit.run();
+        } catch (RuntimeException | Error e) {
+            events.executionStarted(top);
+            events.add(top, TestExecutionResult.failed(e));
+            if (!top.isRoot() && TestTree.leaves(top).allMatch(this::isSimulated)) {
+                events.executionFinished(top, TestExecutionResult.successful());
+            }
+            return;
+        } finally {
+            var _ = Thread.interrupted(); // As in JUnit's engines, an interrupt ends only the current class.
+        }
+        results.ifPresentOrElse(own -> new ResultReporter(own, events, this::isSimulated).report(top),
+                () -> TestTree.leaves(top).forEach(plain::add));
+    }
+
+    /** After a failure, the build fails anyway, and the joint run would mostly repeat that failure. */
+    private void checkTeardown(ExecutionRequest request, EngineEvents events) {
+        var passed = units.stream().filter(unit -> !unit.passedTests().isEmpty()).toList();
+        if (isCanceled(request) || passed.isEmpty() || units.stream().anyMatch(ClassRun::hasFailed)
+                || !suites.allowsJointRun()
+                || !EngineHooks.needJointRun(engine, passed.stream().<Class<?>>map(ClassRun::type).toList())) {
+            return;
+        }
+        try {
+            suites.runJointly(ClassRun.jointly(passed)).map(TestExecutionResult::failed)
+                    .ifPresent(result -> events.add(root, result));
+        } catch (RuntimeException | Error e) {
+            events.add(root, TestExecutionResult.failed(e));
+        }
+    }
+
+    /** Adds the tests that get no simulation to the closing table. Those of detsim's own engine in a suite are simulated by that engine. */
+    private void listUnselected() {
+        for (var top : root.getChildren()) {
+            var leaves = TestTree.leaves(top)
+                    .filter(leaf -> plain.contains(leaf) && !TestTree.isSimulation(leaf.getUniqueId()))
+                    .toList();
+            if (!leaves.isEmpty()) {
+                suites.addUnsimulated(nameOf(top), count(leaves.stream()), leaves.stream().allMatch(suites::isSelected)
+                        ? "it must run together with tests that detsim.all does not select" : UNSELECTED);
+            }
+        }
+    }
+
+    private static String nameOf(TestDescriptor top) {
+        return top.getSource().flatMap(TestTree::classNameOf).orElseGet(top::getLegacyReportingName);
+    }
+
+    private static long count(Stream<TestDescriptor> leaves) {
+        return Math.max(1, leaves.filter(TestDescriptor::isTest).count());
+    }
+
+    private static boolean isCanceled(ExecutionRequest request) {
+        return CAN_CANCEL && request.getCancellationToken().isCancellationRequested();
+    }
+}

@@ -1,0 +1,6 @@
+Feature: Leaks
+  Scenario: leaks
+    Given a leak
+
+  Scenario: leaks again
+    Given a leak
