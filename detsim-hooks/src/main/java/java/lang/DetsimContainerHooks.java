@@ -9,6 +9,7 @@ import java.lang.reflect.Proxy;
 public final class DetsimContainerHooks {
     private static final String BRIDGE = "dev.detsim.testcontainers.bridge.Bridge";
     private static final String NODE_INFO = "dev.detsim.testcontainers.bridge.NodeInfo";
+    private static final String WAIT_STRATEGIES = "org.testcontainers.containers.wait.strategy.";
 
     private DetsimContainerHooks() {
     }
@@ -34,6 +35,22 @@ public final class DetsimContainerHooks {
         return info != null && info.getClass().getName().equals(NODE_INFO);
     }
 
+    /** Works like {@link #isNode}, but also returns true between the creation of the container and the start of its node. */
+    public static boolean isCreated(Object container) throws Throwable {
+        return isNode(container)
+                || (DetsimMode.inWorld() && info(container) == null && call(container, "getContainerId") != null);
+    }
+
+    /** Returns true for a node and a wait strategy that Testcontainers provides, because the node already accepts clients. */
+    public static boolean skipsWait(Object strategy, Object target) throws Throwable {
+        return strategy.getClass().getName().startsWith(WAIT_STRATEGIES) && isNode(target);
+    }
+
+    /** Returns true for a node, whose broker needs no script that sets its listeners and starts it. */
+    public static boolean skipsStartScript(Object container, Object info) throws Throwable {
+        return isNode(container);
+    }
+
     /** Kills the container's node. */
     public static void stop(Object container) throws Throwable {
         Class<?> bridge = bridge(container);
@@ -42,7 +59,7 @@ public final class DetsimContainerHooks {
 
     /** Returns the name of the container's node, which is also the container's ID. */
     public static String host(Object container) throws Throwable {
-        return (String) call(info(container), "getId");
+        return (String) call(container, "getContainerId");
     }
 
     /** Returns the description of a container. That of a node is always current. */

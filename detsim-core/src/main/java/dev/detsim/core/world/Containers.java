@@ -67,10 +67,14 @@ public final class Containers {
         return names.contains(name) || context.hostNamed(name) != null;
     }
 
-    /** Adds the node of a container that has started, with its ports for clients, and sentences that say how the two differ. */
-    public void started(Node node, Collection<Integer> ports, List<String> notices) {
-        running.add(node);
+    /** Lets the test reach these ports of a container's node on {@code localhost}. */
+    public void publish(Node node, Collection<Integer> ports) {
         ports.forEach(port -> context.publishedPorts().add(context.hostNamed(node.name()), port));
+    }
+
+    /** Adds the node of a container that has started, with sentences that say how the two differ. */
+    public void started(Node node, List<String> notices) {
+        running.add(node);
         hasNewNode |= !isInTest;
         sim.count(CounterNames.CONTAINERS, 1);
         notices.forEach(notice -> sim.count(CounterNames.CONTAINER_NOTICE + notice, 1));

@@ -3,9 +3,11 @@ package dev.detsim.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.github.dockerjava.api.command.InspectContainerResponse;
 import dev.detsim.junit.Simulation;
 import dev.detsim.testcontainers.SimulatedContainers;
 import dev.detsim.testcontainers.bridge.UnsupportedFeature;
+import java.util.ArrayList;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -38,8 +40,16 @@ class ContainerImageTest {
     @Simulation(seeds = 1, races = "off")
     @SuppressWarnings("deprecation") // most projects still use the older class
     void eachContainerClassBecomesABroker() throws Exception {
-        var apache = new KafkaContainer("apache/kafka-native:3.8.0");
+        var steps = new ArrayList<String>();
+        var apache = new KafkaContainer("apache/kafka-native:3.8.0") {
+            @Override
+            protected void containerIsStarting(InspectContainerResponse info) {
+                super.containerIsStarting(info);
+                steps.add("starting " + getBootstrapServers());
+            }
+        };
         assertHasThreePartitions(apache, apache::getBootstrapServers);
+        assertThat(steps).containsExactly("starting kafka:" + Kafka.PORT);
         var confluent = new ConfluentKafkaContainer("confluentinc/cp-kafka:7.4.0");
         assertHasThreePartitions(confluent, confluent::getBootstrapServers);
         var older =

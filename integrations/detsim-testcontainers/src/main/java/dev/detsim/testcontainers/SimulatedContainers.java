@@ -27,7 +27,7 @@ public final class SimulatedContainers {
     /** Returns the node of a container, or empty if the container is not simulated, not started yet, or stopped. */
     public static Optional<Node> node(ContainerState container) {
         requireNonNull(container, "container is [null]: expected a container of Testcontainers");
-        return container.getContainerInfo() instanceof NodeInfo info ? Optional.of(info.node()) : Optional.empty();
+        return container.getContainerInfo() instanceof NodeInfo info ? info.node() : Optional.empty();
     }
 
     /** Returns the nodes of all containers that have started and not stopped, including those of {@code jdbc:tc:} URLs. */

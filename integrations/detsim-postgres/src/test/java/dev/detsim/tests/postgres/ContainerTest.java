@@ -64,6 +64,16 @@ class ContainerTest {
     }
 
     @Test
+    void aSubclassGetsItsCallbacksOrIsRefused(@TempDir Path home) throws Exception {
+        var run = ContainerJvm.run(home, List.of("-Ddetsim.explain=0"), ContainerSubclassSamples.Called.class,
+                ContainerSubclassSamples.Refused.class);
+
+        assertThat(run.output()).contains("8 tests passed, 3 failed", "the Docker command [copyArchiveToContainerCmd]",
+                "the overridden method [copyFileToContainer]", "the overridden method [followOutput]");
+        assertThat(run.dockerRequests()).isEmpty();
+    }
+
+    @Test
     void aContainerThatOnlyDockerCouldStartIsRefused(@TempDir Path home) throws Exception {
         var run = ContainerJvm.run(home, List.of("-Ddetsim.explain=0"), ContainerSamples.Limits.class);
 

@@ -15,9 +15,9 @@ record Internals(GenericContainer<?> container) {
         return requireNonNull(field(name).get(container));
     }
 
-    /** Makes the container count as started with this node, or as stopped. */
-    void setInfo(@Nullable NodeInfo info) throws ReflectiveOperationException {
-        field("containerId").set(container, info == null ? null : info.getId());
+    /** Sets the container's state. A created container has an ID, a started one also a description, and a stopped one neither. */
+    void setState(@Nullable String id, @Nullable NodeInfo info) throws ReflectiveOperationException {
+        field("containerId").set(container, id);
         field("containerInfo").set(container, info);
     }
 
@@ -27,25 +27,36 @@ record Internals(GenericContainer<?> container) {
         return field;
     }
 
-    /** Returns the name of the most derived class that declares a method of {@link GenericContainer}. */
-    String implementer(String name) {
-        Class<?> type = container.getClass();
-        while (Stream.of(type.getDeclaredMethods()).noneMatch(each -> each.getName().equals(name))) {
-            type = requireNonNull(type.getSuperclass());
-        }
-        return type.getName();
+    /** Returns whether the most derived class that declares a method with this name is the given one. */
+    boolean isImplementedBy(String className, String method) {
+        return declarers(method).limit(1).anyMatch(className::equals);
     }
 
-    /** Calls a method that subclasses override, and throws what it throws. */
-    void call(String name, Object... arguments) throws Throwable {
+    /** Returns whether a subclass from outside Testcontainers declares a method with this name. */
+    boolean isOverridden(String method) {
+        return declarers(method).anyMatch(name -> !name.startsWith("org.testcontainers."));
+    }
+
+    private Stream<String> declarers(String method) {
+        return Stream.<Class<?>>iterate(container.getClass(), type -> type != Object.class, Class::getSuperclass)
+                .filter(type -> Stream.of(type.getDeclaredMethods()).anyMatch(each -> each.getName().equals(method)))
+                .map(Class::getName);
+    }
+
+    /** Calls a method that subclasses override. Returns its result, and throws what it throws. */
+    @Nullable
+    Object call(String name, @Nullable Object... arguments) throws Exception {
         Method method = Stream.of(GenericContainer.class.getDeclaredMethods())
                 .filter(each -> each.getName().equals(name) && each.getParameterCount() == arguments.length).findFirst()
                 .orElseThrow(() -> new NoSuchMethodException("GenericContainer." + name));
         method.setAccessible(true);
         try {
-            method.invoke(container, arguments);
+            return method.invoke(container, arguments);
         } catch (InvocationTargetException e) {
-            throw requireNonNull(e.getCause());
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw e.getCause() instanceof Exception cause ? cause : e;
         }
     }
 }

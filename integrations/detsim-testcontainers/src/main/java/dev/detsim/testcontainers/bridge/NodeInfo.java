@@ -10,29 +10,34 @@ import com.github.dockerjava.api.model.Ports;
 import dev.detsim.EscapeError;
 import dev.detsim.core.run.Worlds;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Describes a node as Docker describes a container. Testcontainers takes the mapped ports and the state from it. */
 public final class NodeInfo extends InspectContainerResponse {
     private static final long serialVersionUID = 1L;
-    private final transient Image.Started server;
+    private final String name;
+    private final transient Image.@Nullable Started server;
 
-    NodeInfo(Image.Started server) {
+    /** Describes the container with this name. The server is null if it has exited during its start. */
+    NodeInfo(String name, Image.@Nullable Started server) {
+        this.name = name;
         this.server = server;
     }
 
-    /** Returns the node that stands for the container. */
-    public dev.detsim.Node node() {
-        return server.node();
+    /** Returns the node that stands for the container, or empty if its server did not start. */
+    public Optional<dev.detsim.Node> node() {
+        return Optional.ofNullable(server).map(Image.Started::node);
     }
 
     @Override
     public String getId() {
-        return node().name();
+        return name;
     }
 
     @Override
     public String getName() {
-        return "/" + node().name();
+        return "/" + name;
     }
 
     @Override
@@ -42,12 +47,12 @@ public final class NodeInfo extends InspectContainerResponse {
 
             @Override
             public Boolean getRunning() {
-                return node().isRunning();
+                return server != null && server.node().isRunning();
             }
 
             @Override
             public String getStatus() {
-                return node().isRunning() ? "running" : "exited";
+                return getRunning() ? "running" : "exited";
             }
         };
     }
@@ -60,8 +65,10 @@ public final class NodeInfo extends InspectContainerResponse {
             @Override
             public Ports getPorts() {
                 var ports = new Ports();
-                server.ports()
-                        .forEach((exposed, own) -> ports.bind(ExposedPort.tcp(exposed), Ports.Binding.bindPort(own)));
+                if (server != null) {
+                    server.ports().forEach(
+                            (exposed, own) -> ports.bind(ExposedPort.tcp(exposed), Ports.Binding.bindPort(own)));
+                }
                 return ports;
             }
 

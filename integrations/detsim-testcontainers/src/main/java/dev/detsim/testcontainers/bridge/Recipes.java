@@ -33,9 +33,19 @@ final class Recipes {
         for (Object modifier : (Set<?>) new Internals(container).get("createContainerCmdModifiers")) {
             check((CreateContainerCmdModifier) modifier);
         }
+        if (!container.getLogConsumers().isEmpty()) {
+            requireInherited(container, "followOutput");
+        }
         String[] command = container.getCommandParts();
         return new Recipe(image.getRepository(), image.getVersionPart(), new TreeMap<>(container.getEnvMap()),
                 command == null ? List.of() : List.of(command), files(container));
+    }
+
+    /** Refuses the override of a method that Testcontainers would call to do something that a node does in another way, or not at all. */
+    private static void requireInherited(GenericContainer<?> container, String method) {
+        if (new Internals(container).isOverridden(method)) {
+            throw new UnsupportedFeature("overridden method", method);
+        }
     }
 
     private static void check(CreateContainerCmdModifier modifier) {
@@ -53,6 +63,7 @@ final class Recipes {
         var files = new TreeMap<String, byte[]>();
         for (String field : List.of("copyToFileContainerPathMap", "copyToTransferableContainerPathMap")) {
             for (var copy : ((Map<?, ?>) new Internals(container).get(field)).entrySet()) {
+                requireInherited(container, "copyFileToContainer");
                 String target = (String) copy.getValue();
                 if (copy.getKey() instanceof MountableFile file) {
                     add(Path.of(file.getResolvedPath()), target, files);
