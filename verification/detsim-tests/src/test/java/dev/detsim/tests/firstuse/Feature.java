@@ -60,6 +60,8 @@ enum Feature {
     XML_SIGNATURES(RareFeatures::xmlSignatures), LOGIN_CONFIGURATION(RareFeatures::loginConfiguration),
     KERBEROS(RareFeatures::kerberos), SEEDERS(RareFeatures::seeders),
     CERTIFICATE_STORES(RareFeatures::certificateStores), RECORDER_EVENTS(RareFeatures::recorderEvents),
+    RECORDER_BEAN(RareFeatures::recorderBean), IMAGE_STREAMS(RareFeatures::imageStreams),
+    SCOPED_VALUES(RareFeatures::scopedValues), SERVER_IDS(RareFeatures::serverIds),
     /** The must-fail twin. */
     LEAK(SystemFeatures::leak);
 

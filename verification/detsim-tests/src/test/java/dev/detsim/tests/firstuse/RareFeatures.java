@@ -1,6 +1,7 @@
 package dev.detsim.tests.firstuse;
 
 import com.sun.security.auth.module.Krb5LoginModule;
+import java.io.OutputStream;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryUsage;
 import java.security.SecureRandom;
@@ -14,6 +15,8 @@ import java.util.GregorianCalendar;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
+import javax.imageio.stream.FileCacheImageOutputStream;
+import javax.management.MBeanServerDelegate;
 import javax.management.ObjectName;
 import javax.management.openmbean.CompositeData;
 import javax.security.auth.Subject;
@@ -26,6 +29,7 @@ import javax.xml.crypto.dsig.XMLSignatureFactory;
 import javax.xml.crypto.dsig.spec.C14NMethodParameterSpec;
 import jdk.jfr.Event;
 import jdk.jfr.FlightRecorder;
+import jdk.management.jfr.FlightRecorderMXBean;
 
 /** Less common parts of the JDK that have rewrite rules for their locks or initializers. */
 final class RareFeatures {
@@ -89,6 +93,28 @@ final class RareFeatures {
         FlightRecorder.register(Sold.class);
         FlightRecorder.unregister(Sold.class);
         return new Sold().isEnabled();
+    }
+
+    /** An exporter of metrics reads all attributes of all beans. */
+    static Object recorderBean() {
+        FlightRecorderMXBean bean = ManagementFactory.getPlatformMXBean(FlightRecorderMXBean.class);
+        return List.of(bean.getConfigurations().size(), bean.getEventTypes().isEmpty());
+    }
+
+    /** The first stream that is cached in a file registers a shutdown hook. */
+    static Object imageStreams() throws Exception {
+        try (var stream = new FileCacheImageOutputStream(OutputStream.nullOutputStream(), null)) {
+            stream.writeInt(1);
+            return stream.length();
+        }
+    }
+
+    static Object scopedValues() {
+        return ScopedValue.newInstance().hashCode();
+    }
+
+    static Object serverIds() {
+        return new MBeanServerDelegate().getMBeanServerId();
     }
 
     private static final class Sold extends Event {
