@@ -89,18 +89,18 @@ public final class FailureReport {
         }
     }
 
-    /** The report for machines. */
+    /** Returns the entry for the JSON report. If that ends with an error, the entry is brief, and its text shows the error. */
     public SeedReport data(Failure failure) {
         try {
             return SeedReport.of(failure, command(failure), script(failure), text(failure));
-        } catch (RuntimeException | LinkageError | AssertionError | VirtualMachineError alreadyOnTheConsole) {
-            return brief(failure);
+        } catch (RuntimeException | LinkageError | AssertionError | VirtualMachineError e) {
+            return SeedReport.brief(failure, command(failure), Optional.of(unexplained(failure, e).toString()));
         }
     }
 
     /** The same of a further failing seed, which was not run again. */
     public SeedReport brief(Failure failure) {
-        return SeedReport.brief(failure, command(failure));
+        return SeedReport.brief(failure, command(failure), Optional.empty());
     }
 
     /** Returns the text of the full report, without the names of its files. */

@@ -133,12 +133,13 @@ public record SeedReport(long seed, String headline, String command, Optional<St
     }
 
     /** One of which only the first run is known. */
-    static SeedReport brief(Failure failure, String command) {
+    static SeedReport brief(Failure failure, String command, Optional<String> report) {
         var run = failure.first();
         return new SeedReport(run.seed(), Plain.text(Failure.headline(run)), command, Optional.empty(),
                 Optional.empty(), Optional.empty(), Cause.of(run.failure()), seconds(run.nanos()), run.steps(),
                 Figures.hash(run.hash()), failure.date().map(Object::toString), Optional.empty(), List.of(), List.of(),
-                List.of(), List.of(), Optional.empty(), Optional.empty(), Check.SEEDS, List.of(), Optional.empty());
+                List.of(), List.of(), report.map(Plain::text), Optional.empty(), Check.SEEDS, List.of(),
+                Optional.empty());
     }
 
     /** Returns a copy with what {@code detsim.prove} needs to repeat the failure. */

@@ -95,6 +95,8 @@ class ConsoleReportTest {
                 "order 7 is missing\nreproduce: ",
                 "detsim.seed=8", "could not explain", "NoClassDefFoundError: Viewer");
         assertThat(writer.data(failure).command()).contains("detsim.seed=8");
+        assertThat(writer.data(failure).report().orElseThrow()).containsSubsequence("order 7 is missing",
+                "could not explain", "NoClassDefFoundError: Viewer");
     }
 
     @Test
