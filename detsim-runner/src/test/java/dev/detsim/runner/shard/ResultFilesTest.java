@@ -89,6 +89,15 @@ class ResultFilesTest {
         assertThatThrownBy(() -> Codec.storedResult(Codec.encoded("text"))).hasMessage("it is no result");
     }
 
+    /** That version enumerated fewer faults, so its part of a search must not be merged as if it were complete. */
+    @Test
+    void theFaultSearchOfAnEarlierVersionIsRefusedWithAdvice() {
+        Path file = Path.of("src/test/resources/older-fault-search.txt");
+
+        assertThatThrownBy(() -> UnitFile.read(file, _ -> FIRST)).hasMessageContainingAll(file.toString(),
+                "not written by this version of detsim", "run its shard again");
+    }
+
     @Test
     void aShardNumberThatCountsFromOneIsExplained() {
         assertThatThrownBy(() -> new Unit(2, 2)).hasMessageContaining("array indexes that begin at 0");
