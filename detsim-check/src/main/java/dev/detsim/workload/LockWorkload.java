@@ -6,7 +6,6 @@ import dev.detsim.check.LockChecker;
 import dev.detsim.check.LockOp;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 
 /** Acquires, holds and releases one lock, and finds two clients that hold it at the same time. See {@link LockChecker}. */
 public final class LockWorkload extends Workload<LockWorkload.Client, LockOp, Boolean> {
@@ -42,7 +41,6 @@ public final class LockWorkload extends Workload<LockWorkload.Client, LockOp, Bo
     Task<Client, LockOp, Boolean> next(Turn turn) {
         long nanos = (long) (Math.min(options.interval(), options.timeout.toNanos() / 4) * turn.random().nextDouble());
         return new Task<>("lock", (client, recorder) -> {
-            BooleanSupplier mayBeReleased = recorder.unlocks.watch();
             if (!acquire(client, recorder)) {
                 return false;
             }
@@ -51,21 +49,17 @@ public final class LockWorkload extends Workload<LockWorkload.Client, LockOp, Bo
             } catch (InterruptedException timedOut) {
                 // The lock must be released all the same.
             }
-            if (mayBeReleased.getAsBoolean()) {
-                recorder.unlocks.call(client); // Without a recorded release, the checker lets the hold end at any time.
-            } else {
-                recorder.command(LockOp.RELEASE, true, () -> recorder.unlocks.call(client));
-            }
+            recorder.unlocks.release(client, recorder);
             return true;
         });
     }
 
     private static boolean acquire(Client client, Recorder<LockOp, Boolean> recorder) throws Exception {
         try {
-            return recorder.query(LockOp.ACQUIRE, client::tryLock);
+            return recorder.unlocks.acquire(client, recorder);
         } catch (Exception unknown) {
             try {
-                recorder.unlocks.call(client);
+                recorder.unlocks.release(client, recorder);
             } catch (Exception notHeld) {
                 // The acquire had no effect, or the system is still unavailable.
                 FailedAssertions.throwFrom(notHeld);

@@ -1,6 +1,7 @@
 package dev.detsim.tests.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.detsim.FaultKind;
 import dev.detsim.Faults;
@@ -27,11 +28,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -172,6 +177,131 @@ class OutagesTest {
                 }
             }
         }).run(sim))).allSatisfy(run -> assertThat(run.failure().orElseThrow()).hasMessageStartingWith("two holders"));
+    }
+
+    /**
+     * The first acquire of client 0 times out, and its clean-up unlocks in the middle of that client's next hold. Client 1 gets the lock once,
+     * just before or just after that. Later, the lock is a semaphore.
+     */
+    private static Workload<?, ?, ?> lateUnlock(Sim sim, boolean isGrantedTooEarly) {
+        var attempts = new AtomicLong();
+        var held = new CountDownLatch(1);
+        var unlocked = new CountDownLatch(1);
+        var isGranted = new AtomicBoolean();
+        var lock = new Semaphore(1);
+        return new LockWorkload(client -> new LockWorkload.Client() {
+            @Override
+            public boolean tryLock() throws Exception {
+                if (sim.now().toSeconds() >= 7) {
+                    return lock.tryAcquire();
+                }
+                if (client == 1) {
+                    boolean isFree = (isGrantedTooEarly ? held : unlocked).await(1, TimeUnit.SECONDS);
+                    Thread.sleep(1);
+                    return isFree && !isGranted.getAndSet(true);
+                }
+                long attempt = attempts.incrementAndGet();
+                if (attempt == 1) {
+                    assertThatThrownBy(held::await).isInstanceOf(InterruptedException.class);
+                    held.await();
+                    Thread.sleep(2);
+                    throw new IOException("no reply");
+                }
+                held.countDown();
+                return attempt == 2;
+            }
+
+            @Override
+            public void unlock() {
+                unlocked.countDown();
+                lock.release(lock.availablePermits() == 0 ? 1 : 0);
+            }
+        }).clients(2);
+    }
+
+    @Test
+    void aHoldCountsUntilALateUnlockBegins() {
+        assertThat(sweep(5, sim -> lateUnlock(sim, false).run(sim)))
+                .allSatisfy(run -> assertThat(run.failure()).isEmpty());
+        assertThat(sweep(5, sim -> lateUnlock(sim, true).run(sim)))
+                .allSatisfy(run -> assertThat(run.failure().orElseThrow()).hasMessageStartingWith("two holders"));
+    }
+
+    /** The first unlock of client 0 hangs throughout its second hold, and releases its third. Client 1 then gets the lock once. */
+    @Test
+    void anUnlockThatReturnsDuringALaterHoldExcusesThatHold() {
+        assertThat(sweep(3, sim -> {
+            var holds = new AtomicLong();
+            var third = new Semaphore(0);
+            var released = new Semaphore(0);
+            var lock = new Semaphore(1);
+            new LockWorkload(client -> new LockWorkload.Client() {
+                @Override
+                public boolean tryLock() throws InterruptedException {
+                    if (sim.now().toSeconds() >= 7) {
+                        return lock.tryAcquire();
+                    }
+                    if (client == 1) {
+                        return released.tryAcquire(1, TimeUnit.SECONDS);
+                    }
+                    third.release(holds.incrementAndGet() == 3 ? 1 : 0);
+                    return holds.get() <= 3;
+                }
+
+                @Override
+                public void unlock() throws InterruptedException {
+                    if (client == 0 && holds.get() == 1) {
+                        third.acquireUninterruptibly();
+                        Thread.interrupted();
+                        Thread.sleep(1);
+                        released.release();
+                    }
+                    lock.release(lock.availablePermits() == 0 ? 1 : 0);
+                }
+            }).clients(2).run(sim);
+        })).allSatisfy(run -> assertThat(run.failure()).isEmpty());
+    }
+
+    /** The lock of a killed client expires, and client 1 takes it. The restarted client then unlocks after an acquire that has failed. */
+    @Test
+    void theHoldOfAKilledClientEndsAtAnyTime() {
+        assertThat(sweep(3, sim -> {
+            var nodes = Stream.of("a", "b").map(name -> sim.node(name).main(() -> Thread.sleep(Long.MAX_VALUE)).start())
+                    .toList();
+            var held = new CountDownLatch(1);
+            var isExpired = new AtomicBoolean();
+            Thread.ofPlatform().start(new FutureTask<>(() -> {
+                held.await();
+                Thread.sleep(1);
+                nodes.getFirst().kill();
+                isExpired.set(true);
+                Thread.sleep(2000);
+                nodes.getFirst().restart();
+                return true;
+            }));
+            var lock = new Semaphore(1);
+            new LockWorkload(client -> new LockWorkload.Client() {
+                @Override
+                public boolean tryLock() throws IOException {
+                    if (sim.now().toSeconds() >= 7) {
+                        return lock.tryAcquire();
+                    }
+                    if (client == 1) {
+                        return isExpired.get();
+                    }
+                    if (isExpired.get()) {
+                        throw new IOException("no reply");
+                    }
+                    held.countDown();
+                    return true;
+                }
+
+                @Override
+                public void unlock() {
+                    lock.release(lock.availablePermits() == 0 ? 1 : 0);
+                }
+            }).clients(nodes).run(sim);
+        })).allSatisfy(run -> assertThat(run.failure()).isEmpty());
     }
 
     @Test
