@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds injected faults that had no effect: a sweep proves nothing about them. Faults are counted by kind, as {@code
@@ -26,6 +27,8 @@ public final class IneffectiveFaults {
                     kind from your Faults.%s""";
     private static final String AMONG_TARGETS = " Partitions and slow links affect only the links between the nodes"
             + " that you pass to sim.faults, so also pass the nodes that they talk to.";
+    private static final String PROTOCOLS =
+            " Error replies affect only plain HTTP/1.1 calls and PostgreSQL transactions.";
     /** What happens to links between targets. */
     private static final Set<String> LINKS = Set.of("partition", "partition-one-way", "slow-link");
     private static final String DRAWN = CounterNames.INJECTED;
@@ -35,6 +38,7 @@ public final class IneffectiveFaults {
     private static final String DISK = "disk-";
     private static final String RESET = "reset";
     private static final String SILENT = "silent-connection";
+    private static final String ERROR_REPLY = "error-reply";
 
     private IneffectiveFaults() {
     }
@@ -44,7 +48,8 @@ public final class IneffectiveFaults {
         var kinds = kinds(tally);
         return kinds.isEmpty() ? Optional.empty()
                 : Optional.of(TEXT.formatted(Figures.count(tally.seeds(), "seed"), spoken(tally, kinds), LEAST, LEAST,
-                        kinds.stream().anyMatch(LINKS::contains) ? AMONG_TARGETS : ""));
+                        kinds.stream().anyMatch(LINKS::contains) ? AMONG_TARGETS
+                                : kinds.contains(ERROR_REPLY) ? PROTOCOLS : ""));
     }
 
     /** Returns whether a kind has had no effect so far, although there was something for it to affect. */
@@ -75,9 +80,12 @@ public final class IneffectiveFaults {
     }
 
     private static List<String> ineffective(Tally tally) {
-        return tally.counters().keySet().stream().filter(name -> name.startsWith(DRAWN))
-                .map(name -> name.substring(DRAWN.length()))
-                .filter(kind -> total(tally, DRAWN + kind) > 0 && total(tally, EFFECTIVE + kind) == 0).toList();
+        return injected(tally).filter(kind -> total(tally, EFFECTIVE + kind) == 0).toList();
+    }
+
+    private static Stream<String> injected(Tally tally) {
+        return tally.counters().keySet().stream().filter(name -> name.startsWith(DRAWN) && total(tally, name) > 0)
+                .map(name -> name.substring(DRAWN.length()));
     }
 
     private static Predicate<String> fails(Tally tally) {
@@ -88,8 +96,9 @@ public final class IneffectiveFaults {
 
     /** Where nothing is written or sent, nothing can go wrong with disks or the network; and only connections are reset or silenced. */
     private static boolean hasWork(Tally tally, String kind) {
-        if (kind.equals("error-reply")) {
-            return false; // A test that enables all kinds may have no HTTP calls, so this is only a warning.
+        if (kind.equals(ERROR_REPLY)) {
+            // A test that enables all kinds may have no HTTP calls. One that has no other faults has tested nothing.
+            return total(tally, CounterNames.CONNECTIONS) > 0 && injected(tally).allMatch(ERROR_REPLY::equals);
         }
         String work = kind.startsWith(DISK) ? CounterNames.DISK_WRITES
                 : kind.startsWith(RESET) || kind.equals(SILENT) ? CounterNames.CONNECTIONS : CounterNames.PACKETS;

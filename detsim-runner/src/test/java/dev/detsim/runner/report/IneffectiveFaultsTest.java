@@ -63,6 +63,17 @@ class IneffectiveFaultsTest {
     }
 
     @Test
+    void errorRepliesWithoutEffectFailASweepThatHasNoOtherFaults() {
+        assertThat(IneffectiveFaults
+                .message(tally(50, Map.of("drawn.error-reply", 2L, "drawn.kill", 0L, "connections", 1L))).orElseThrow())
+                .contains("[error-reply], injected 100 times", "only plain HTTP/1.1 calls");
+        assertForgiven(tally(50, Map.of("drawn.error-reply", 2L)), "[error-reply], injected 100 times");
+        assertForgiven(
+                tally(50, Map.of("drawn.error-reply", 2L, "connections", 1L, "drawn.kill", 1L, "effective.kill", 1L)),
+                "[error-reply], injected 100 times");
+    }
+
+    @Test
     void shortSweepIsNotJudged() {
         assertForgiven(tally(49, Map.of("drawn.kill", 2L)), "[kill], injected 98 times");
     }
