@@ -2,6 +2,7 @@ package dev.detsim.core.world.injection;
 
 import dev.detsim.agent.OwnClasses;
 import dev.detsim.core.driver.Calls.Caller;
+import dev.detsim.core.trace.Location;
 import dev.detsim.core.trace.ProgramFrames;
 import java.io.File;
 import java.lang.StackWalker.StackFrame;
@@ -48,10 +49,7 @@ final class ProjectCode {
         }
         Optional<StackFrame> application = own.stream().filter(frame -> !isTest(frame.getDeclaringClass())).findFirst();
         StackFrame shown = application.orElse(own.getFirst());
-        return Optional.of(new Caller(application.isPresent(),
-                shown.getClassName().substring(shown.getClassName().lastIndexOf('.') + 1)
-                        + "." + shown.getMethodName() + "(" + shown.getFileName() + ":" + shown.getLineNumber() + ")",
-                true));
+        return Optional.of(new Caller(application.isPresent(), Location.brief(shown.toStackTraceElement()), true));
     }
 
     private boolean isTest(Class<?> type) {
@@ -90,6 +88,7 @@ final class ProjectCode {
         File[] files = directory.listFiles();
         return files != null && !prefix.equals("dev.detsim.") && Stream.of(files).anyMatch(file -> file.isDirectory()
                 ? hasClasses(file, prefix + file.getName() + ".")
-                : file.getName().endsWith(".class") && ProgramFrames.isOfProgram(prefix + file.getName()));
+                : file.getName().endsWith(".class") && !file.getName().endsWith("-info.class")
+                        && ProgramFrames.isOfProgram(prefix + file.getName()));
     }
 }
