@@ -31,6 +31,7 @@ import java.util.function.Supplier;
 public final class ObjectWorkload<T> extends Workload<WorkloadClient, String, Object> {
     private static final int CALLS = 6;
     private static final int CONCURRENT_CALLS = 3;
+    private static final String UNDECIDED = "undecided";
 
     private final T object;
     private final ObjectModel<T> model;
@@ -182,8 +183,12 @@ public final class ObjectWorkload<T> extends Workload<WorkloadClient, String, Ob
         if (verdict instanceof Verdict.Ok) {
             return List.of();
         }
-        boolean canMerge = verdict instanceof Verdict.Violation
-                && Linearizability.check(history, model.merging()) instanceof Verdict.Violation;
-        return Linearizability.anomalies(history, canMerge ? model.merging() : model);
+        if (verdict instanceof Verdict.Unknown<?, ?, ?> unknown) {
+            return List.of(new Anomaly(UNDECIDED, List.of(), UNDECIDED + ": " + unknown.explanation()));
+        }
+        // Merged states make the explanation cheap, but they can hide the violation.
+        var merged = Linearizability.anomalies(history, model.merging());
+        return merged.stream().anyMatch(anomaly -> !anomaly.kind().equals(UNDECIDED)) ? merged
+                : Linearizability.anomalies(history, model);
     }
 }
