@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The stack of a thread at one moment of a run.
@@ -17,6 +18,12 @@ public record ThreadStack(String node, String thread, long step, Optional<String
     private static final Pattern LIBRARY = Pattern.compile("^(\\w+\\.\\w+|\\w*)");
     private static final Pattern DELEGATE = Pattern.compile("Proxy|Delegat|Wrapper");
     private static final Pattern TRANSPORT = Pattern.compile("io\\.netty\\.|^okio\\.|putStream|putBuffer");
+    private static final int RUN_LOOP_FRAMES = 4;
+
+    /** Returns whether a waiting thread is so close to its {@code run} method that it runs no task. The frames are those outside the JDK. */
+    public static boolean isInRunLoop(Stream<StackTraceElement> frames) {
+        return frames.limit(RUN_LOOP_FRAMES).anyMatch(frame -> frame.getMethodName().equals("run"));
+    }
 
     /**
      * Returns the frames that tell a reader most. A thread that uses a socket through a driver or a client library is shown from the caller of

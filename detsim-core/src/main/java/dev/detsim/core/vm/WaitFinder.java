@@ -4,6 +4,7 @@ import dev.detsim.core.driver.Reason;
 import dev.detsim.core.schedule.Carriers;
 import dev.detsim.core.schedule.ThreadState;
 import dev.detsim.core.trace.Location;
+import dev.detsim.core.trace.ThreadStack;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -27,8 +28,6 @@ public final class WaitFinder {
     private static final Pattern DRIVER = Pattern.compile("dev\\.detsim\\.workload\\.(WorkloadRun|Client|Session)");
     /** A thread that has slept this many times without progress is polling. */
     private static final int POLLS = 20;
-    /** A thread that waits within this many frames of its {@code run} method is not running a task. */
-    private static final int RUN_LOOP_FRAMES = 4;
     private static final long RUNNER = U.objectFieldOffset(FutureTask.class, "runner");
     private static final long SYNC_OF_LATCH = U.objectFieldOffset(CountDownLatch.class, "sync");
     private static final Class<?> READ_WRITE = type("java.util.concurrent.locks.ReentrantReadWriteLock$Sync");
@@ -87,9 +86,7 @@ public final class WaitFinder {
 
     /** Returns whether a library's thread is between two tasks. There, a wait for I/O or with a timeout is a wait for work. */
     private boolean isInRunLoop(SimThread t, List<StackTraceElement> stack) {
-        return !isInOwnCode(t)
-                && stack.stream().filter(frame -> !Whereabouts.isOfJdk(frame)).limit(RUN_LOOP_FRAMES)
-                        .anyMatch(frame -> frame.getMethodName().equals("run"));
+        return !isInOwnCode(t) && ThreadStack.isInRunLoop(stack.stream().filter(frame -> !Whereabouts.isOfJdk(frame)));
     }
 
     /** Returns whether the stack of a thread has a method of the project's own classes. */

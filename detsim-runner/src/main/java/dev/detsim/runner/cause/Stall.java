@@ -1,6 +1,7 @@
 package dev.detsim.runner.cause;
 
 import dev.detsim.core.trace.Payload;
+import dev.detsim.core.trace.ThreadStack;
 import dev.detsim.core.trace.TraceEvent;
 import java.util.Comparator;
 import java.util.List;
@@ -15,8 +16,6 @@ import java.util.stream.Stream;
  * @param progress its last network call, disk call or client operation
  */
 public record Stall(Payload.Stalled event, Optional<TraceEvent> progress) {
-    private static final int RUN_LOOP_FRAMES = 4;
-
     /** Returns the stall of an operation that a workload blames, or else that of a thread which is blocked when the run fails. */
     public static Optional<Stall> in(List<TraceEvent> events, List<String> suspects) {
         long fault = events.stream().filter(TraceEvent::isFault).mapToLong(TraceEvent::nanos).min().orElse(0);
@@ -42,8 +41,7 @@ public record Stall(Payload.Stalled event, Optional<TraceEvent> progress) {
     /** Returns whether the thread has done no I/O, and waits in the loop of its {@code run} method. */
     private boolean isBetweenTasks() {
         return event.operation().isEmpty() && progress.isEmpty()
-                && event.stack().frames().stream().limit(RUN_LOOP_FRAMES)
-                        .anyMatch(frame -> frame.getMethodName().equals("run"));
+                && ThreadStack.isInRunLoop(event.stack().frames().stream());
     }
 
     private static Optional<TraceEvent> progress(List<TraceEvent> earlier, Payload.Stalled stalled) {

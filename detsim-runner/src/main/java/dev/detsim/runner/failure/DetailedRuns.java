@@ -14,6 +14,7 @@ import dev.detsim.runner.report.Failure.Again;
 import dev.detsim.runner.report.FailureFiles;
 import dev.detsim.runner.report.NamedValue;
 import dev.detsim.runner.shrink.RacingPair;
+import dev.detsim.runner.shrink.Reducer;
 import dev.detsim.runner.shrink.Reduction;
 import dev.detsim.runner.sweep.FailureKey;
 import dev.detsim.runner.trial.Trial;
@@ -31,8 +32,6 @@ import java.util.stream.Stream;
  * shrinking, because it instruments all of the project's classes.
  */
 final class DetailedRuns {
-    /** In a longer run, only the last steps get source locations, which take some microseconds each. */
-    private static final long LOCATED_STEPS = 20_000;
     /** The number of innermost frames of a failing or racing thread whose classes are traced. */
     private static final int SUSPECT_FRAMES = 4;
 
@@ -85,7 +84,7 @@ final class DetailedRuns {
     }
 
     private RecordingPlan recording(RunResult expected, Optional<RacingPair> pair, Optional<Path> page) {
-        return new RecordingPlan(expected.steps() - LOCATED_STEPS, page.map(Path::toString),
+        return new RecordingPlan(expected.steps() - Reducer.LOCATED_STEPS, page.map(Path::toString),
                 watch.tracing(suspects(expected, pair))
                         .following(expected.failure().map(RemoteThrowable::messageOf).flatMap(NamedValue::in)));
     }

@@ -23,8 +23,8 @@ public final class Reducer {
     private static final double SHARE_OF_PASSES = 0.75;
     /** The share of the time after the passes that may be used to show that no part can be removed. */
     private static final double SHARE_OF_MINIMALITY_CHECK = 0.25;
-    /** Number of final steps for which source locations are recorded. Delays always get theirs. */
-    private static final long LOCATED_STEPS = 20_000;
+    /** Number of final steps for which source locations are recorded, which take some microseconds each. Delays always get theirs. */
+    public static final long LOCATED_STEPS = 20_000;
 
     private final Runner runner;
     private final BiPredicate<Throwable, Throwable> isSameFailure;

@@ -171,10 +171,7 @@ final class CutRun {
 
     private void release(SimThread running, SimThread waiting) {
         isStopped = false;
-        if (waiting.state.isPutOff()) {
-            stepper.turns.remove(waiting.state);
-            stepper.turns.ready(waiting.state);
-        }
+        stepper.turns.cancelDelay(waiting.state);
         events.add(Kind.HOLD_UP, running.process.host().name(), running,
                 () -> new Payload.Preemption(ThreadReport.name(waiting), location(running)));
         stepper.preempt(running, waiting.state.id());

@@ -163,10 +163,7 @@ public final class Handovers {
         Actor next = coming.isEmpty() ? null : waiting.remove(coming.getFirst());
         if (next != null) {
             released.put(coming.getFirst(), stepper.clock.now());
-            if (next.thread.state.isPutOff()) {
-                stepper.turns.remove(next.thread.state);
-                stepper.turns.ready(next.thread.state);
-            }
+            stepper.turns.cancelDelay(next.thread.state);
         }
     }
 
