@@ -70,6 +70,11 @@ final class NetworkTrace implements Tap {
     }
 
     @Override
+    public void received(int station, int peer, long length) {
+        context.emit(Kind.NETWORK, station, () -> new Payload.Arrival(length, name(peer)));
+    }
+
+    @Override
     public void routine(int station, int peer, Supplier<String> detail) {
         context.emit(Kind.NETWORK, station, () -> new Payload.Routine(detail.get() + " " + name(peer)));
     }

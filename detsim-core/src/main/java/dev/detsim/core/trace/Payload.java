@@ -2,6 +2,7 @@ package dev.detsim.core.trace;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The content of a {@link TraceEvent}. Code decides by type and components; {@link #text()} is for output only and may be reworded. */
 public sealed interface Payload {
@@ -84,8 +85,10 @@ public sealed interface Payload {
      *
      * @param state     what it finds, such as {@code is missing} or {@code has 3 bytes}
      * @param isContent whether it opens or lists the path, and does not only ask for its attributes
+     * @param realPath  the path with its symbolic links resolved
      */
-    record RecoveryRead(String path, String state, boolean isContent, ThreadStack stack) implements Payload {
+    record RecoveryRead(String path, String state, boolean isContent, ThreadStack stack,
+            String realPath) implements Payload {
         @Override
         public String text() {
             return (isContent ? "reads " : "looks for ") + path + ", which " + state;
@@ -195,6 +198,14 @@ public sealed interface Payload {
         }
     }
 
+    /** Bytes that belong to no recognized protocol message arrive from the node {@code peer}. */
+    record Arrival(long length, String peer) implements Payload {
+        @Override
+        public String text() {
+            return "receives " + length + (length == 1 ? " byte" : " bytes") + " from " + peer;
+        }
+    }
+
     /** A packet does not reach the node {@code peer}. */
     record PacketLoss(String peer) implements Payload {
         @Override
@@ -244,25 +255,50 @@ public sealed interface Payload {
         }
     }
 
-    /** The effect of a power failure on a disk, with one line for each file that lost a change, the greatest loss first. */
-    record DataLoss(List<String> files) implements Payload {
+    /** The effect of a power failure on a disk, the greatest loss first. */
+    record DataLoss(List<LostChange> files) implements Payload {
+        /** A change that a file or directory has lost. The description is a sentence whose subject is the absolute path. */
+        public record LostChange(String path, String description) {
+        }
+
         @Override
         public String text() {
             return files.isEmpty() ? "lost no disk writes in the power failure"
-                    : "lost data in the power failure:\n" + String.join("\n", files);
+                    : files.stream().map(file -> file.path + " " + file.description)
+                            .collect(Collectors.joining("\n", "lost data in the power failure:\n", ""));
         }
     }
 
-    /** A file system call. */
-    record DiskCall(Effect effect, String text) implements Payload {
+    /**
+     * A file system call.
+     *
+     * @param paths the absolute paths that it concerns, without symbolic links in their directories; empty unless the run is recorded
+     */
+    record DiskCall(Effect effect, String text, List<String> paths) implements Payload {
+        /** Creates a call without paths. */
+        public DiskCall(Effect effect, String text) {
+            this(effect, text, List.of());
+        }
+
         /** What the call does to the disk. */
         public enum Effect {
             /** It creates or removes a directory. */
             DIRECTORY,
-            /** It creates, writes, renames, deletes, locks or fsyncs a file. */
+            /** It creates, writes, truncates or deletes a file. */
             FILE,
+            /** It moves the first path to the second. */
+            RENAME,
+            /** It fsyncs, locks or unlocks a file, or sets its attributes. */
+            OTHER,
+            /** It releases the locks of a process that has ended. */
+            CLEANUP,
             /** It fails with an injected error. */
-            ERROR
+            ERROR;
+
+            /** Returns whether a path has other content after such a call. */
+            public boolean changesContent() {
+                return this == DIRECTORY || this == FILE || this == RENAME;
+            }
         }
     }
 
@@ -276,9 +312,21 @@ public sealed interface Payload {
      * @param name     the variable as the action calls it; for a collection, that is the field that holds it
      * @param objects  the names of the objects that it stored or returned, such as {@code Lease#2}
      * @param isOpaque whether it is a call of which only the object is known, and not the variables that it uses
+     * @param call     empty if it reads or writes a field or an array element
      */
     record Access(boolean isWrite, String variable, Optional<String> source, String action,
-            StackTraceElement frame, String name, List<String> objects, boolean isOpaque) implements Payload {
+            StackTraceElement frame, String name, List<String> objects, boolean isOpaque,
+            Optional<Call> call) implements Payload {
+        /** A method call, with its values as text. The result is empty if the method has not returned yet, is void, or returns its receiver. */
+        public record Call(String method, List<String> arguments, Optional<String> result) {
+        }
+
+        /** Creates an access that is not a call. Result files of earlier versions are read with this constructor. */
+        public Access(boolean isWrite, String variable, Optional<String> source, String action, StackTraceElement frame,
+                String name, List<String> objects, boolean isOpaque) {
+            this(isWrite, variable, source, action, frame, name, objects, isOpaque, Optional.empty());
+        }
+
         /** Creates an access to a known variable. Result files of earlier versions are read with this constructor. */
         public Access(boolean isWrite, String variable, Optional<String> source, String action, StackTraceElement frame,
                 String name, List<String> objects) {

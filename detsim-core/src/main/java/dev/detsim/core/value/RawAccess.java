@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Payload;
+import dev.detsim.core.trace.Payload.Access.Call;
 import dev.detsim.core.trace.TraceEvent;
 import java.lang.DetsimAccessTrace.Site;
 import java.lang.reflect.Modifier;
@@ -38,19 +39,24 @@ public record RawAccess(long position, long serial, Write.At at, Site site, Oper
         var values = new ArrayList<>(operands.arguments.stream().map(value -> text(value, texts)).toList());
         String result = text(operands.result, texts);
         String variable = variable(texts, handles);
+        var call = switch (site.kind) {
+            case FIELD, FINAL_FIELD, ELEMENT -> Optional.<Call>empty();
+            case CALL -> Optional.of(call(values, result));
+            case HANDLE -> Optional.of(call(values.subList(1, values.size()), result));
+        };
+        String name = site.kind == DetsimAccessTrace.Kind.CALL ? targetName(texts) : variable;
         String action = switch (site.kind) {
             case FIELD, FINAL_FIELD -> assignment(variable, site.isWrite ? values.getFirst() : result);
             case ELEMENT -> assignment(targetName(texts) + "[" + values.getFirst() + "]",
                     element(site.isWrite ? values.getLast() : result));
-            case CALL -> call(targetName(texts), values, result);
-            case HANDLE -> call(variable, values.subList(1, values.size()), result);
+            case CALL, HANDLE -> describe(name, call.orElseThrow());
         };
         var source = Optional.ofNullable(origin).map(from -> from.variable(texts, handles));
         return new TraceEvent(at.step(), at.nanos(), at.node(), at.thread(), Kind.ACCESS,
                 new Payload.Access(site.isWrite,
                         operands.target instanceof DetsimHolder ? at.node() + ":" + variable : variable, source, action,
-                        site.frame, site.kind == DetsimAccessTrace.Kind.CALL ? targetName(texts) : variable,
-                        objects(texts), isOpaque(handles)),
+                        site.frame, name,
+                        objects(texts), isOpaque(handles), call),
                 TraceEvent.Reach.NONE);
     }
 
@@ -115,11 +121,16 @@ public record RawAccess(long position, long serial, Write.At at, Site site, Oper
     }
 
     @SuppressWarnings("ReferenceEquality") // The program's equals methods must not run.
-    private String call(String receiver, List<String> arguments, String result) {
-        String call = receiver + "." + site.member + "(" + String.join(", ", arguments) + ")";
+    private Call call(List<String> arguments, String result) {
         Object returned = operands.result;
-        return returned == DetsimAccessTrace.PENDING || returned == Void.TYPE || returned == operands.target
-                ? "calls " + call : call + " returns " + result;
+        boolean hasResult =
+                returned != DetsimAccessTrace.PENDING && returned != Void.TYPE && returned != operands.target;
+        return new Call(site.member, List.copyOf(arguments), hasResult ? Optional.of(result) : Optional.empty());
+    }
+
+    private static String describe(String receiver, Call call) {
+        String text = receiver + "." + call.method() + "(" + String.join(", ", call.arguments()) + ")";
+        return call.result().map(result -> text + " returns " + result).orElse("calls " + text);
     }
 
     /** The content of a collection or an array may have changed since the access, so only its name is shown. */

@@ -9,9 +9,12 @@ import dev.detsim.core.trace.Point;
 import dev.detsim.fs.model.Disk;
 import dev.detsim.fs.model.OpenFile;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +33,22 @@ final class DiskEffects {
     private final RecoveryReads recovery;
     private final LongSupplier cached = () -> times().cached();
     private final LongSupplier forced = () -> times().forced();
+
+    /** The reason why a process loses its locks on a file. */
+    enum Unlock {
+        REQUESTED(""), CLOSED(", because another descriptor of the file was closed"),
+        PROCESS_ENDED(", because its process ended");
+
+        private final String reason;
+
+        Unlock(String reason) {
+            this.reason = reason;
+        }
+    }
+
+    /** The parts of a {@link DiskCall} besides its text. */
+    private record Target(Effect effect, List<String> paths) {
+    }
 
     DiskEffects(DriverContext world, HostDisks disks, WatchCalls watches) {
         this.world = world;
@@ -99,24 +118,57 @@ final class DiskEffects {
         return disk;
     }
 
-    /** Has a scheduling point, makes the change, and marks it if it succeeded. */
+    /** Has a scheduling point, creates or removes a name, and marks that if it succeeded. */
     int change(String call, String path, IntSupplier change) {
-        point(call, path);
+        Effect effect = call.equals("mkdir") || call.equals("rmdir") ? Effect.DIRECTORY : Effect.FILE;
+        return change(call, path, change, () -> new Target(effect, resolved(path)));
+    }
+
+    /** Does the same for a rename or a link. A link changes only {@code to}. */
+    int change(String call, String from, String to, IntSupplier change) {
+        return change(call, from + " -> " + to, change, () -> call.equals("rename")
+                ? new Target(Effect.RENAME, resolved(from, to)) : new Target(Effect.FILE, resolved(to)));
+    }
+
+    /** Does the same for the attributes of a path. */
+    int changeAttributes(String call, String path, IntSupplier change) {
+        return change(call, path, change, () -> new Target(Effect.OTHER, resolved(path)));
+    }
+
+    /** Does the same for the attributes of an open file. */
+    int changeAttributes(String call, OpenFile file, IntSupplier change) {
+        return change(call, "inode " + file.inode().number(), change, () -> new Target(Effect.OTHER, List.of()));
+    }
+
+    private int change(String call, String subject, IntSupplier change, Supplier<Target> target) {
+        point(call, subject);
         int result = change.getAsInt();
         if (result == 0) {
-            changed(call, path);
+            changed(call, subject, target.get());
         }
         return result;
     }
 
+    /** Marks that an open file was created or truncated. */
+    void changed(String call, String path, OpenFile file) {
+        changed(call, path, new Target(Effect.FILE, pathOf(file)));
+    }
+
     /** Marks a change of names, attributes or a length: relative names as such, so that a run has one hash wherever it is. */
-    void changed(String call, String path) {
-        recovery.replaced(path);
+    private void changed(String call, String subject, Target target) {
+        recovery.replaced(subject);
         watches.changed();
-        world.fold(Kind.DISK, (long) call.hashCode() << 32 ^ path.replace(CHECKOUT, "").hashCode());
-        world.emit(Kind.DISK,
-                () -> new DiskCall(call.equals("mkdir") || call.equals("rmdir") ? Effect.DIRECTORY : Effect.FILE,
-                        call + " " + path));
+        world.fold(Kind.DISK, (long) call.hashCode() << 32 ^ subject.replace(CHECKOUT, "").hashCode());
+        world.emit(Kind.DISK, () -> new DiskCall(target.effect, call + " " + subject, target.paths));
+    }
+
+    private List<String> resolved(String... paths) {
+        return world.isRecording() ? Stream.of(paths).map(path -> disks.current().resolved(path, false)).toList()
+                : List.of();
+    }
+
+    private List<String> pathOf(OpenFile file) {
+        return world.isRecording() ? List.of(file.inode().path()) : List.of();
     }
 
     /** Marks the {@code n} bytes that were written from {@code start} on. */
@@ -127,7 +179,8 @@ final class DiskEffects {
         world.count("disk bytes", n);
         long size = file.inode().size();
         world.emit(Kind.DISK, () -> new DiskCall(Effect.FILE,
-                "write " + n + (n == 1 ? " byte to " : " bytes to ") + file.name() + " (size now " + size + ")"));
+                "write " + n + (n == 1 ? " byte to " : " bytes to ") + file.name() + " (size now " + size + ")",
+                pathOf(file)));
     }
 
     private void fold(ByteBuffer from, int start, int n) {
@@ -144,20 +197,21 @@ final class DiskEffects {
     void synced(OpenFile file) {
         world.fold(Kind.DISK, file.inode().number());
         world.count("fsyncs", 1);
-        world.emit(Kind.DISK, () -> new DiskCall(Effect.FILE, "fsync " + file.name()));
+        world.emit(Kind.DISK, () -> new DiskCall(Effect.OTHER, "fsync " + file.name(), pathOf(file)));
     }
 
     /** Notes that a process has locked bytes of a file. */
     void locked(OpenFile file, long start, long length, boolean shared) {
-        world.emit(Kind.DISK, () -> new DiskCall(Effect.FILE, "lock " + (start == 0 && length == Long.MAX_VALUE ? ""
-                : "%,d bytes at offset %,d of ".formatted(length, start)) + file.name() + (shared ? " (shared)" : "")));
+        world.emit(Kind.DISK, () -> new DiskCall(Effect.OTHER, "lock " + (start == 0 && length == Long.MAX_VALUE ? ""
+                : "%,d bytes at offset %,d of ".formatted(length, start)) + file.name() + (shared ? " (shared)" : ""),
+                pathOf(file)));
     }
 
-    /** Notes that it has given back locks; {@code why} is empty if it has asked for that. */
-    void unlocked(OpenBy<OpenFile> open, String why) {
+    /** Notes that it has given back locks. */
+    void unlocked(OpenBy<OpenFile> open, Unlock cause) {
         world.emit(Kind.DISK, open.process().host().number(),
-                () -> new DiskCall(Effect.FILE,
-                        "unlock " + open.what().name() + (why.isEmpty() ? "" : ", because " + why)));
+                () -> new DiskCall(cause == Unlock.PROCESS_ENDED ? Effect.CLEANUP : Effect.OTHER,
+                        "unlock " + open.what().name() + cause.reason, pathOf(open.what())));
     }
 
     /** Counts a restarted process that reads what an earlier run of it wrote. */

@@ -72,7 +72,8 @@ public final class DiskFaults {
     private void struck(String effect, DiskError call, @Nullable OpenFile file) {
         world.effective(effect);
         world.emit(Kind.DISK, () -> new DiskCall(DiskCall.Effect.ERROR,
-                "hits the injected disk fault " + call + (file == null ? "" : " on " + file.inode().path())));
+                "hits the injected disk fault " + call + (file == null ? "" : " on " + file.inode().path()),
+                file == null || !world.isRecording() ? List.of() : List.of(file.inode().path())));
     }
 
     /** This share of such calls on the disk of a host fails, on all files if {@code files} is null. */

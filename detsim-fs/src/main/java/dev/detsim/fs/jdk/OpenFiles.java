@@ -3,6 +3,7 @@ package dev.detsim.fs.jdk;
 import dev.detsim.DiskError;
 import dev.detsim.core.driver.Owner;
 import dev.detsim.core.driver.WaitQueue;
+import dev.detsim.fs.jdk.DiskEffects.Unlock;
 import dev.detsim.fs.model.Descriptors;
 import dev.detsim.fs.model.Errno;
 import dev.detsim.fs.model.OpenFile;
@@ -67,7 +68,7 @@ final class OpenFiles {
         }
         if ((opened.created() || (flags & OpenFlags.O_TRUNC) != 0) && file.inode() instanceof RegularFile regular) {
             regular.writtenBy(disks.process());
-            effects.changed(opened.created() ? "create" : "truncate", path);
+            effects.changed(opened.created() ? "create" : "truncate", path, file);
         }
         if (rereads.isFirst(file, disks.process())) {
             effects.reread();
@@ -91,14 +92,14 @@ final class OpenFiles {
         OpenBy<OpenFile> open = files.remove(fd);
         if (open != null) {
             open.process().files().closed();
-            closed(open, "another descriptor of the file was closed");
+            closed(open, Unlock.CLOSED);
         }
     }
 
     /** The JDK gives back the locks of a channel before it closes that: what is left was taken through another one. */
-    private void closed(OpenBy<OpenFile> open, String why) {
+    private void closed(OpenBy<OpenFile> open, Unlock cause) {
         if (open.what().inode() instanceof RegularFile file && file.locks().releaseAll(open.process())) {
-            effects.unlocked(open, why);
+            effects.unlocked(open, cause);
             lockers.released();
         }
     }
@@ -106,7 +107,7 @@ final class OpenFiles {
     void processEnded(Owner process) {
         mapped.processEnded(process);
         files.removeIf(open -> open.process() == process)
-                .forEach(open -> closed(open, "its process ended"));
+                .forEach(open -> closed(open, Unlock.PROCESS_ENDED));
     }
 
     // ---- bytes
@@ -192,7 +193,7 @@ final class OpenFiles {
         int result = file == null ? -Errno.EBADF : file.truncate(size, disks.now());
         if (result == 0 && file != null && file.inode() instanceof RegularFile cut) {
             cut.writtenBy(disks.process());
-            effects.changed("truncate to " + size, file.name());
+            effects.changed("truncate to " + size, file.name(), file);
             mapped.changed(file, size, before);
         }
         return result;
@@ -239,7 +240,7 @@ final class OpenFiles {
     void unlock(OpenFile file, long start, long length) {
         if (file.inode() instanceof RegularFile regular) {
             regular.locks().release(disks.process(), start, length);
-            effects.unlocked(new OpenBy<>(file, disks.process()), "");
+            effects.unlocked(new OpenBy<>(file, disks.process()), Unlock.REQUESTED);
             lockers.released();
         }
     }

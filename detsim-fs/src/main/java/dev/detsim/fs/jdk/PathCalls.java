@@ -107,7 +107,7 @@ final class PathCalls implements DetsimPathCalls {
     private int change(int fd, String call, ToIntFunction<Inode> change) {
         OpenFile file = files.get(fd);
         return file == null ? -Errno.EBADF
-                : effects.change(call, "inode " + file.inode().number(), () -> change.applyAsInt(file.inode()));
+                : effects.changeAttributes(call, file, () -> change.applyAsInt(file.inode()));
     }
 
     @Override
@@ -246,17 +246,17 @@ final class PathCalls implements DetsimPathCalls {
 
     @Override
     public int rename(String from, String to) {
-        return effects.change("rename", from + " -> " + to, () -> disk().rename(from, to, disks.now()));
+        return effects.change("rename", from, to, () -> disk().rename(from, to, disks.now()));
     }
 
     @Override
     public int link(String existing, String path) {
-        return effects.change("link", existing + " -> " + path, () -> disk().link(existing, path, disks.now()));
+        return effects.change("link", existing, path, () -> disk().link(existing, path, disks.now()));
     }
 
     @Override
     public int symlink(String target, String path) {
-        return effects.change("symlink", target + " -> " + path, () -> disk().symlink(target, path, disks.now()));
+        return effects.change("symlink", target, path, () -> disk().symlink(target, path, disks.now()));
     }
 
     @Override
@@ -275,7 +275,7 @@ final class PathCalls implements DetsimPathCalls {
     }
 
     private int change(String path, boolean follow, String call, ToIntFunction<Inode> change) {
-        return effects.change(call, path, () -> {
+        return effects.changeAttributes(call, path, () -> {
             Found<Inode> found = disk().look(path, follow);
             Inode inode = found.value();
             return inode == null ? found.error() : change.applyAsInt(inode);

@@ -44,7 +44,7 @@ final class RecoveryReads {
         if ((found == null ? !path.contains("/META-INF/") : disk.isChanged(path, true)) && own.size() < MOST_READS
                 && own.add(isContent + path)) {
             world.link(stack -> new Payload.RecoveryRead(Path.of(path).normalize().toString(), describe(disk, found),
-                    isContent, stack));
+                    isContent, stack, disk.resolved(path, true)));
         }
     }
 

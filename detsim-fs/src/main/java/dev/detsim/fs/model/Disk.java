@@ -200,6 +200,13 @@ public final class Disk {
         return Found.failed(found.error() != 0 ? found.error() : -Errno.EINVAL);
     }
 
+    /** Like {@link #realpath}, but the last name need not exist. Returns the path itself if its directory cannot be found. */
+    public String resolved(String path, boolean follow) {
+        Place place = walk(path, follow);
+        return place.error() != 0 ? path
+                : place.inode() instanceof Directory directory ? directory.path() : place.parent().path(place.name());
+    }
+
     /** {@code realpath(3)}. */
     public Found<String> realpath(String path) {
         Place place = walk(path, true);

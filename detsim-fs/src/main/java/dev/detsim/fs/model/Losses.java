@@ -1,5 +1,6 @@
 package dev.detsim.fs.model;
 
+import dev.detsim.core.trace.Payload.DataLoss.LostChange;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -93,7 +94,7 @@ public final class Losses {
     }
 
     /** A line for each name and each file that is not as it was, the greatest losses first. To be called at once. */
-    public List<String> describe(Disk disk) {
+    public List<LostChange> describe(Disk disk) {
         List<Line> lines = new ArrayList<>();
         addNames(lines, disk);
         disk.written().forEach((path, file) -> {
@@ -103,7 +104,7 @@ public final class Losses {
             }
         });
         lines.sort(Comparator.comparingLong(Line::weight).reversed().thenComparing(Line::path));
-        return lines.stream().map(line -> line.path + line.words).toList();
+        return lines.stream().map(line -> new LostChange(line.path, line.words.strip())).toList();
     }
 
     private void addNames(List<Line> lines, Disk disk) {

@@ -149,6 +149,11 @@ public final class Link {
         tap.event(from, to, detail);
     }
 
+    /** Notes that the host where the link begins has received bytes that belong to no recognized message. */
+    public void noteReceived(long length) {
+        tap.received(from, to, length);
+    }
+
     /** Notes that a connection over this link fails at its beginning. */
     public void noteFailure(String reason) {
         tap.failed(from, to, reason);

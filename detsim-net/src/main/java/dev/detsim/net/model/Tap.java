@@ -22,6 +22,11 @@ public interface Tap {
     /** Something that tells the story of a run happened at a station. {@code detail} ends before the name of {@code peer}. */
     void event(int station, int peer, Supplier<String> detail);
 
+    /** Bytes that belong to no recognized message have arrived at a station. */
+    default void received(int station, int peer, long length) {
+        event(station, peer, () -> "receives " + length + (length == 1 ? " byte from" : " bytes from"));
+    }
+
     /** Like {@link #event}, for an event that rarely explains a failure. */
     default void routine(int station, int peer, Supplier<String> detail) {
         event(station, peer, detail);

@@ -85,7 +85,6 @@ public final class CausalChain {
                 events.stream().filter(event -> event.kind() == Kind.HOLD_UP).map(TraceEvent::shape).distinct().count();
         boolean hasStory = clues.pair().isEmpty() && events.stream().anyMatch(TraceEvent::isFault);
         isOfFaults = hasStory && (delays == 0 || delays > MOST_TELLING_DELAYS);
-        var story = new FaultStory(events, comparison, visibility);
         findings = new Recovery(events, clues.passing())
                 .findings(index -> FaultStory.isTrouble(events.get(index)) && !comparison.isUsual(events.get(index)))
                 .stream().limit(MOST_FINDINGS).toList();
@@ -101,7 +100,9 @@ public final class CausalChain {
         spread(start.warnings(), PROGRAM_ORDER, dependences::causesOf);
         IntStream.range(0, events.size()).filter(i -> distances[i] < Integer.MAX_VALUE).forEach(ancestors::set);
         spread(injected, INVISIBLE, effects()::get);
-        var leading = hasStory ? story.ranked(start.symptoms().stream().filter(this::isVisible).toList(), findings)
+        var leading = hasStory
+                ? new FaultStory(events, comparison, visibility)
+                        .ranked(start.symptoms().stream().filter(this::isVisible).toList(), findings)
                 : List.<Integer>of();
         ranked = isOfFaults ? Stream.concat(leading.stream(), rank().stream()).distinct().toList()
                 : FaultStory.inTurns(List.of(leading, rank()));

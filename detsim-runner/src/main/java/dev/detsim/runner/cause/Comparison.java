@@ -44,8 +44,13 @@ final class Comparison {
 
     /** Returns whether the passing run has an event of the same shape. Every run opens connections and receives bytes. */
     boolean isUsual(TraceEvent event) {
-        return (event.kind() == Kind.NETWORK && event.payload() instanceof Payload.Text)
-                || usual.contains(event.shape());
+        return isPlainTraffic(event) || usual.contains(event.shape());
+    }
+
+    /** Returns whether an event is a new connection, or the arrival of bytes that were not decoded. */
+    static boolean isPlainTraffic(TraceEvent event) {
+        return event.payload() instanceof Payload.Arrival
+                || (event.kind() == Kind.NETWORK && event.payload() instanceof Payload.Text);
     }
 
     /**

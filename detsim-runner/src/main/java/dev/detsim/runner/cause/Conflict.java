@@ -6,6 +6,7 @@ import dev.detsim.core.trace.ThreadStack;
 import dev.detsim.core.trace.TraceEvent;
 import dev.detsim.runner.shrink.RacingPair;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -24,10 +25,12 @@ record Conflict(TraceEvent first, TraceEvent second) {
     /** In these objects, each key or index is a variable of its own. */
     private static final Pattern KEYED_TYPE = Pattern.compile(
             "Concurrent\\w*(Map|Set)|.*KeySetView|.*Synchronized(Map|Set)|Hashtable|Atomic\\w+Array");
-    private static final Pattern FIRST_ARGUMENT =
-            Pattern.compile("\\.(?!forEach|\\w+All|containsValue)\\w+\\(([^,)]+)");
-    private static final Pattern UNCHANGED = Pattern.compile(
-            "\\.(\\w*ompareAndSet\\w*|add|offer|tryAcquire|complete|cancel)\\(.* returns false$|\\.(poll\\w*|remove)\\(.* returns null$");
+    /** The methods of those objects whose first argument is not a key. */
+    private static final Pattern WITHOUT_KEY = Pattern.compile("forEach\\w*|\\w+All|containsValue");
+    /** The methods that have changed nothing if they return false, and those that have not if they return null. */
+    private static final Map<String, Pattern> UNCHANGED_BY_RESULT = Map.of(
+            "false", Pattern.compile("\\w*ompareAndSet\\w*|add|offer|tryAcquire|complete|cancel"),
+            "null", Pattern.compile("poll\\w*|remove"));
 
     /**
      * Returns the conflicting accesses that are nearest to the moment at which the stopped thread resumes. That moment may precede a lock, or an
@@ -84,11 +87,15 @@ record Conflict(TraceEvent first, TraceEvent second) {
 
     /** A call that may write has not done so if it reports that, as a failed compare-and-set does. */
     private static boolean changes(Payload.Access access) {
-        return access.isWrite() && !UNCHANGED.matcher(access.action()).find();
+        return access.isWrite() && access.call()
+                .flatMap(call -> call.result().map(UNCHANGED_BY_RESULT::get)
+                        .filter(methods -> methods.matcher(call.method()).matches()))
+                .isEmpty();
     }
 
     /** Returns the first argument of a call. */
     private static Optional<String> key(Payload.Access access) {
-        return FIRST_ARGUMENT.matcher(access.action()).results().map(found -> found.group(1)).findFirst();
+        return access.call().filter(call -> !WITHOUT_KEY.matcher(call.method()).matches())
+                .flatMap(call -> call.arguments().stream().findFirst());
     }
 }

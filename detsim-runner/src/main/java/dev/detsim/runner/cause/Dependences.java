@@ -88,7 +88,7 @@ final class Dependences {
     private void addAccess(int index, Payload.Access access) {
         // A write that does not use the old value only follows the previous one.
         boolean isBlind =
-                access.isWrite() && (access.action().startsWith("writes ") || access.action().contains(".add("));
+                access.isWrite() && access.call().map(call -> call.method().equals("add")).orElse(true);
         Optional.ofNullable(latest.get(List.of("write", access.variable())))
                 .ifPresent(write -> causes.get(index).add(new Edge(write, isBlind)));
         var read = latest.get(List.of("read", access.variable()));

@@ -3,7 +3,6 @@ package dev.detsim.runner.cause;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.TraceEvent;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -19,7 +18,6 @@ import java.util.stream.Stream;
 final class FaultStory {
     /** Maximum number of events in one strand. */
     private static final int STRAND = 5;
-    private static final String WORKING_DIRECTORY = " " + Path.of("").toAbsolutePath() + "/";
 
     private final List<TraceEvent> events;
     private final Comparison comparison;
@@ -28,12 +26,12 @@ final class FaultStory {
     /** The events after the first fault whose shape occurs neither earlier nor in the passing run. */
     private final BitSet novel = new BitSet();
 
-    /** Creates the story of a history, which need not have a fault. */
+    /** Creates the story of a history that has a fault. */
     FaultStory(List<TraceEvent> events, Comparison comparison, Visibility visibility) {
         this.events = events;
         this.comparison = comparison;
         this.visibility = visibility;
-        lastFault = IntStream.range(0, events.size()).filter(i -> events.get(i).isFault()).max().orElse(-1);
+        lastFault = IntStream.range(0, events.size()).filter(i -> events.get(i).isFault()).max().orElseThrow();
         var shapes = new HashSet<String>();
         boolean isAfterFault = false;
         for (int index = 0; index < events.size(); index++) {
@@ -80,7 +78,7 @@ final class FaultStory {
         // The data that the check reads comes before all else. Operations of clients are already in its message.
         var data = symptoms.stream().filter(i -> events.get(i).payload() instanceof Payload.ValueSent
                 || (events.get(i).payload() instanceof Payload.Access access && access.isWrite()
-                        && !access.action().startsWith("writes ")))
+                        && access.call().isPresent()))
                 .limit(Roots.MOST);
         return Stream.concat(data, inTurns(strands).stream()).distinct().toList();
     }
@@ -125,37 +123,35 @@ final class FaultStory {
 
     /** Returns the calls that have changed a file before the crash, also under its earlier names, the latest first. */
     private Stream<Integer> writes(Recovery.Finding finding) {
-        var paths = new ArrayList<>(List.of(finding.read().path()));
+        var paths = new ArrayList<>(pathsOf(finding));
         var found = new ArrayList<Integer>();
         for (int index : before(Math.min(lastFault, finding.index())).toList()) {
-            if (paths.stream().anyMatch(path -> changes(index, finding, path))) {
+            if (concerns(index, finding, paths)) {
                 found.add(index);
-                var text = events.get(index).payload().text();
-                if (text.startsWith("rename ")) {
-                    paths.add(text.substring("rename ".length()).replaceFirst(" -> .*", ""));
+                if (events.get(index).payload() instanceof Payload.DiskCall call
+                        && call.effect() == Payload.DiskCall.Effect.RENAME) {
+                    paths.add(call.paths().getFirst());
                 }
             }
         }
         return found.stream();
     }
 
-    private boolean changes(int index, Recovery.Finding finding, String path) {
-        var event = events.get(index);
-        return event.kind() == Kind.DISK && event.node().equals(finding.event().node())
-                && !event.thread().isEmpty()
-                && Stream.of(relative(" " + path) + " ", " " + path.substring(path.lastIndexOf('/') + 1) + " ")
-                        .anyMatch((relative(event.payload().text()) + " ")::contains);
+    private static List<String> pathsOf(Recovery.Finding finding) {
+        return List.of(finding.read().path(), finding.read().realPath());
     }
 
-    /** A call names a file as the program does, or without its directory if it is open. */
-    private static String relative(String text) {
-        return text.replace("/./", "/").replace(" ./", " ").replace(WORKING_DIRECTORY, " ");
+    /** Returns whether an event is a call on one of these paths, on the node of a finding. */
+    private boolean concerns(int index, Recovery.Finding finding, List<String> paths) {
+        var event = events.get(index);
+        return event.payload() instanceof Payload.DiskCall call && event.node().equals(finding.event().node())
+                && !event.thread().isEmpty() && call.paths().stream().anyMatch(paths::contains);
     }
 
     /** Returns what recovery has done to the files that it found. */
     private Stream<Integer> repairs(List<Recovery.Finding> findings) {
         return after(lastFault).filter(i -> (novel.get(i) && events.get(i).kind() == Kind.DISK)
-                || findings.stream().anyMatch(each -> changes(i, each, each.read().path()))).limit(2);
+                || findings.stream().anyMatch(each -> concerns(i, each, pathsOf(each)))).limit(2);
     }
 
     /** Returns the messages that have led to the last symptom. */
@@ -167,8 +163,7 @@ final class FaultStory {
     /** Returns whether an event is a statement, a sent message, a new connection, the arrival of undecoded bytes, or a client's operation. */
     private boolean isExchange(int index) {
         var event = events.get(index);
-        return Comparison.isRequest(event) || event.kind() == Kind.CLIENT
-                || (event.kind() == Kind.NETWORK && event.payload() instanceof Payload.Text);
+        return Comparison.isRequest(event) || event.kind() == Kind.CLIENT || Comparison.isPlainTraffic(event);
     }
 
     private Stream<Integer> before(int index) {

@@ -2,8 +2,11 @@ package dev.detsim.runner.cause;
 
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Payload;
+import dev.detsim.core.trace.Payload.DataLoss.LostChange;
+import dev.detsim.core.trace.Payload.ProcessChange.Transition;
 import dev.detsim.core.trace.TraceEvent;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -42,29 +45,12 @@ public final class Recovery {
 
     /** Returns one finding for each path, the likeliest cause first: it is damaged, trouble follows it, and it is read late. */
     List<Finding> findings(IntPredicate isTrouble) {
-        var losses = new HashMap<String, List<String>>();
-        var crashed = new HashSet<String>();
-        var all = new LinkedHashMap<String, Finding>();
-        for (int index = 0; index < events.size(); index++) {
-            var event = events.get(index);
-            if (event.payload() instanceof Payload.DataLoss loss) {
-                losses.computeIfAbsent(event.node(), _ -> new ArrayList<>()).addAll(0, loss.files());
-            } else if (isCrash(event)) {
-                crashed.add(event.node());
-            } else if (event.payload() instanceof Payload.RecoveryRead read && crashed.contains(event.node())) {
-                var loss = losses.getOrDefault(event.node(), List.of()).stream()
-                        .filter(line -> line.startsWith(read.path() + " "))
-                        .map(line -> line.substring(read.path().length() + 1)).findFirst();
-                all.merge(event.node() + read.path(), new Finding(index, event, read, loss, otherState(event, read)),
-                        (earlier, later) -> earlier.read.isContent() && !read.isContent()
-                                && earlier.read.state().equals(read.state()) ? earlier : later);
-            }
-        }
-        var troubled = all.values().stream().map(Finding::index).filter(index -> causesTrouble(index, isTrouble))
+        var all = lastReads();
+        var troubled = all.stream().map(Finding::index).filter(index -> causesTrouble(index, isTrouble))
                 .collect(Collectors.toSet());
-        boolean hasUnusual = all.values().stream().anyMatch(Finding::isUnusual);
-        boolean hasCulprit = all.values().stream().anyMatch(each -> each.isUnusual() && troubled.contains(each.index));
-        return all.values().stream().filter(each -> hasCulprit ? each.isUnusual() && troubled.contains(each.index)
+        boolean hasUnusual = all.stream().anyMatch(Finding::isUnusual);
+        boolean hasCulprit = all.stream().anyMatch(each -> each.isUnusual() && troubled.contains(each.index));
+        return all.stream().filter(each -> hasCulprit ? each.isUnusual() && troubled.contains(each.index)
                 : hasUnusual ? each.isUnusual()
                         : troubled.contains(each.index)
                                 || (each.read.isContent() && each.read.state().startsWith("has ")))
@@ -74,9 +60,49 @@ public final class Recovery {
                 .toList();
     }
 
-    private static boolean isCrash(TraceEvent event) {
-        return event.payload() instanceof Payload.ProcessChange change
-                && change.transition() == Payload.ProcessChange.Transition.CRASHED;
+    /** Returns the last read of each path after a crash, with the loss that the path has had since the program last changed it. */
+    private Collection<Finding> lastReads() {
+        var losses = new HashMap<String, List<LostChange>>();
+        var crashed = new HashSet<String>();
+        var starts = new HashMap<String, Integer>();
+        var all = new LinkedHashMap<String, Finding>();
+        for (int index = 0; index < events.size(); index++) {
+            var event = events.get(index);
+            var lost = losses.computeIfAbsent(event.node(), _ -> new ArrayList<>());
+            switch (event.payload()) {
+                case Payload.DataLoss loss -> lost.addAll(0, loss.files());
+                case Payload.DiskCall call when call.effect().changesContent() ->
+                    lost.removeIf(loss -> changes(call, loss));
+                case Payload.ProcessChange change when change.transition() == Transition.CRASHED ->
+                    crashed.add(event.node());
+                case Payload.ProcessChange change when change.transition() == Transition.STARTED ->
+                    starts.put(event.node(), index);
+                case Payload.RecoveryRead read when crashed.contains(event.node()) -> {
+                    var loss = lost.stream()
+                            .filter(each -> each.path().equals(read.path()) || each.path().equals(read.realPath()))
+                            .map(LostChange::description).findFirst();
+                    all.merge(event.node() + read.path(),
+                            new Finding(index, event, read, loss, otherState(event, read)),
+                            (earlier, later) -> moreTelling(earlier, later, starts.getOrDefault(event.node(), -1)));
+                }
+                default -> {
+                }
+            }
+        }
+        return all.values();
+    }
+
+    private static boolean changes(Payload.DiskCall call, LostChange loss) {
+        return call.paths().stream().anyMatch(path -> (loss.path() + "/").startsWith(path + "/"));
+    }
+
+    /** A process that has found the damage and then written to the file has still recovered from the damaged state. */
+    private static Finding moreTelling(Finding earlier, Finding later, int processStart) {
+        boolean addsNothing =
+                earlier.read.isContent() && !later.read.isContent() && earlier.read.state().equals(later.read.state())
+                        && earlier.loss.equals(later.loss);
+        boolean followsOwnWrite = earlier.index > processStart && earlier.loss.isPresent() && later.loss.isEmpty();
+        return addsNothing || followsOwnWrite ? earlier : later;
     }
 
     private Optional<String> otherState(TraceEvent event, Payload.RecoveryRead read) {

@@ -20,7 +20,7 @@ final class Visibility {
     private final List<TraceEvent> events;
     private final boolean hasRecovery;
     /** The pairs of nodes whose messages are decoded, so that counts of their bytes add nothing. */
-    private final Set<String> decoded = new HashSet<>();
+    private final Set<List<String>> decoded = new HashSet<>();
 
     Visibility(List<TraceEvent> events) {
         this.events = events;
@@ -38,7 +38,7 @@ final class Visibility {
                     shared.add(access.variable());
                 }
             } else if (event.payload() instanceof Payload.Message message) {
-                decoded.add(event.node() + " from " + message.peer());
+                decoded.add(List.of(event.node(), message.peer()));
             } else if (event.payload() instanceof Payload.ProcessChange change
                     && change.transition() == Payload.ProcessChange.Transition.STARTED && started.add(event.node())) {
                 firstStarts.add(index);
@@ -59,12 +59,10 @@ final class Visibility {
                         && wakeup.location().jdkCall().filter(call -> call.endsWith(".unlock")).isEmpty();
             case Payload.ClientOperation operation -> operation.stage() != Stage.ANOMALY;
             case Payload.DiskCall call -> (hasRecovery || call.effect() != Payload.DiskCall.Effect.DIRECTORY)
-                    && !call.text().endsWith("its process ended");
+                    && call.effect() != Payload.DiskCall.Effect.CLEANUP;
             case Payload.Routine _, Payload.Packet _, Payload.Failing _, Payload.Stuck _, Payload.Stalled _, Payload.RecoveryRead _ ->
                 false;
-            case Payload.Text text when event.kind() == Kind.NETWORK
-                    && text.text().matches("receives [\\d,]+ bytes? from .*") ->
-                !decoded.contains(event.node() + text.text().substring(text.text().indexOf(" from ")));
+            case Payload.Arrival arrival -> !decoded.contains(List.of(event.node(), arrival.peer()));
             case Payload.Text text when event.kind() == Kind.OUTPUT ->
                 !BANNER.matcher(text.text().lines().findFirst().orElse("")).find();
             default -> event.kind() != Kind.STEP && !firstStarts.contains(index);
@@ -72,11 +70,18 @@ final class Visibility {
     }
 
     /** Returns whether an event is the start of a call whose return is recorded in the same step. */
-    private boolean returnsAtOnce(int index, Payload.Access call) {
-        return call.action().startsWith("calls ") && events.subList(index + 1, events.size()).stream()
+    private boolean returnsAtOnce(int index, Payload.Access start) {
+        return start.call().filter(call -> call.result().isEmpty()).isPresent() && events
+                .subList(index + 1, events.size()).stream()
                 .takeWhile(later -> later.step() == events.get(index).step())
                 .anyMatch(later -> later.payload() instanceof Payload.Access access
-                        && access.action().startsWith(call.action().substring("calls ".length()) + " returns "));
+                        && access.name().equals(start.name())
+                        && access.call().filter(call -> isReturnOf(start.call().orElseThrow(), call)).isPresent());
+    }
+
+    private static boolean isReturnOf(Payload.Access.Call start, Payload.Access.Call end) {
+        return end.result().isPresent() && end.method().equals(start.method())
+                && end.arguments().equals(start.arguments());
     }
 
     static boolean isInitializer(StackTraceElement frame) {

@@ -10,16 +10,24 @@ import dev.detsim.core.trace.TraceEvent;
 import dev.detsim.runner.shrink.RacingPair;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ConflictTest {
-    private static TraceEvent call(long step, String thread, String object, String call) {
+    private static final Pattern CALL = Pattern.compile("(\\w+)\\((.*)\\)(?: returns (.*))?");
+
+    /** Creates the event of a call such as {@code put(1; 5) returns null}. Its action is not that text, so only the typed call can decide. */
+    private static TraceEvent call(long step, String thread, String object, String text) {
+        var parts = CALL.matcher(text).results().findFirst().orElseThrow();
+        var arguments = Pattern.compile("; ").splitAsStream(parts.group(2)).filter(each -> !each.isEmpty()).toList();
+        var call = new Payload.Access.Call(parts.group(1), arguments, Optional.ofNullable(parts.group(3)));
         return new TraceEvent(step, step, "test", thread, Kind.ACCESS,
-                new Payload.Access(!call.startsWith("get"), object, Optional.empty(),
-                        object + "." + call, new StackTraceElement("Shop", thread, "Shop.java", 1)),
+                new Payload.Access(!text.startsWith("get"), object, Optional.empty(), "a call",
+                        new StackTraceElement("Shop", thread, "Shop.java", 1), object, List.of(), false,
+                        Optional.of(call)),
                 TraceEvent.Reach.NONE);
     }
 
@@ -29,12 +37,15 @@ class ConflictTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            ConcurrentHashMap#1 | put(1, 5) returns null            | get(1) returns 5       | true
-            ConcurrentHashMap#1 | put(1, 5) returns null            | get(2) returns null    | false
+            ConcurrentHashMap#1 | put(1; 5) returns null            | get(1) returns 5       | true
+            ConcurrentHashMap#1 | put(1; 5) returns null            | get(2) returns null    | false
+            ConcurrentHashMap#1 | put("a, b"; 5) returns null       | get("a, c") returns 1  | false
+            ConcurrentHashMap#1 | remove(1) returns null            | get(1) returns null    | false
+            ConcurrentHashMap#1 | putAll(HashMap#2)                 | get(2) returns null    | true
             ConcurrentHashMap#1 | clear()                           | get(2) returns null    | true
-            HashMap#1           | put(1, 5) returns null            | put(2, 5) returns null | true
-            AtomicLong#1        | compareAndSet(1, 2) returns true  | get() returns 2        | true
-            AtomicLong#1        | compareAndSet(1, 2) returns false | get() returns 0        | false
+            HashMap#1           | put(1; 5) returns null            | put(2; 5) returns null | true
+            AtomicLong#1        | compareAndSet(1; 2) returns true  | get() returns 2        | true
+            AtomicLong#1        | compareAndSet(1; 2) returns false | get() returns 0        | false
             AtomicLong#1        | get() returns 0                   | get() returns 0        | false
             """)
     void twoCallsConflictOnlyIfOneChangesWhatTheOtherUses(String object, String first, String second,

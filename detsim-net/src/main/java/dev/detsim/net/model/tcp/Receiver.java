@@ -1,7 +1,6 @@
 package dev.detsim.net.model.tcp;
 
 import dev.detsim.net.model.Pollable;
-import java.util.function.Supplier;
 
 /** The receiving end of a {@link Flow}: the receive buffer, the window, and when to acknowledge. */
 final class Receiver {
@@ -50,23 +49,17 @@ final class Receiver {
         long length = data - delivered;
         flow.network.tap().arrived(flow.from.id, now, length);
         long undecoded = flow.messages.delivered(data) ? 0 : length;
-        if (undecoded > 0 || end > data) {
-            Supplier<String> detail = () -> arrival(undecoded, end > data);
-            if (undecoded == 0) {
-                flow.back.noteRoutine(detail);
-            } else {
-                flow.back.note(detail);
-            }
+        if (end > data && undecoded == 0) {
+            flow.back.noteRoutine(() -> "receives end of stream from");
+        } else if (end > data) {
+            flow.back.note(
+                    () -> "receives " + undecoded + (undecoded == 1 ? " byte" : " bytes") + " and end of stream from");
+        } else if (undecoded > 0) {
+            flow.back.noteReceived(undecoded);
         }
         flow.bytes.show(flow.network.tap(), delivered, data);
         delivered = data;
         ended |= end > data;
-    }
-
-    private static String arrival(long length, boolean isEnd) {
-        return length == 0 ? "receives end of stream from"
-                : "receives " + length + (length == 1 ? " byte" : " bytes")
-                        + (isEnd ? " and end of stream from" : " from");
     }
 
     /**

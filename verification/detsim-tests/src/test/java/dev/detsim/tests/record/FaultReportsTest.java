@@ -40,6 +40,12 @@ class FaultReportsTest {
     }
 
     @Test
+    void aLossThatWasOverwrittenIsNotTheStateThatRecoveryFinds() {
+        assertThat(firstScreen(FaultyPrograms::overwrittenLoss)).contains("Recovery: state has 1 byte: \"7\"")
+                .containsSubsequence("Timeline", "write 1 byte to next", "rename next -> state");
+    }
+
+    @Test
     void aRetryShowsBothMessagesAndNoMemoryAccess() {
         assertThat(firstScreen(FaultyPrograms::retriedAdd))
                 .containsPattern("Minimal trigger: 1 fault, [1-5] operations")

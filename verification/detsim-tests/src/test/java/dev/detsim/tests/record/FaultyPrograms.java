@@ -17,6 +17,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -53,6 +54,21 @@ final class FaultyPrograms {
         Files.createDirectory(Path.of("newest"));
         Files.writeString(Path.of("progress"), "compacting");
         Files.writeString(Path.of("newest", "data"), "42");
+    }
+
+    /** The second process replaces a file that a power failure has damaged, but with a wrong value, which the third one reads. */
+    static void overwrittenLoss(Sim sim) throws Exception {
+        Node app = sim.node("app").main(() -> new CountDownLatch(1).await()).start();
+        app.call(() -> Files.writeString(Path.of("state"), "42"));
+        app.powerOff();
+        app.restart();
+        if (!app.call(FaultyPrograms::load).equals("42")) {
+            app.call(() -> Files.move(Files.writeString(Path.of("next"), "7"), Path.of("state"),
+                    StandardCopyOption.ATOMIC_MOVE));
+        }
+        app.kill();
+        app.restart();
+        assertThat(app.call(FaultyPrograms::load)).isEqualTo("42");
     }
 
     /** A small file is not fsynced, among large ones that recovery never reads. */
