@@ -107,7 +107,8 @@ class OptionPairsTest {
     }
 
     private void compileRows() throws IOException {
-        classPath = Build.compile(home, Row.all().stream().map(Row::source).collect(Collectors.joining()));
+        classPath = Build.compile(home,
+                Row.all().stream().map(Row::source).collect(Collectors.joining("", Row.APPLICATION, "")));
     }
 
     /** Finds the first bug of each failing test, with enough seeds for {@link Triggers#lateSeed}. */

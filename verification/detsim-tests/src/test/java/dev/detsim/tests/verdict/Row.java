@@ -5,6 +5,13 @@ import java.util.stream.Stream;
 
 /** A generated test class, which is one row in the table of {@link OptionPairsTest}. */
 record Row(Search search, Kind kind) {
+    /** The only generated class that is not a test, so that its calls to stubs get faults. */
+    static final String APPLICATION = """
+            class Application {
+                static int call(int port) throws java.io.IOException { return Triggers.request(port); }
+            }
+            """;
+
     /** JUnit's default order runs {@code test} before {@code write}. */
     private static final String SOURCE = """
             class {name} {

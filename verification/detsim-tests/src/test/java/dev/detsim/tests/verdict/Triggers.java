@@ -7,10 +7,12 @@ import dev.detsim.Node;
 import dev.detsim.Sim;
 import dev.detsim.api.Detsim;
 import java.io.File;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,6 +20,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
@@ -100,6 +103,87 @@ public final class Triggers {
         } catch (IOException otherFault) {
             return 0;
         }
+    }
+
+    /** Application code that calls a stub, and returns the first byte of the reply. */
+    public interface StubClient {
+        int call(int port) throws IOException;
+    }
+
+    /** Returns state 1 if a call to a stub fails before the stub has the request, and state 2 if its reply never comes. */
+    public static int lostStubCall(StubClient application) throws IOException {
+        var hasRequest = new AtomicBoolean();
+        try (var listener = new ServerSocket(0)) {
+            Thread.ofPlatform().daemon().start(new FutureTask<>(() -> {
+                try (var socket = listener.accept()) {
+                    hasRequest.set(socket.getInputStream().read() >= 0);
+                    socket.getOutputStream().write(1);
+                    return socket.getInputStream().read();
+                }
+            }));
+            application.call(listener.getLocalPort());
+            return 0;
+        } catch (SocketTimeoutException silence) {
+            return 2;
+        } catch (IOException reset) {
+            return hasRequest.get() ? 0 : 1;
+        }
+    }
+
+    /** Sends one byte to a local port, and returns the reply. */
+    public static int request(int port) throws IOException {
+        try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.setSoTimeout(60_000);
+            socket.getOutputStream().write(1);
+            return socket.getInputStream().read();
+        }
+    }
+
+    /** Writes three records, and returns the number of one that is missing although its successor is there. A lasting error leaves no such gap. */
+    public static int skippedRecord(Sim sim) throws Exception {
+        Node node = sim.node("store").main(() -> Thread.sleep(Long.MAX_VALUE)).start();
+        sim.faults(Faults.swarm().only(FaultKind.DISK_ERROR), List.of(node));
+        String written = node.call(() -> {
+            var records = new StringBuilder();
+            try (var log = new FileOutputStream("log")) {
+                for (int record = 1; record <= 3; record++) {
+                    records.append(tryWrite(log) ? record : 0);
+                }
+            } catch (IOException noFile) {
+                // The state is that of the records so far.
+            }
+            return records.toString();
+        });
+        return inFirstSeed(List.of("023", "103").indexOf(written) + 1);
+    }
+
+    private static boolean tryWrite(FileOutputStream log) {
+        try {
+            log.write(1);
+            return true;
+        } catch (IOException ignored) {
+            return false;
+        }
+    }
+
+    /**
+     * Reaches a rare state after a pause that is longer than any ordinary fault. Half of the seeds have one. The test's name decides which, so
+     * a row needs a name for which one of the first three does.
+     */
+    public static int expiredLease(Sim sim, boolean isSecond) throws InterruptedException {
+        var isExpired = new AtomicBoolean();
+        Node node = sim.node("holder").main(() -> {
+            while (true) {
+                Duration renewed = sim.now();
+                Thread.sleep(500);
+                isExpired.compareAndSet(false, sim.now().minus(renewed).toSeconds() >= 4);
+            }
+        }).start();
+        sim.faults(Faults.swarm().only(FaultKind.PAUSE).withLongOutages(), List.of(node));
+        Thread.sleep(60_000);
+        sim.heal();
+        Thread.sleep(1_000);
+        return stateIf(isExpired.get(), isSecond);
     }
 
     /** Overwrites three pages before a power failure. In the rare states, old and new pages alternate. */
