@@ -1,14 +1,19 @@
 package dev.detsim.runner.failure;
 
 import dev.detsim.RunResult;
+import dev.detsim.runner.report.Analysis;
 import dev.detsim.runner.report.Failure;
 import dev.detsim.runner.report.Failure.Again;
 import dev.detsim.runner.report.FailureFiles;
+import dev.detsim.runner.report.SharedReport;
+import dev.detsim.runner.summary.CommonCause;
+import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.sweep.LostSeed;
 import dev.detsim.runner.trial.Budget;
 import dev.detsim.runner.trial.RunFiles;
 import dev.detsim.runner.trial.Trial;
 import dev.detsim.runner.verdict.Evidence;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,12 +24,14 @@ public final class FailurePipeline {
     private final Trial trial;
     private final Budget budget;
     private final RunFiles files;
+    private final Grouping grouping;
 
     /** Creates a pipeline whose runs count against {@code budget}. */
-    public FailurePipeline(Trial trial, Budget budget, RunFiles files) {
+    public FailurePipeline(Trial trial, Budget budget, RunFiles files, Grouping grouping) {
         this.trial = trial;
         this.budget = budget;
         this.files = files;
+        this.grouping = grouping;
     }
 
     /**
@@ -35,22 +42,58 @@ public final class FailurePipeline {
      */
     public Map<String, ReportedFailure> process(RunResult run, List<String> tests, List<RunResult> others,
             Map<String, Evidence> evidence) {
-        var shrunk = shrunk(FoundFailure.of(run, tests, evidence)).evidence();
-        var writer = trial.reportWriter();
+        saveOutput(run);
         var reports = new LinkedHashMap<String, ReportedFailure>();
-        for (String test : tests) {
-            var failure = test.equals(Again.WHOLE) ? failure(trial, run, shrunk, others)
-                    : failure(trial, run.of(test), shrunk.of(test), List.of());
-            reports.put(test, new ReportedFailure(failure, writer.error(failure, test)));
+        var exceptions = new HashSet<CommonCause>();
+        // One test with each constant exception is analyzed first, because its result usually serves the others.
+        var first = tests.stream()
+                .filter(test -> grouping.constantException(test, run).map(exceptions::add).orElse(true)).toList();
+        for (var batch : List.of(first, tests.stream().filter(test -> !first.contains(test)).toList())) {
+            batch.forEach(test -> grouping.knownException(test, run)
+                    .ifPresent(known -> reports.put(test, unanalyzed(run.of(test), known))));
+            var unknown = batch.stream().filter(test -> !reports.containsKey(test)).toList();
+            if (!unknown.isEmpty()) {
+                var shrunk = shrunk(FoundFailure.of(run, unknown, evidence));
+                unknown.forEach(test -> reports.put(test, report(test, shrunk, others)));
+            }
         }
         return reports;
     }
 
+    private ReportedFailure report(String test, ShrunkFailure shrunk, List<RunResult> others) {
+        var run = shrunk.found().run();
+        var failure = test.equals(Again.WHOLE) ? failure(trial, run, shrunk.evidence(), others)
+                : failure(trial, run.of(test), shrunk.evidence().of(test), List.of());
+        var cause = grouping.causeOf(test, failure, shrunk.races().apply(test));
+        // Only a test's own report says that its replay has diverged.
+        var earlier = cause.filter(_ -> failure.isDeterministic()).flatMap(known -> grouping.earlier(test, known));
+        if (earlier.isPresent()) {
+            return sharing(failure, earlier.get().report());
+        }
+        var writer = trial.reportWriter();
+        var error = writer.error(failure, test);
+        var about = Optional.ofNullable(run.tests().get(test)).map(RunResult.Verdict::about);
+        cause.ifPresent(own -> grouping.add(test,
+                new SharedReport(own, trial.subject().nameOf(test, about), writer.savedReport(failure, test)),
+                failure.diagnosis().orElseGet(Diagnosis.Category.UNKNOWN::alone)));
+        return new ReportedFailure(failure, error, cause, Optional.empty());
+    }
+
+    private ReportedFailure unanalyzed(RunResult run, ReportedCauses.Entry known) {
+        var analysis = new Analysis(Analysis.Shrinking.NOT_REPLAYED, Map.of(), Map.of(Again.WHOLE, known.diagnosis()));
+        var evidence = Again.never("it has the same cause as " + known.report().test()).taking(Map.of(), analysis);
+        return sharing(failure(trial, run, evidence, List.of()), known.report());
+    }
+
+    private ReportedFailure sharing(Failure failure, SharedReport shared) {
+        return new ReportedFailure(failure, trial.reportWriter().referring(failure, shared),
+                Optional.of(shared.cause()), Optional.of(shared));
+    }
+
     private ShrunkFailure shrunk(FoundFailure found) {
-        saveOutput(found.run());
         var own = InputShrinker.withInputOf(found.run(), trial);
         try (var replayed = new Replayer(own.with(budget), budget, files).replay(found)) {
-            return new Shrinker(own, budget, files).shrink(replayed);
+            return new Shrinker(own, budget, files).shrink(replayed, grouping);
         }
     }
 

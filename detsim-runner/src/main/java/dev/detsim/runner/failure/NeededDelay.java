@@ -9,6 +9,7 @@ import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.summary.Diagnosis.Category;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -19,11 +20,7 @@ final class NeededDelay {
 
     /** Describes the delays of a trigger; empty if it has none. */
     static Optional<Diagnosis> of(Reduction minimal) {
-        var delays = minimal.holdUps().stream()
-                .flatMap(event -> event.payload() instanceof Payload.Delay delay && delay.nanos() > 0
-                        ? Collections.nCopies(event.times(), delay).stream()
-                        : Stream.<Payload.Delay>empty())
-                .toList();
+        var delays = delaysOf(minimal);
         return delays.stream().max(Comparator.comparingLong(Payload.Delay::nanos)).map(longest -> {
             if (delays.size() == 1) {
                 return at(longest.nanos(), longest.location().frame());
@@ -34,6 +31,20 @@ final class NeededDelay {
                             text(longest.nanos(), longest.location().frame()), Figures.count(delays.size()),
                             Durations.text(total)));
         });
+    }
+
+    /** Returns whether {@link #of} gives more than an upper bound. */
+    static boolean isExact(Reduction minimal) {
+        int delays = delaysOf(minimal).size();
+        return delays == 1 || (delays > 1 && minimal.isDone());
+    }
+
+    private static List<Payload.Delay> delaysOf(Reduction minimal) {
+        return minimal.holdUps().stream()
+                .flatMap(event -> event.payload() instanceof Payload.Delay delay && delay.nanos() > 0
+                        ? Collections.nCopies(event.times(), delay).stream()
+                        : Stream.<Payload.Delay>empty())
+                .toList();
     }
 
     /** Describes the one delay that decides the result. */

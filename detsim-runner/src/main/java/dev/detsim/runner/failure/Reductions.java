@@ -2,6 +2,7 @@ package dev.detsim.runner.failure;
 
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.RunOptions;
+import dev.detsim.runner.shrink.RacingPair;
 import dev.detsim.runner.shrink.Reducer;
 import dev.detsim.runner.shrink.Reduction;
 import dev.detsim.runner.sweep.FailureKey;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.DoubleSupplier;
 
 /**
@@ -47,10 +49,21 @@ final class Reductions {
         return found;
     }
 
+    /** Returns the racing accesses of a test's failure, without shrinking it. */
+    Optional<RacingPair> raceOf(String test) {
+        var ending = trial.subject().endingWith(test);
+        return withPlan(ending,
+                (failed, plan) -> plan.isBlank() ? Optional.empty() : reducer(ending).raceOf(failed, plan));
+    }
+
     private Optional<Reduction> of(Subject ending) {
+        return withPlan(ending, (failed, plan) -> of(ending, failed, plan));
+    }
+
+    private <T> Optional<T> withPlan(Subject ending, BiFunction<RunResult, String, Optional<T>> analysis) {
         try (var file = new PlanFile()) {
             var failed = runner.run(ending, options.planWrittenTo(file.name()));
-            return failed.passed() ? Optional.empty() : of(ending, failed, PlanFile.read(file.name()));
+            return failed.passed() ? Optional.empty() : analysis.apply(failed, PlanFile.read(file.name()));
         }
     }
 
@@ -60,11 +73,15 @@ final class Reductions {
             return Optional.empty();
         }
         trial.around().console().err().println(REDUCES.formatted(subject.spoken(), failed.seed()));
-        var reducer = new Reducer((less, recording) -> runner.run(subject,
-                recording.map(options::recorded).orElse(options).planned(less)), FailureKey::areSame, usedTime);
+        var reducer = reducer(subject);
         return new EpisodeSkipper(options, shorter -> runner.run(subject, shorter), () -> usedTime.getAsDouble() >= 1)
                 .skipEarlier(failed, plan)
                 .flatMap(shorter -> reducer.of(shorter.run(), shorter.plan())).map(found -> found.shrunkFrom(plan))
                 .or(() -> reducer.of(failed, plan));
+    }
+
+    private Reducer reducer(Subject subject) {
+        return new Reducer((less, recording) -> runner.run(subject,
+                recording.map(options::recorded).orElse(options).planned(less)), FailureKey::areSame, usedTime);
     }
 }

@@ -9,11 +9,14 @@ import dev.detsim.runner.report.Analysis;
 import dev.detsim.runner.report.Analysis.Shrinking;
 import dev.detsim.runner.report.Failure.Again;
 import dev.detsim.runner.shrink.Reduction;
+import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.sweep.FailureKind;
 import dev.detsim.runner.sweep.LostSeed;
 import dev.detsim.runner.trial.Budget;
 import dev.detsim.runner.trial.RunFiles;
 import dev.detsim.runner.trial.Trial;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
@@ -28,61 +31,72 @@ record Shrinker(Trial trial, Budget budget, RunFiles files) {
     }
 
     /** Shrinks a failure that was reproduced, and replaces the plan that the options ask for by the minimal one. */
-    ShrunkFailure shrink(ReplayedFailure replayed) {
-        var evidence =
-                replayed.reproduction().map(reproduction -> analyze(replayed, reproduction))
-                        .orElseGet(() -> classifiedHere(replayed));
-        evidence.reductions().values().stream().findFirst().map(Reduction::plan).ifPresent(files::replacePlan);
-        return new ShrunkFailure(replayed.found(), evidence);
+    ShrunkFailure shrink(ReplayedFailure replayed, Grouping grouping) {
+        var shrunk =
+                replayed.reproduction().map(reproduction -> analyze(replayed, reproduction, grouping))
+                        .orElseGet(() -> classifiedHere(replayed, grouping));
+        shrunk.evidence().reductions().values().stream().findFirst().map(Reduction::plan).ifPresent(files::replacePlan);
+        return shrunk;
     }
 
     /** If no fresh JVM has reproduced the failure of a plain test, it is still classified, by runs in this JVM. */
-    private Again classifiedHere(ReplayedFailure replayed) {
+    private ShrunkFailure classifiedHere(ReplayedFailure replayed, Grouping grouping) {
         var run = replayed.found().run();
         var execution = trial.settings().execution();
         if (!trial.subject().isOrdinary() || execution.explain().isZero()
                 || execution.forks().isPresent()
                 || trial.needsOtherJvm() || run.tainted() || feasibility(trial, run) != Shrinking.ATTEMPTED) {
-            return replayed.replay();
+            return new ShrunkFailure(replayed.found(), replayed.replay());
         }
-        var classifier = new Classifier(trial, (subject, options) -> {
+        Reductions.Runner here = (subject, options) -> {
             try {
                 return trial.around().runner().run(options, subject.body());
             } catch (ReflectiveOperationException e) {
                 throw new IllegalStateException("cannot run " + subject.spoken(), e);
             }
-        }, replayed.found());
-        return replayed.replay().taking(Map.of(),
-                new Analysis(Shrinking.NOT_REPLAYED, Map.of(), classifier.classify(Map.of())));
+        };
+        var diagnoses = new Classifier(trial, here, replayed.found()).classify(Map.of());
+        var races = new Races(trial, here, replayed.found(), grouping);
+        boolean repeats = replayed.replay().run().filter(run::isSameAs).isPresent();
+        return new ShrunkFailure(replayed.found(), replayed.replay().taking(Map.of(), new Analysis(
+                Shrinking.NOT_REPLAYED, Map.of(), repeats ? races.complete(diagnoses, Map.of()) : diagnoses)),
+                races::pairOf);
     }
 
-    private Again analyze(ReplayedFailure replayed, Reproduction reproduction) {
+    private ShrunkFailure analyze(ReplayedFailure replayed, Reproduction reproduction, Grouping grouping) {
         var found = replayed.found();
         var status = feasibility(trial, found.run());
         if (status == Shrinking.UNSAFE) {
-            return replayed.replay().taking(Map.of(), new Analysis(status, Map.of()));
+            return new ShrunkFailure(found, replayed.replay().taking(Map.of(), new Analysis(status, Map.of())));
         }
-        var classifier =
-                new Classifier(trial, (subject, options) -> Replayer.run(reproduction.jvm(), subject, options), found);
+        Reductions.Runner runner = (subject, options) -> Replayer.run(reproduction.jvm(), subject, options);
+        var classifier = new Classifier(trial, runner, found);
+        var races = new Races(trial, runner, found, grouping);
         Map<String, Reduction> minimal = Map.of();
         if (status == Shrinking.ATTEMPTED) {
             try {
-                minimal = budget.isSpent() ? minimal : minimize(found, classifier.worthShrinking(), reproduction);
+                minimal =
+                        budget.isSpent() ? minimal : minimize(found, classifier.worthShrinking(), reproduction, races);
                 status = budget.isSpent() ? Shrinking.OUT_OF_TIME : status;
             } catch (RuntimeException e) {
                 trial.print("detsim: warning: shrinking seed " + found.run().seed() + " failed: " + e);
                 status = Shrinking.FAILED;
             }
         }
-        var detailed = new DetailedRuns(trial, (subject, options) -> Replayer.run(reproduction.jvm(), subject, options),
-                reproduction.watch(), budget::isSpent);
-        var runs = detailed.of(found.run(), found.tests(), minimal);
-
-        return replayed.replay().taking(minimal, new Analysis(status, runs,
-                status == Shrinking.SINGLE_SEED ? Map.of() : classifier.classify(minimal)));
+        var tests = new LinkedHashSet<>(found.tests());
+        var ownTriggers = new LinkedHashMap<>(minimal);
+        tests.removeIf(races::isRepeat);
+        ownTriggers.keySet().removeIf(races::isRepeat);
+        var runs = new DetailedRuns(trial, runner, reproduction.watch(), budget::isSpent).of(found.run(), tests,
+                ownTriggers);
+        Map<String, Diagnosis> diagnoses =
+                status == Shrinking.SINGLE_SEED ? Map.of() : races.complete(classifier.classify(minimal), minimal);
+        return new ShrunkFailure(found, replayed.replay().taking(minimal, new Analysis(status, runs, diagnoses)),
+                races::pairOf);
     }
 
-    private Map<String, Reduction> minimize(FoundFailure found, Set<String> tests, Reproduction reproduction) {
+    private Map<String, Reduction> minimize(FoundFailure found, Set<String> tests, Reproduction reproduction,
+            Races races) {
         var jvm = reproduction.jvm();
         // This JVM has just run the sweep, so its code is compiled. Only the other one can record fields.
         var warm = isWarm(found) ? budget.count(() -> new InProcessJvm(trial)) : jvm;
@@ -92,9 +106,21 @@ record Shrinker(Trial trial, Budget budget, RunFiles files) {
             return Replayer.run(options.recording().isPresent() ? jvm : warm, subject,
                     watching(options, reproduction.watch()));
         }, time::usedShare);
-        return !found.run().tests().isEmpty() ? reductions.of(tests)
+        return !found.run().tests().isEmpty() ? minimizeEach(tests, reductions, races)
                 : reductions.of(trial.subject(), found.run(), reproduction.plan())
                         .map(reduction -> Map.of(Again.WHOLE, reduction)).orElse(Map.of());
+    }
+
+    private static Map<String, Reduction> minimizeEach(Set<String> tests, Reductions reductions, Races races) {
+        var minimal = new LinkedHashMap<String, Reduction>();
+        for (String test : tests) {
+            if (!races.skipsShrinking(test)) {
+                var own = reductions.of(Set.of(test));
+                own.forEach(races::add);
+                minimal.putAll(own);
+            }
+        }
+        return minimal;
     }
 
     /** Returns whether this JVM has run the sweep, and can run the failing test alone. */

@@ -94,7 +94,7 @@ public record Failure(Subject test, RunResult first, Again again, List<RunResult
     }
 
     /** Whether the second run, if there was one, took the same course as the first. */
-    boolean isDeterministic() {
+    public boolean isDeterministic() {
         return again.run().map(first::isSameAs).orElse(true);
     }
 

@@ -1,6 +1,7 @@
 package dev.detsim.runner.report;
 
 import dev.detsim.Race;
+import dev.detsim.core.trace.Location;
 import dev.detsim.core.trace.Recording;
 import dev.detsim.runner.command.Shell;
 import dev.detsim.runner.jvm.Replays;
@@ -16,7 +17,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.opentest4j.AssertionFailedError;
 
 /** Creates the report of a failing seed: its files, the exception that the console shows, and its entry in the JSON report. */
@@ -67,12 +70,31 @@ public final class FailureReport {
         var footer = footer(failure);
         var console = files(failure, test)
                 .flatMap(files -> save(failure, text, footer, files)).orElseGet(() -> text.full(footer));
-        var error = ReportError.of(text.summary(), console, cause);
+        return error(text.summary(), console, cause);
+    }
+
+    private static AssertionFailedError error(String summary, String console, @Nullable Throwable cause) {
+        var error = ReportError.of(summary, console, cause);
         if (cause != null) {
             Frames.prune(cause);
             error.setStackTrace(cause.getStackTrace());
         }
         return error;
+    }
+
+    /** Returns a few lines on a failure whose cause another test reports. No file is written. */
+    public AssertionFailedError referring(Failure failure, SharedReport shared) {
+        var run = failure.first();
+        var headline = "seed %d %s: %s".formatted(run.seed(), Failure.verb(run), Failure.headline(run));
+        var command = "\nreproduce: " + commandWithAdvice(failure);
+        var place = run.failure().flatMap(Frames::origin).map(frame -> "\n  at " + Location.original(frame));
+        return error(headline + command, headline + place.orElse("") + command + "\n" + shared.reference(),
+                run.failure().orElse(null));
+    }
+
+    /** Returns the file with the full report that {@link #error(Failure, String)} has saved, if any. */
+    public Optional<Path> savedReport(Failure failure, String test) {
+        return files(failure, test).map(FailureFiles::report).filter(Files::exists);
     }
 
     /** Returns the report of a run that fails only because of its data races, and saves it if there is a directory for reports. */
@@ -91,8 +113,17 @@ public final class FailureReport {
 
     /** Returns the entry for the JSON report. If that ends with an error, the entry is brief, and its text shows the error. */
     public SeedReport data(Failure failure) {
+        return data(failure, () -> text(failure));
+    }
+
+    /** Returns the same for a failure whose cause another test reports. */
+    public SeedReport data(Failure failure, SharedReport shared) {
+        return data(failure, () -> referring(failure, shared).toString());
+    }
+
+    private SeedReport data(Failure failure, Supplier<String> text) {
         try {
-            return SeedReport.of(failure, command(failure), script(failure), text(failure));
+            return SeedReport.of(failure, command(failure), script(failure), text.get());
         } catch (RuntimeException | LinkageError | AssertionError | VirtualMachineError e) {
             return SeedReport.brief(failure, command(failure), Optional.of(unexplained(failure, e).toString()));
         }

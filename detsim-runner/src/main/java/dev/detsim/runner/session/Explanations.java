@@ -8,13 +8,16 @@ import dev.detsim.core.plan.RunPlan;
 import dev.detsim.runner.executor.RunContext;
 import dev.detsim.runner.executor.Runs;
 import dev.detsim.runner.failure.FailurePipeline;
+import dev.detsim.runner.failure.Grouping;
 import dev.detsim.runner.failure.InputShrinker;
+import dev.detsim.runner.failure.ReportedCauses;
 import dev.detsim.runner.failure.ReportedFailure;
 import dev.detsim.runner.launch.GradleWorker;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.report.Failure;
 import dev.detsim.runner.report.SeedReport;
 import dev.detsim.runner.summary.Diagnosis;
+import dev.detsim.runner.summary.SummaryRow;
 import dev.detsim.runner.sweep.DataRaceError;
 import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.sweep.FailureKey;
@@ -26,6 +29,7 @@ import dev.detsim.runner.trial.Budget;
 import dev.detsim.runner.trial.RunFiles;
 import dev.detsim.runner.trial.Trial;
 import dev.detsim.runner.verdict.Check;
+import dev.detsim.runner.verdict.Evidence;
 import dev.detsim.runner.verdict.Finding;
 import dev.detsim.runner.verdict.TestRecord;
 import java.nio.file.Path;
@@ -47,14 +51,16 @@ final class Explanations {
     private final Setup setup;
     private final RunContext context;
     private final Budget budget;
+    private final ReportedCauses causes;
     private final IdentityHashMap<Finding, Map<String, ReportedFailure>> reports = new IdentityHashMap<>();
     /** The suffixes that keep the files of several reported plans with the same seed apart. */
     private final IdentityHashMap<Finding, String> suffixes = new IdentityHashMap<>();
 
-    Explanations(Setup setup, RunContext context, Budget budget) {
+    Explanations(Setup setup, RunContext context, Budget budget, ReportedCauses causes) {
         this.setup = setup;
         this.context = context;
         this.budget = budget;
+        this.causes = causes;
     }
 
     /** Reports the first failure of each test, and the first seed of each further failure. */
@@ -121,19 +127,36 @@ final class Explanations {
                 && (test.equals(TestRecord.WHOLE) || run.tests().containsKey(test))).toList();
         var files = reports.isEmpty() ? RunFiles.of(trial) : RunFiles.of(trial).onlyOutput();
         var written = confirmed.isEmpty() ? Map.<String, ReportedFailure>of()
-                : new FailurePipeline(trial, budget, files)
+                : new FailurePipeline(trial, budget, files, grouping(trial, first, all))
                         .process(run, confirmed, others.stream().filter(other -> other.seed() != run.seed()).toList(),
                                 context.record().evidence());
         reports.put(finding, written);
         var explanations = new LinkedHashMap<String, TestRecord.Explanation>();
         for (String test : tests) {
             sayWhyItCounts(finding, test);
-            explanations.put(test, Optional.ofNullable(written.get(test))
-                    .map(report -> new TestRecord.Explanation(report.error(),
-                            report.failure().diagnosis().orElseGet(Diagnosis.Category.UNKNOWN::alone)))
+            explanations.put(test, Optional.ofNullable(written.get(test)).map(Explanations::explanation)
                     .orElseGet(() -> unclassified(notReplayed(finding, test))));
         }
         return explanations;
+    }
+
+    private static TestRecord.Explanation explanation(ReportedFailure report) {
+        return new TestRecord.Explanation(report.error(),
+                report.failure().diagnosis().orElseGet(Diagnosis.Category.UNKNOWN::alone),
+                report.cause().map(cause -> new SummaryRow.Group(cause, report.shared().isEmpty())));
+    }
+
+    private Grouping grouping(Trial trial, List<String> tests, List<Finding> all) {
+        return new Grouping(trial, causes, Set.copyOf(tests),
+                tests.stream().filter(test -> alwaysFails(test, all)).collect(Collectors.toSet()));
+    }
+
+    /** Returns whether a test has run with several seeds, and has had the same failure in all of them. */
+    private boolean alwaysFails(String test, List<Finding> all) {
+        var failures = all.stream().filter(finding -> isOfSweep(finding) && finding.failures().containsKey(test))
+                .map(finding -> FailureKey.of(finding.failureOf(test))).toList();
+        return failures.size() > 1 && Set.copyOf(failures).size() == 1
+                && context.record().evidence().getOrDefault(test, Evidence.NONE).passingSeed().isEmpty();
     }
 
     /** A search makes its runs without output, and may steer them in ways that a plan only imitates. */
@@ -213,7 +236,9 @@ final class Explanations {
     SeedReport describe(Finding finding, String test, Subject listed) {
         var trial = trialOf(finding);
         var report = reportOn(finding, test);
-        var data = report.map(trial.reportWriter()::data)
+        var shared = reportedOn(finding, test).flatMap(ReportedFailure::shared);
+        var data = report.map(failure -> shared.map(other -> trial.reportWriter().data(failure, other))
+                .orElseGet(() -> trial.reportWriter().data(failure)))
                 .orElseGet(
                         () -> trial.reportWriter().brief(FailurePipeline.notReplayed(trial, finding.run().of(test))));
         boolean needsPlan = !isOfSweep(finding) || !finding.subject().equals(listed) || !listed.before().isEmpty()
@@ -227,7 +252,11 @@ final class Explanations {
     }
 
     private Optional<Failure> reportOn(Finding finding, String test) {
-        return Optional.ofNullable(reports.getOrDefault(finding, Map.of()).get(test)).map(ReportedFailure::failure);
+        return reportedOn(finding, test).map(ReportedFailure::failure);
+    }
+
+    private Optional<ReportedFailure> reportedOn(Finding finding, String test) {
+        return Optional.ofNullable(reports.getOrDefault(finding, Map.of()).get(test));
     }
 
     private static boolean hasSample(RunResult run) {

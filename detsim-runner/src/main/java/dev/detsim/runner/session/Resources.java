@@ -1,5 +1,6 @@
 package dev.detsim.runner.session;
 
+import dev.detsim.runner.failure.ReportedCauses;
 import dev.detsim.runner.jvm.SeedProcesses;
 import dev.detsim.runner.trial.Budget;
 
@@ -10,7 +11,9 @@ import dev.detsim.runner.trial.Budget;
  * @param budget  the CPU time for replaying and shrinking
  * @param results the JSON report and the other result files
  * @param summary the rows of the closing table
+ * @param causes  the causes that have a report
  * @param time    the real time for the checks
  */
-record Resources(SeedProcesses jvms, Budget budget, ResultFiles results, RunSummary summary, TimeBudget time) {
+record Resources(SeedProcesses jvms, Budget budget, ResultFiles results, RunSummary summary, ReportedCauses causes,
+        TimeBudget time) {
 }

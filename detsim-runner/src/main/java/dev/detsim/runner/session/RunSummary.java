@@ -65,7 +65,7 @@ public final class RunSummary {
             if (verdict.outcome().isFailed()) {
                 var row = SummaryRow.failed(verdict.name(),
                         share(verdict.failingRuns(verdict.check()), verdict.source(), verdict.check()),
-                        verdict.diagnosis());
+                        verdict.diagnosis()).in(verdict.group());
                 rows.putIfAbsent(row.section() + idOf(verdict.source(), verdict.id()), row);
             }
             verdict.incomplete().forEach(check -> addIncomplete(verdict.source(), check));

@@ -38,7 +38,7 @@ final class SubjectRun {
         log = new LiveLog(setup.trial(), phases, () -> resources.results().saveInterim(this));
         context = new RunContext(record, setup.triage(), resources.jvms(), log, isCanceled,
                 ConcurrentHashMap.newKeySet());
-        explanations = new Explanations(setup, context, resources.budget());
+        explanations = new Explanations(setup, context, resources.budget(), resources.causes());
     }
 
     void run(Deadline deadline) {

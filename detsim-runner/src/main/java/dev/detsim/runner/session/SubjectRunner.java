@@ -3,6 +3,7 @@ package dev.detsim.runner.session;
 import dev.detsim.core.run.BuggifyCoverage;
 import dev.detsim.runner.corpus.Corpus;
 import dev.detsim.runner.corpus.UnusedPlans;
+import dev.detsim.runner.failure.ReportedCauses;
 import dev.detsim.runner.fix.EarlierReport;
 import dev.detsim.runner.jvm.SeedProcessPool;
 import dev.detsim.runner.option.Mode;
@@ -58,6 +59,7 @@ public final class SubjectRunner implements AutoCloseable {
         this.resources = new Resources(jvms, new Budget(around.jvms(), settings.execution().explain()),
                 new ResultFiles(this.settings, corpus, around.console().err()::println),
                 new RunSummary(settings.files().baseline(), around.console().err()::println),
+                new ReportedCauses(),
                 new TimeBudget(
                         TimeBudget.partOfBuild(settings.execution().budget().orElse(Duration.ZERO), around.system())
                                 .dividedBy(isAlone ? 1 : 2),

@@ -60,9 +60,13 @@ record RaceBisection(RunPlan plan, Attempts attempts) {
 
     /** Returns the two accesses and the twin runs; empty if there is no such pair, or no time to find it. */
     Optional<RacingPair> pair() {
+        return latestStop().flatMap(this::pairAt);
+    }
+
+    /** Returns the same, given the result of {@link #latestStop}. */
+    Optional<RacingPair> pairAt(RunPlan stopped) {
         long refusals = attempts.refusals();
-        return latestStop().flatMap(stopped -> stopped.threads().cut()).flatMap(this::released)
-                .filter(_ -> attempts.refusals() == refusals);
+        return stopped.threads().cut().flatMap(this::released).filter(_ -> attempts.refusals() == refusals);
     }
 
     private Optional<RacingPair> released(Cut stopped) {

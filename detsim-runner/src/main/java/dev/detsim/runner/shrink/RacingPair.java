@@ -17,6 +17,11 @@ import java.util.stream.Stream;
  */
 public record RacingPair(ThreadStack first, ThreadStack second, RunPlan failing, RunPlan passing,
         List<String> classes) {
+    /** Returns whether every access of the project was a scheduling point, so that other seeds find the same two accesses. */
+    public boolean isExact() {
+        return failing.threads().switches().filter(rates -> rates.accesses() == 0 && rates.plain()).isPresent();
+    }
+
     /** Returns the methods in which the two threads are, in a fixed order. */
     public List<String> methods() {
         return Stream.of(first, second).flatMap(stack -> stack.telling().stream().limit(1))

@@ -61,11 +61,8 @@ public final class Reducer {
 
     /** Shrinks a failed run with this plan. The result is empty if there was nothing to learn, or if the plan no longer fails. */
     public Optional<Reduction> of(RunResult failed, String planText) {
-        var plan = PlanText.parseWithFirstTurns(planText);
-        // The recorded turns no longer fit once a part is removed, so the schedule is left to the seed.
-        var original = new Trigger(plan, Part.allOf(plan)).withLaterVariant(0);
-        Predicate<RunResult> isAlike = run -> failed.failure()
-                .flatMap(thrown -> run.failure().filter(other -> isSameFailure.test(thrown, other))).isPresent();
+        var original = triggerOf(planText);
+        var isAlike = alike(failed);
         if (!isAlike.test(runner.run(original.toPlan(), Optional.empty()))) {
             return Optional.empty();
         }
@@ -75,6 +72,26 @@ public final class Reducer {
         return Optional.of(runner.run(smallest.toPlan(), Optional.of(recording)))
                 .filter(isAlike).map(run -> reduction(original, smallest, run, attempts))
                 .filter(Reduction::isInformative);
+    }
+
+    /** Finds the racing accesses of a failed run without shrinking it. The result is empty if the plan has faults. */
+    public Optional<RacingPair> raceOf(RunResult failed, String planText) {
+        var original = triggerOf(planText);
+        var attempts = new Attempts(runner, alike(failed), Duration.ofNanos(failed.nanos()), usedTime);
+        return original.faults().isEmpty() && attempts.fails(original)
+                ? new ExactRace(original, attempts).pair()
+                : Optional.empty();
+    }
+
+    /** The recorded turns no longer fit once a part is removed, so the schedule is left to the seed. */
+    private static Trigger triggerOf(String planText) {
+        var plan = PlanText.parseWithFirstTurns(planText);
+        return new Trigger(plan, Part.allOf(plan)).withLaterVariant(0);
+    }
+
+    private Predicate<RunResult> alike(RunResult failed) {
+        return run -> failed.failure()
+                .flatMap(thrown -> run.failure().filter(other -> isSameFailure.test(thrown, other))).isPresent();
     }
 
     private static Reduction reduction(Trigger original, Trigger smallest, RunResult run, Attempts attempts) {

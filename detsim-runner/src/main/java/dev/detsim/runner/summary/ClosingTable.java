@@ -10,6 +10,10 @@ import java.util.stream.Collectors;
 
 /** The result of a whole build: what was simulated, what was not, and the failures in the order in which to look at them. */
 public record ClosingTable(List<SummaryRow> rows) {
+    /** The two columns of a line. */
+    record Line(String name, String text) {
+    }
+
     /** Returns the number of tests in a section. */
     public long count(Section section) {
         return in(section).stream().mapToLong(SummaryRow::tests).sum();
@@ -26,7 +30,7 @@ public record ClosingTable(List<SummaryRow> rows) {
         var lines = new ArrayList<>(List.of(String.format(Locale.ROOT,
                 "detsim: %,d %s simulated, %,d not simulated, %,d failed",
                 simulated, simulated == 1 ? "test" : "tests", count(Section.UNSIMULATED), count(Section.FAILED))));
-        add(lines, "Failures, the likeliest bugs first:", Section.FAILED);
+        add(lines, "Failures, the likeliest bugs first:", FailureRows.of(in(Section.FAILED)));
         add(lines, "Data races:", Section.RACE);
         add(lines, "Incomplete checks:", Section.INCOMPLETE);
         add(lines, "Not simulated:", Section.UNSIMULATED);
@@ -38,13 +42,16 @@ public record ClosingTable(List<SummaryRow> rows) {
     }
 
     private void add(List<String> lines, String heading, Section section) {
-        var own = in(section);
-        int width = own.stream().mapToInt(row -> name(row).length()).max().orElse(0);
+        add(lines, heading, in(section).stream().map(row -> new Line(name(row), row.text())).toList());
+    }
+
+    private static void add(List<String> lines, String heading, List<Line> own) {
+        int width = own.stream().mapToInt(line -> line.name().length()).max().orElse(0);
         if (!own.isEmpty()) {
             lines.add(heading);
         }
-        own.forEach(row -> lines
-                .add(("  " + name(row) + " ".repeat(width - name(row).length() + 2) + row.text()).stripTrailing()));
+        own.forEach(line -> lines.add(
+                ("  " + line.name() + " ".repeat(width - line.name().length() + 2) + line.text()).stripTrailing()));
     }
 
     private static String name(SummaryRow row) {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,10 +20,16 @@ import java.util.stream.Stream;
  * @param subject a test, a class, or an entry of the baseline file
  * @param tests   the number of tests that the row stands for
  * @param text    the reason or result
+ * @param group   the cause of a failure, if other failures may have it too
  */
-public record SummaryRow(Section section, String rank, String subject, long tests, String text) {
+public record SummaryRow(Section section, String rank, String subject, long tests, String text, Optional<Group> group) {
     /** The system property with the directory that collects the rows of all JVMs of a build. */
     public static final String DIRECTORY = "dev.detsim.summary";
+
+    /** Separates how often a test failed from its diagnosis. */
+    private static final String GAP = "  ";
+    /** Number of fields in the line of a row without a group. */
+    private static final int FIELDS = 5;
 
     /** The parts of the table, in their order. */
     public enum Section {
@@ -31,6 +38,19 @@ public record SummaryRow(Section section, String rank, String subject, long test
         MISSING,
         /** A test that the baseline names, and that one module has. It is not printed. */
         PRESENT, NEW_ENTRY
+    }
+
+    /**
+     * A failure's membership in the group of its cause.
+     *
+     * @param hasReport whether the test has a report of its own, and does not refer to another test's
+     */
+    public record Group(CommonCause cause, boolean hasReport) {
+    }
+
+    /** Creates a row without a group. */
+    public SummaryRow(Section section, String rank, String subject, long tests, String text) {
+        this(section, rank, subject, tests, text, Optional.empty());
     }
 
     /** Creates a row without a rank. */
@@ -48,7 +68,22 @@ public record SummaryRow(Section section, String rank, String subject, long test
         String rank = String.format(Locale.ROOT, "%s%019d",
                 rankOf(diagnosis.category()),
                 diagnosis.delayNanos());
-        return new SummaryRow(Section.FAILED, rank, test, 1, share + "  " + diagnosis.text());
+        return new SummaryRow(Section.FAILED, rank, test, 1, share + GAP + diagnosis.text());
+    }
+
+    /** Returns a copy in a group. */
+    public SummaryRow in(Optional<Group> other) {
+        return new SummaryRow(section, rank, subject, tests, text, other);
+    }
+
+    /** Returns how often the test of a {@link #failed} row failed. */
+    String frequency() {
+        return text.substring(0, text.indexOf(GAP));
+    }
+
+    /** Returns the diagnosis of a {@link #failed} row. */
+    String diagnosis() {
+        return text.substring(text.indexOf(GAP) + GAP.length());
     }
 
     static char rankOf(Diagnosis.Category category) {
@@ -78,15 +113,19 @@ public record SummaryRow(Section section, String rank, String subject, long test
     }
 
     private String line() {
-        return Stream.of(section.name(), rank, subject, Long.toString(tests), text)
+        return Stream.concat(Stream.of(section.name(), rank, subject, Long.toString(tests), text),
+                group.stream().flatMap(
+                        own -> Stream.of(own.cause().key(), own.cause().text(), Boolean.toString(own.hasReport()))))
                 .map(field -> URLEncoder.encode(field, StandardCharsets.UTF_8)).collect(Collectors.joining(" "));
     }
 
     private static SummaryRow parse(String line) {
         var fields =
                 Stream.of(line.split(" ", -1)).map(field -> URLDecoder.decode(field, StandardCharsets.UTF_8)).toList();
+        var group = Optional.of(fields.subList(FIELDS, fields.size())).filter(rest -> !rest.isEmpty())
+                .map(rest -> new Group(new CommonCause(rest.get(0), rest.get(1)), Boolean.parseBoolean(rest.get(2))));
         return new SummaryRow(Section.valueOf(fields.get(0)), fields.get(1), fields.get(2),
                 Long.parseLong(fields.get(3)),
-                fields.get(4));
+                fields.get(4), group);
     }
 }

@@ -3,6 +3,7 @@ package dev.detsim.runner.verdict;
 import dev.detsim.Race;
 import dev.detsim.core.race.Races;
 import dev.detsim.runner.summary.Diagnosis;
+import dev.detsim.runner.summary.SummaryRow;
 import dev.detsim.runner.sweep.LostSeed;
 import dev.detsim.runner.sweep.StopReason;
 import dev.detsim.runner.sweep.Subject;
@@ -44,8 +45,12 @@ public final class TestRecord {
     private Optional<String> effectOfRaces = Optional.empty();
     private Optional<Refusal> refusal = Optional.empty();
 
-    /** The report of a test's first failure, as the exception that a test framework shows, and the class of that failure. */
-    public record Explanation(Throwable report, Diagnosis diagnosis) {
+    /** The report of a test's first failure, as the exception that a test framework shows, the class of that failure, and its cause. */
+    public record Explanation(Throwable report, Diagnosis diagnosis, Optional<SummaryRow.Group> group) {
+        /** Creates the explanation of a failure whose cause cannot be compared with others. */
+        public Explanation(Throwable report, Diagnosis diagnosis) {
+            this(report, diagnosis, Optional.empty());
+        }
     }
 
     /** Creates an empty record. The findings of a shard are left to the merge step. */

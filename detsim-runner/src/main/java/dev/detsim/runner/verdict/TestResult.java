@@ -2,6 +2,7 @@ package dev.detsim.runner.verdict;
 
 import dev.detsim.RunResult;
 import dev.detsim.runner.summary.Diagnosis;
+import dev.detsim.runner.summary.SummaryRow;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +50,11 @@ public record TestResult(Verdict whole, Map<String, Verdict> tests, List<Refusal
         public Diagnosis diagnosis() {
             return source.explanation(id).map(TestRecord.Explanation::diagnosis)
                     .orElseGet(Diagnosis.Category.UNKNOWN::alone);
+        }
+
+        /** Returns the cause under which the closing table may list it with other tests. */
+        public Optional<SummaryRow.Group> group() {
+            return source.explanation(id).flatMap(TestRecord.Explanation::group);
         }
 
         /** Returns the check that has failed the test, or else the sweep. */

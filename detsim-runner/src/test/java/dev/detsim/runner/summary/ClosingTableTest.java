@@ -4,12 +4,14 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.runner.summary.Diagnosis.Category;
+import dev.detsim.runner.summary.SummaryRow.Group;
 import dev.detsim.runner.summary.SummaryRow.Section;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -33,15 +35,43 @@ class ClosingTableTest {
                 "  A.broken  10 of 10 seeds  fails on a plain JVM too", "Not simulated:", "  E (3 tests)  a reason");
     }
 
+    @Test
+    void listsTheTestsOfOneCauseBelowItsLikeliestFailure() {
+        var table = new ClosingTable(List.of(failed("B.b", Category.DELAY.lasting(9, "9 ns"), "race", true),
+                failed("D.other", Category.DELAY.lasting(1, "1 ns"), "another race", true),
+                failed("C.c", Category.THREAD_SWITCH.alone(), "race", false),
+                failed("A.a", Category.THREAD_SWITCH.alone(), "race", false),
+                SummaryRow.failed("E.e", 1, 10, Category.UNKNOWN.alone()),
+                SummaryRow.failed("E.e", 1, 10, Category.UNKNOWN.alone())));
+
+        assertThat(String.join("\n", table.lines())).isEqualTo("""
+                detsim: 0 tests simulated, 0 not simulated, 6 failed
+                Failures, the likeliest bugs first:
+                  3 tests with one cause  needs only a thread switch
+                                          cause: the race
+                    B.b                   2 of 10 seeds  needs a delay (9 ns)  (has the report)
+                    A.a                   2 of 10 seeds
+                    C.c                   2 of 10 seeds
+                  D.other                 2 of 10 seeds  needs a delay (1 ns)
+                  E.e                     1 of 10 seeds  not classified
+                  E.e                     1 of 10 seeds  not classified""");
+    }
+
+    private static SummaryRow failed(String test, Diagnosis diagnosis, String cause, boolean hasReport) {
+        return SummaryRow.failed(test, 2, 10, diagnosis)
+                .in(Optional.of(new Group(new CommonCause(cause, "the " + cause), hasReport)));
+    }
+
     @Property(seed = "70", tries = 100)
     void aRowSurvivesItsFile(@ForAll Section section, @ForAll @CharRange(from = 0, to = 0x3000) String name,
-            @ForAll long tests)
+            @ForAll long tests, @ForAll boolean hasReport)
             throws IOException {
         var row = new SummaryRow(section, name, tests, name);
+        var grouped = row.in(Optional.of(new Group(new CommonCause(name + 1, name), hasReport)));
         Path directory = Files.createTempDirectory("rows");
         try {
-            SummaryRow.save(List.of(row), directory);
-            assertThat(SummaryRow.load(directory)).containsExactly(row);
+            SummaryRow.save(List.of(row, grouped), directory);
+            assertThat(SummaryRow.load(directory)).containsExactly(row, grouped);
         } finally {
             Stream.of(requireNonNull(directory.toFile().listFiles())).forEach(File::delete);
             Files.delete(directory);

@@ -83,9 +83,9 @@ class FindingsTest {
                 selectClass(Findings.Resetting.class), selectClass(Findings.Skipped.class));
         assertThat(run.reports).hasSize(2);
         assertThat(run.printed).doesNotContain("did not run").containsOnlyOnce("replaying seed").containsSubsequence(
-                "TwoVictims.alsoExpectsTheDefaultMode  ",
+                "2 tests with one cause  ",
                 "depends on test order: it passes alone, but fails after " + NAME + "Resetting#b\n",
-                "TwoVictims.expectsTheDefaultMode  ", "depends on test order");
+                "    " + NAME + "TwoVictims.", "(has the report)", "    " + NAME + "TwoVictims.");
     }
 
     @Test
@@ -112,7 +112,7 @@ class FindingsTest {
                 selectClass(Findings.Sleep.class), selectClass(Findings.Race.class));
         assertThat(run.printed).containsSubsequence("Failures, the likeliest", "Race.sellsOneSeat",
                 "needs only a thread switch\n",
-                "Sleep.waitsLongEnough", "needs a delay (at most ", "OldPollution.b",
+                "Sleep.waitsLongEnough", "needs a delay (", " at Findings$Sleep.", "OldPollution.b",
                 "depends on test order: it passes alone, but fails after other tests of its class");
     }
 

@@ -1,0 +1,121 @@
+package dev.detsim.runner.failure;
+
+import dev.detsim.core.plan.StatedFailure;
+import dev.detsim.core.trace.Location;
+import dev.detsim.core.trace.ProgramFrames;
+import dev.detsim.core.trace.ThreadStack;
+import dev.detsim.runner.jvm.RemoteThrowable;
+import dev.detsim.runner.summary.CommonCause;
+import dev.detsim.runner.sweep.FailureKey;
+import dev.detsim.runner.sweep.FailureKind;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Identifies the cause of a failure by the place where the program goes wrong, and never by the check that notices it. Unlike a
+ * {@link FailureKey}, such a key is the same for different tests. In doubt there is no key, because a wrong match hides a report.
+ *
+ * @param isTestCode tells whether the class with this name belongs to the tests, and not to the code under test or a library
+ */
+record CauseKeys(Predicate<String> isTestCode) {
+    /** The beginning of the key of a race. */
+    static final String RACE = "race ";
+    /** Number of innermost frames that identify an exception. Callers further out reach the same bug on different paths. */
+    private static final int THROWING_FRAMES = 5;
+    /** Number of innermost frames in which two threads may run the same operation: an accessor and its caller. */
+    private static final int OPERATION_FRAMES = 2;
+    /** Maximum length of an exception in the description of a cause, in characters. */
+    private static final int MOST_CHARACTERS = 200;
+    /** The message of these exceptions names the class or member that is missing, so the caller does not matter. */
+    private static final Set<String> LINKAGE = Set.of(ClassNotFoundException.class.getName(),
+            NoClassDefFoundError.class.getName(), NoSuchMethodError.class.getName(), NoSuchFieldError.class.getName(),
+            UnsupportedClassVersionError.class.getName(), ExceptionInInitializerError.class.getName());
+
+    /** Returns the keys for a test class. Test code is whatever was loaded from the same directory or jar. */
+    static CauseKeys of(Class<?> test) {
+        var tests = rootOf(test, test.getName());
+        return new CauseKeys(name -> rootOf(test, name).equals(tests));
+    }
+
+    private static Optional<String> rootOf(Class<?> test, String className) {
+        String file = "/" + className.replace('.', '/') + ".class";
+        // The URL encodes special characters, so the file is removed by its number of segments.
+        return Optional.ofNullable(test.getResource(file)).map(url -> url.toString()
+                .replaceFirst("(/[^/]*){" + file.chars().filter(each -> each == '/').count() + "}$", ""));
+    }
+
+    /**
+     * Identifies a race by the stack of the thread that comes too late, and by the access that overtakes it. If both threads run the same
+     * operation, that access is left out, because it can be any step of the operation.
+     */
+    Optional<CommonCause> ofRace(ThreadStack early, ThreadStack late) {
+        var stack = program(late.frames().stream());
+        var overtaking = program(early.frames().stream());
+        if (stack.isEmpty() || overtaking.isEmpty()) {
+            return Optional.empty();
+        }
+        var callers = method(stack.getFirst()).equals(method(overtaking.getFirst()))
+                ? stack.subList(0, Math.max(1, depthBelowTests(stack)))
+                : withoutTests(stack).orElse(stack);
+        var methods = overtaking.stream().limit(OPERATION_FRAMES).map(CauseKeys::method).toList();
+        var operation = callers.stream().limit(OPERATION_FRAMES).filter(frame -> methods.contains(method(frame)))
+                .reduce((_, outer) -> outer);
+        if (operation.isPresent()) {
+            return Optional.of(new CommonCause(RACE + lines(callers),
+                    "a race between two threads in " + Location.brief(operation.get())));
+        }
+        var other = Optional.of(overtaking.getFirst()).filter(frame -> !isTestCode.test(frame.getClassName()));
+        return Optional.of(new CommonCause(RACE + lines(callers) + " with " + lines(other.stream().toList()),
+                "a race between %s and %s".formatted(Location.brief(stack.getFirst()),
+                        other.map(Location::brief).orElse("test code"))));
+    }
+
+    /** Identifies an exception by the type, message and origin of its root cause. An assertion or a timeout is only a symptom. */
+    Optional<CommonCause> ofException(Throwable thrown) {
+        var root = FailureKey.chain(thrown).toList().getLast();
+        var kind = FailureKind.of(root);
+        String type = StatedFailure.typeOf(root);
+        var stack = program(Stream.of(root.getStackTrace()));
+        if ((kind != FailureKind.EXCEPTION && kind != FailureKind.UNSATISFIED_LINK) || type.contains("Timeout")
+                || type.contains("TimedOut") || stack.isEmpty()) {
+            return Optional.empty();
+        }
+        String message = Objects.requireNonNullElse(RemoteThrowable.messageOf(root), "");
+        String origin = LINKAGE.contains(type) && !message.isEmpty() ? ""
+                : root.getStackTrace()[0].getClassName() + " " + lines(withoutTests(stack)
+                        .map(frames -> frames.stream().limit(THROWING_FRAMES).toList()).orElse(stack));
+        return Optional.of(new CommonCause("exception %s at %s: %s".formatted(type, origin, message),
+                shortened(type + message.strip().lines().findFirst().map(": "::concat).orElse(""))));
+    }
+
+    /** Returns a stack without the tests that call it; empty if one method or none remains, whose caller may then have the bug. */
+    private Optional<List<StackTraceElement>> withoutTests(List<StackTraceElement> stack) {
+        return Optional.of(stack.subList(0, depthBelowTests(stack))).filter(frames -> frames.size() > 1);
+    }
+
+    private int depthBelowTests(List<StackTraceElement> stack) {
+        return (int) stack.reversed().stream().dropWhile(frame -> isTestCode.test(frame.getClassName())).count();
+    }
+
+    private static List<StackTraceElement> program(Stream<StackTraceElement> frames) {
+        return frames.filter(ProgramFrames::isOfProgram).filter(Location::isShown).map(Location::original).toList();
+    }
+
+    private static String lines(List<StackTraceElement> frames) {
+        return frames.stream().map(frame -> method(frame) + ":" + frame.getLineNumber())
+                .collect(Collectors.joining(" "));
+    }
+
+    private static String method(StackTraceElement frame) {
+        return frame.getClassName() + "." + frame.getMethodName();
+    }
+
+    private static String shortened(String text) {
+        return text.length() <= MOST_CHARACTERS ? text : text.substring(0, MOST_CHARACTERS) + " …";
+    }
+}

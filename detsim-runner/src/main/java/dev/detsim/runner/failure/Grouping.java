@@ -1,0 +1,111 @@
+package dev.detsim.runner.failure;
+
+import dev.detsim.RunResult;
+import dev.detsim.runner.report.Failure;
+import dev.detsim.runner.report.SharedReport;
+import dev.detsim.runner.shrink.RacingPair;
+import dev.detsim.runner.summary.CommonCause;
+import dev.detsim.runner.summary.Diagnosis;
+import dev.detsim.runner.summary.Diagnosis.Category;
+import dev.detsim.runner.trial.Trial;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Decides which failures of a seed have the same cause as an earlier failure, and which work they can therefore skip. */
+public final class Grouping {
+    private final Trial trial;
+    private final ReportedCauses reported;
+    private final Set<String> tests;
+    private final Set<String> alwaysFailing;
+    private final CauseKeys keys;
+
+    /**
+     * Creates the grouping of these tests. Only plain tests in a sweep are grouped, so a {@code reproduce:} command prints a whole report.
+     *
+     * @param alwaysFailing the tests that ran with several seeds, and failed in the same way in all of them
+     */
+    public Grouping(Trial trial, ReportedCauses reported, Set<String> tests, Set<String> alwaysFailing) {
+        this.trial = trial;
+        this.reported = reported;
+        this.tests = trial.subject().isOrdinary() && trial.isShrunk() ? tests : Set.of();
+        this.alwaysFailing = alwaysFailing;
+        keys = CauseKeys.of(trial.subject().type());
+    }
+
+    /** Returns whether a test may have a common cause. */
+    boolean includes(String test) {
+        return tests.contains(test);
+    }
+
+    /** Returns the cause of an analyzed failure; empty if the evidence is too weak to compare it with others. */
+    Optional<CommonCause> causeOf(String test, Failure failure, Optional<RacingPair> race) {
+        var diagnosis = failure.diagnosis().orElseGet(Category.UNKNOWN::alone);
+        var category = diagnosis.category();
+        if (!includes(test)) {
+            return Optional.empty();
+        } else if (race.isPresent()) {
+            return race.flatMap(this::causeOf);
+        } else if (category == Category.TEST_ORDER) {
+            return Optional.of(new CommonCause(diagnosis.text(), "")).filter(_ -> !trial.subject().before().isEmpty());
+        }
+        return category.needsNoTrigger() || (category == Category.UNKNOWN && alwaysFailing.contains(test))
+                ? failure.first().failure().flatMap(keys::ofException).map(cause -> classified(cause, category))
+                : Optional.empty();
+    }
+
+    Optional<CommonCause> causeOf(RacingPair race) {
+        return keys.ofRace(race.first(), race.second());
+    }
+
+    /** One exception can be a limit of the simulation in one test, and a bug in another. */
+    private static CommonCause classified(CommonCause exception, Category category) {
+        return new CommonCause(category + " " + exception.key(), exception.text());
+    }
+
+    /** Returns the exception of a test that needs no experiments if another test has been analyzed with the same one. */
+    Optional<CommonCause> constantException(String test, RunResult run) {
+        return includes(test) && alwaysFailing.contains(test) && sharesReports()
+                && trial.subject().orderDependence().isEmpty() ? run.of(test).failure().flatMap(keys::ofException)
+                        : Optional.empty();
+    }
+
+    /** Returns the report on the constant exception of a test, if experiments with another test have classified it in exactly one way. */
+    Optional<ReportedCauses.Entry> knownException(String test, RunResult run) {
+        var known = constantException(test, run).stream()
+                .flatMap(exception -> Stream.of(Category.values()).filter(Category::needsNoTrigger)
+                        .flatMap(category -> earlier(test, classified(exception, category)).stream()))
+                .toList();
+        return known.size() == 1 ? Optional.of(known.getFirst()) : Optional.empty();
+    }
+
+    /** Returns the report of another test to which this test can refer. */
+    Optional<ReportedCauses.Entry> earlier(String test, CommonCause cause) {
+        return reported.find(cause, idOf(test)).filter(_ -> sharesReports());
+    }
+
+    /** Notes that a test has got the report on its cause. */
+    void add(String test, SharedReport report, Diagnosis diagnosis) {
+        reported.add(report.cause(), new ReportedCauses.Entry(idOf(test), report, diagnosis));
+    }
+
+    boolean hasReportedRace() {
+        return reported.hasRace();
+    }
+
+    /** These files describe single failures, so a user who asks for one gets the whole analysis of each. */
+    boolean sharesReports() {
+        var files = trial.settings().files();
+        return Stream.of(files.events(), files.plan(), files.disks(), files.steps()).allMatch(Optional::isEmpty);
+    }
+
+    /** The corpus and {@code detsim.prove} use the minimal plan of each test. */
+    boolean maySkipShrinking() {
+        var files = trial.settings().files();
+        return sharesReports() && files.corpus().isEmpty() && files.report().isEmpty();
+    }
+
+    private String idOf(String test) {
+        return trial.subject().type().getName() + " " + test;
+    }
+}
