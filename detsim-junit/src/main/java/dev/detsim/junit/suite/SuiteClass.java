@@ -72,7 +72,8 @@ record SuiteClass(TestUnit unit, Class<?> type, List<String> tests, Map<String, 
 
     @Override
     public Optional<PlainLaunch> plainLaunch() {
-        return Optional.of(new PlainLaunch(PlainLauncher.class, tests, parameters)).filter(_ -> before().isEmpty());
+        var ids = unit.hasJavaNames() ? tests : unit.roots();
+        return Optional.of(new PlainLaunch(PlainLauncher.class, ids, parameters)).filter(_ -> before().isEmpty());
     }
 
     @Override

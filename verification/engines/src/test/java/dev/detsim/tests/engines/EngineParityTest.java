@@ -39,12 +39,12 @@ class EngineParityTest {
 
     /** Only the tests that start a process, that are not selected, or that are simulations are left to the engine. */
     @ParameterizedTest
-    @ValueSource(strings = {"JupiterSamples.Process JupiterSamples.Features",
-        "TestNgSamples.Process TestNgSamples.Features",
+    @ValueSource(strings = {"JupiterSamples.WithProcess JupiterSamples.Features",
+        "TestNgSamples.WithProcess TestNgSamples.Features",
         "SpockProcess SpockFeatures", "KotestProcess KotestFeatures", "ScalaProcess ScalaFeatures",
         "SuiteSamples.PartlyProcess",
         "SuiteSamples.WithSimulation", "TestNgSamples.FailingSetUp", "SuiteSamples.FailingSetUp", "SuiteSamples.Empty",
-        "JupiterSamples.Process JupiterSamples.Features JupiterSamples.OtherProcess",
+        "JupiterSamples.WithProcess JupiterSamples.Features JupiterSamples.OtherProcess",
         "TestNgSamples.DeclaresListener TestNgSamples.NeedsListener", "SuiteSamples.BigLeak",
         "SuiteSamples.CucumberLeak"})
     void fallbacksAndSuiteLevelCodeHaveTheSameEvents(String samples) {

@@ -78,7 +78,7 @@ public final class JupiterSamples {
     }
 
     @ExtendWith(LeakCheck.class)
-    static class Process {
+    static class WithProcess {
         @Test
         void runsAProcess() throws Exception {
             Samples.runProcess(true);
@@ -86,7 +86,7 @@ public final class JupiterSamples {
         }
     }
 
-    static class OtherProcess extends Process {
+    static class OtherProcess extends WithProcess {
     }
 
     /** Only one of its methods falls back, and that one breaks the resource. */

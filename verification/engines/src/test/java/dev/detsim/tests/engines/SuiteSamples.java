@@ -83,7 +83,7 @@ public final class SuiteSamples {
     }
 
     @Suite
-    @SelectClasses({JupiterSamples.Features.class, JupiterSamples.Process.class})
+    @SelectClasses({JupiterSamples.Features.class, JupiterSamples.WithProcess.class})
     public static class PartlyProcess {
     }
 

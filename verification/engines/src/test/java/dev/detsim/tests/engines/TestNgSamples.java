@@ -94,7 +94,7 @@ public final class TestNgSamples {
         }
     }
 
-    public static class Process {
+    public static class WithProcess {
         @Test
         public void runsAProcess() throws Exception {
             Samples.runProcess(true);
