@@ -82,8 +82,8 @@ final class ClassRun {
         }
     }
 
-    /** A world in which the engine does not find the tests would skip them all, and the build would pass. */
-    private Optional<String> whyNotSelectable() {
+    /** Returns why the engine would not find the tests in a world. Such a world would skip them all, and the build would pass. */
+    Optional<String> whyNotSelectable() {
         if (Stream.of(engine.getConstructors()).noneMatch(each -> each.getParameterCount() == 0)) {
             return Optional.of("its engine " + engine.getName() + " has no public constructor without parameters");
         }

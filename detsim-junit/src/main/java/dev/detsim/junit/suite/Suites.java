@@ -12,6 +12,7 @@ import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.session.SubjectRunner;
 import dev.detsim.runner.session.TestSession;
+import dev.detsim.runner.sweep.Seeds;
 import dev.detsim.runner.trial.Defaults;
 import dev.detsim.runner.trial.Planner;
 import dev.detsim.runner.verdict.TestOutcome;
@@ -42,7 +43,6 @@ import org.junit.platform.launcher.LauncherDiscoveryRequest;
  */
 public final class Suites implements SuiteEntry.Found {
     private static final Defaults DEFAULTS = Defaults.ofPlainTest(10, 1, RaceRules.NOTICE);
-    private static final Defaults JOINT = Defaults.ofPlainTest(1, 1, RaceRules.OFF);
 
     private final LauncherDiscoveryRequest request;
     private final Settings settings;
@@ -160,13 +160,14 @@ public final class Suites implements SuiteEntry.Found {
         return expectsResults() && !Boolean.getBoolean("dev.detsim.isolated");
     }
 
-    /** Runs several classes in one world with one seed, and returns the failure. */
+    /** Runs several classes in one world with one seed and the sum of their time limits, and returns the failure. */
     synchronized Optional<Throwable> runJointly(SuiteClass classes) {
         if (plannedTest().filter(name -> classes.overlapping(name).isEmpty()).isPresent()) {
             return Optional.empty();
         }
         var session = means().runner.open(_ -> true, () -> false);
-        session.runOnce(classes, JOINT);
+        session.runOnce(classes, new Defaults(Seeds.range(0, 1), DEFAULTS.timeLimit().multipliedBy(classes.unit().roots().size()),
+                DEFAULTS.delays(), 1, RaceRules.OFF, DEFAULTS.date()));
         var result = session.finish();
         result.refusals().forEach(refusal -> addUnsimulated(classes.qualified(), 0,
                 "the run of all classes together was not checked: " + refusal.reason()));
@@ -197,7 +198,7 @@ public final class Suites implements SuiteEntry.Found {
     }
 
     private List<SuiteClass> singleClasses() {
-        return units().map(ClassRun::selection).filter(suite -> suite.unit().isSingleClass()).toList();
+        return units().filter(unit -> unit.whyNotSelectable().isEmpty()).map(ClassRun::selection).filter(suite -> suite.unit().isSingleClass()).toList();
     }
 
     LauncherDiscoveryRequest request() {

@@ -2,6 +2,7 @@ package dev.detsim.junit.suite;
 
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.platform.commons.function.Try;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestSource;
 import org.junit.platform.engine.UniqueId;
@@ -33,10 +34,10 @@ final class TestTree {
                 topLevelAbove(parent)));
     }
 
-    /** Returns the class that a node stands for. */
+    /** Returns the class that a node stands for; empty if it has none that can be loaded. */
     static Optional<Class<?>> classOf(TestDescriptor node) {
-        return node.getSource().orElse(null) instanceof ClassSource source ? Optional.of(source.getJavaClass())
-                : Optional.empty();
+        return node.getSource().orElse(null) instanceof ClassSource source
+                ? Try.<Class<?>>call(source::getJavaClass).toOptional() : Optional.empty();
     }
 
     /** Returns the name of the class of a source, which may be a method. */
