@@ -166,8 +166,9 @@ public final class Suites implements SuiteEntry.Found {
             return Optional.empty();
         }
         var session = means().runner.open(_ -> true, () -> false);
-        session.runOnce(classes, new Defaults(Seeds.range(0, 1), DEFAULTS.timeLimit().multipliedBy(classes.unit().roots().size()),
-                DEFAULTS.delays(), 1, RaceRules.OFF, DEFAULTS.date()));
+        session.runOnce(classes,
+                new Defaults(Seeds.range(0, 1), DEFAULTS.timeLimit().multipliedBy(classes.unit().roots().size()),
+                        DEFAULTS.delays(), 1, RaceRules.OFF, DEFAULTS.date()));
         var result = session.finish();
         result.refusals().forEach(refusal -> addUnsimulated(classes.qualified(), 0,
                 "the run of all classes together was not checked: " + refusal.reason()));
@@ -198,7 +199,8 @@ public final class Suites implements SuiteEntry.Found {
     }
 
     private List<SuiteClass> singleClasses() {
-        return units().filter(unit -> unit.whyNotSelectable().isEmpty()).map(ClassRun::selection).filter(suite -> suite.unit().isSingleClass()).toList();
+        return units().filter(unit -> unit.whyNotSelectable().isEmpty()).map(ClassRun::selection)
+                .filter(suite -> suite.unit().isSingleClass()).toList();
     }
 
     LauncherDiscoveryRequest request() {
