@@ -1,5 +1,6 @@
 package dev.detsim.junit.host;
 
+import dev.detsim.core.run.Worlds;
 import dev.detsim.junit.extension.Requirements;
 import dev.detsim.junit.extension.WorldExtension;
 import java.io.IOException;
@@ -122,7 +123,7 @@ public final class WorldLauncher {
     public static TestExecutionListener[] listeners(TestExecutionListener listener, Map<String, String> own) {
         return CAN_LIMIT_DETECTION || !HAS_JUPITER || JupiterFeatures.detectsExtensions(own)
                 ? new TestExecutionListener[] {listener}
-                : new TestExecutionListener[] {new OnlyOurExtension(Thread.currentThread().getContextClassLoader()),
+                : new TestExecutionListener[] {new OnlyOurExtension(Worlds.currentThread().getContextClassLoader()),
                     listener};
     }
 
@@ -134,14 +135,14 @@ public final class WorldLauncher {
 
         @Override
         public void testPlanExecutionStarted(TestPlan plan) {
-            Thread.currentThread().setContextClassLoader(this);
+            Worlds.currentThread().setContextClassLoader(this);
         }
 
         @Override
         public void executionStarted(TestIdentifier test) {
             switch (test.getUniqueIdObject().getLastSegment().getType()) {
-                case "engine" -> Thread.currentThread().setContextClassLoader(getParent());
-                case "suite" -> Thread.currentThread().setContextClassLoader(this);
+                case "engine" -> Worlds.currentThread().setContextClassLoader(getParent());
+                case "suite" -> Worlds.currentThread().setContextClassLoader(this);
                 default -> {
                 }
             }
@@ -151,7 +152,7 @@ public final class WorldLauncher {
         @Override
         public void executionFinished(TestIdentifier test, TestExecutionResult result) {
             if (test.getUniqueIdObject().getLastSegment().getType().equals("engine")) {
-                Thread.currentThread().setContextClassLoader(test.getParentId().isPresent() ? this : getParent());
+                Worlds.currentThread().setContextClassLoader(test.getParentId().isPresent() ? this : getParent());
             }
         }
 

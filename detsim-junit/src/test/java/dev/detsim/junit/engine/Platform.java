@@ -1,5 +1,6 @@
 package dev.detsim.junit.engine;
 
+import dev.detsim.junit.entry.OpenSessions;
 import dev.detsim.tests.junit.Observed;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,6 +40,7 @@ final class Platform {
         var request =
                 LauncherDiscoveryRequestBuilder.request().selectors(selectors).configurationParameters(options).build();
         var config = LauncherConfig.builder().enableLauncherSessionListenerAutoRegistration(false)
+                .addLauncherSessionListeners(new OpenSessions())
                 .enableLauncherDiscoveryListenerAutoRegistration(options.containsKey("detsim.all")).build();
         LauncherFactory.create(config).execute(request, new TestExecutionListener() {
             @Override

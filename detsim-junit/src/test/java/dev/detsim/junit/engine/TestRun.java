@@ -1,5 +1,6 @@
 package dev.detsim.junit.engine;
 
+import dev.detsim.junit.entry.OpenSessions;
 import dev.detsim.tests.junit.Observed;
 import java.util.Collections;
 import java.util.Comparator;
@@ -36,6 +37,7 @@ record TestRun(List<String> tests, List<String> events) {
         var request = LauncherDiscoveryRequestBuilder.request().selectors(DiscoverySelectors.selectClasses(samples))
                 .filters(filters).configurationParameters(OPTIONS).configurationParameters(parameters).build();
         var config = LauncherConfig.builder().enableLauncherSessionListenerAutoRegistration(false)
+                .addLauncherSessionListeners(new OpenSessions())
                 .enableLauncherDiscoveryListenerAutoRegistration(parameters.containsKey("detsim.all")).build();
         var recorder = new Recorder();
         Observed.EVENTS.clear();

@@ -1,5 +1,6 @@
 package dev.detsim.runner.jvm;
 
+import dev.detsim.agent.ClassFileReader;
 import dev.detsim.runner.launch.JvmArguments;
 import dev.detsim.runner.launch.NativeEncoding;
 import dev.detsim.runner.sweep.FailureKey;
@@ -62,9 +63,7 @@ record ProjectRun(ProjectJvm project, PlainLaunch launch, Path directory) {
         String name = launch.main().getName().replace('.', '/') + ".class";
         Path copy = directory.resolve("classes").resolve(name);
         Files.createDirectories(copy.getParent());
-        try (var original = Objects.requireNonNull(launch.main().getResourceAsStream("/" + name), name)) {
-            Files.copy(original, copy);
-        }
+        Files.write(copy, Objects.requireNonNull(ClassFileReader.read(launch.main()), name));
         store("ids", IntStream.range(0, launch.ids().size()).boxed()
                 .collect(Collectors.toMap(Object::toString, launch.ids()::get)));
         var parameters = new LinkedHashMap<>(launch.parameters());

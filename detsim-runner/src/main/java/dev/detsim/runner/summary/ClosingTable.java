@@ -19,11 +19,6 @@ public record ClosingTable(List<SummaryRow> rows) {
         return in(section).stream().mapToLong(SummaryRow::tests).sum();
     }
 
-    /** Returns whether a failure has this class. */
-    public boolean hasFailureOf(Diagnosis.Category category) {
-        return in(Section.FAILED).stream().anyMatch(row -> row.rank().charAt(0) == SummaryRow.rankOf(category));
-    }
-
     /** Returns the lines of the table. */
     public List<String> lines() {
         long simulated = count(Section.SIMULATED);
