@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.DoubleSupplier;
@@ -34,10 +33,11 @@ final class Attempts {
     private final Predicate<RunResult> isAlike;
     private final Duration timeout;
     private final DoubleSupplier usedTime;
-    /** The hash codes of the plans that did not fail. A collision only loses a candidate. */
-    private final Set<Integer> rejected = new HashSet<>();
-    /** The number of steps of each run, by the hash code of its plan. */
-    private final Map<Integer, Long> steps = new HashMap<>();
+    /** The plans that did not fail. Their hash codes would not do, because those of neighbouring cuts and delays collide. */
+    private final Set<RunPlan> rejected = new HashSet<>();
+    private final Set<Map.Entry<RunPlan, Handover.Script>> rejectedScripts = new HashSet<>();
+    /** The number of steps of each plan's run. */
+    private final Map<RunPlan, Long> steps = new HashMap<>();
     private double deadline = 1;
     private double lastCost = 1;
     /** The cost of the cheaper of the last two runs. One candidate that spins must not end the search. */
@@ -80,7 +80,7 @@ final class Attempts {
     }
 
     boolean fails(RunPlan plan) {
-        if (rejected.contains(plan.hashCode()) || isOver()) {
+        if (rejected.contains(plan) || isOver()) {
             return false;
         }
         double before = usedTime.getAsDouble();
@@ -90,7 +90,7 @@ final class Attempts {
         lastCost = cost;
 
         if (!fails) {
-            rejected.add(plan.hashCode());
+            rejected.add(plan);
         }
         return fails;
     }
@@ -116,27 +116,27 @@ final class Attempts {
 
     private RunResult run(RunPlan plan, Optional<RecordingPlan> recording) {
         var run = runner.run(isShortened(plan) ? plan.limited(timeout) : plan, recording);
-        steps.put(plan.hashCode(), run.steps());
+        steps.put(plan, run.steps());
         return run;
     }
 
     /** Returns the length of a trigger's run. */
     long steps(Trigger trigger) {
         var plan = trigger.toPlan();
-        return Optional.ofNullable(steps.get(plan.hashCode())).orElseGet(() -> run(plan, Optional.empty()).steps());
+        return Optional.ofNullable(steps.get(plan)).orElseGet(() -> run(plan, Optional.empty()).steps());
     }
 
     /** Returns the recording of a plan's run under a script; empty if the run does not fail. */
     Optional<Recording> scripted(RunPlan plan, Handover.Script script) {
-        int key = Objects.hash(plan, script);
-        if (rejected.contains(key) || isOver()) {
+        var key = Map.entry(plan, script);
+        if (rejectedScripts.contains(key) || isOver()) {
             return Optional.empty();
         }
         var run = runner.run(isShortened(plan) ? plan.limited(timeout) : plan, Optional.of(RecordingPlan.of(script)));
         if (!isAlike(run, plan)) {
-            rejected.add(key);
+            rejectedScripts.add(key);
         }
-        return Optional.of(run.recording()).filter(_ -> !rejected.contains(key));
+        return Optional.of(run.recording()).filter(_ -> !rejectedScripts.contains(key));
     }
 
     /** Returns some calls of a plan's run, whether it fails or not; none if there is no time. */
