@@ -41,10 +41,13 @@ final class Libraries {
     Libraries(Project project) {
         this.project = project;
         usual = project.getConfigurations().getByName(JavaPlugin.TEST_RUNTIME_CLASSPATH_CONFIGURATION_NAME);
-        detsim = project.getConfigurations().create("detsimRuntimeClasspath");
-        detsim.setDescription("The libraries that simulated tests need besides the project's.");
-        detsim.setCanBeConsumed(false);
-        DETSIM.forEach(module -> project.getDependencies().add(detsim.getName(), module));
+        var declared = project.getConfigurations().create("detsimRuntimeClasspath");
+        declared.setDescription("The libraries that simulated tests need besides the project's.");
+        declared.setCanBeConsumed(false);
+        DETSIM.forEach(module -> project.getDependencies().add(declared.getName(), module));
+        // Detached, so that the project's rules for all configurations do not apply, such as strict locking or a ban on snapshots.
+        detsim = project.getConfigurations().detachedConfiguration()
+                .withDependencies(all -> all.addAll(declared.getAllDependencies()));
     }
 
     /** Adds detsim to the project's own test dependencies. */

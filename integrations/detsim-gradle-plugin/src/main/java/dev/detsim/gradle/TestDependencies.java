@@ -17,6 +17,7 @@ import org.gradle.api.plugins.JavaPlugin;
 final class TestDependencies {
     /** The version that the Vintage engine depends on. It refuses those before 4.12, which some libraries still bring. */
     private static final String JUNIT_4 = "junit:junit:4.13.2";
+    private static final String JUNIT_BOM = "org.junit:junit-bom";
 
     private final Project project;
     private final Configuration usual;
@@ -62,7 +63,7 @@ final class TestDependencies {
         if (tests.stream().anyMatch(one -> "junit".equals(one.getGroup()))) {
             tests.add(all.create(junit.module("junit-vintage-engine").toString()));
         }
-        tests.add(all.platform("org.junit:junit-bom:" + junit.version()));
+        tests.add(all.platform(JUNIT_BOM + ":" + junit.version()));
         tests.add(all.create(junit.module("junit-jupiter").toString()));
         tests.add(all.create(junit.module("junit-platform-launcher").toString()));
         Libraries.DETSIM.forEach(module -> tests.add(all.create(module)));
@@ -78,10 +79,13 @@ final class TestDependencies {
                 : Libraries.modules(declared).stream().filter(Upgrade.JUNIT::covers).toList();
     }
 
-    /** Where another plugin sets the version of JUnit, as Spring's does, the last rule holds. */
+    /** Where another plugin sets the version of JUnit, as Spring's does, the last rule holds. It also overrides an enforced platform. */
     private static void raise(DependencyResolveDetails dependency) {
         var target = dependency.getTarget();
         var library = new Library(target.getGroup(), target.getName(), Objects.toString(target.getVersion(), ""));
+        if (library.module().equals(JUNIT_BOM)) {
+            Upgrade.JUNIT.replacementOf(library.version()).ifPresent(dependency::useVersion);
+        }
         JUnitRelease.newestOf(List.of(library)).filter(own -> !own.equals(own.supported()))
                 .ifPresent(own -> dependency.useVersion(own.supported().module(library.artifact()).version()));
     }

@@ -29,6 +29,8 @@ class GradleBuildsTest {
     private static final Path REPOSITORY = Path
             .of(System.getProperty(IS_INSTALLED ? "localRepository" : "repository", "target/repository"))
             .toAbsolutePath();
+    private static final String WITH_INIT_SCRIPT =
+            "DETSIM_SEEDS=2 DETSIM_RACES=off ./gradlew -I '" + MODULE.resolve("detsim.init.gradle") + "' ";
     private static final Pattern COMMAND = Pattern.compile("reproduce: (.*)");
     private static final Pattern HASH = Pattern.compile("Replay: .*(trace hash \\w{16})\\)");
 
@@ -141,15 +143,23 @@ class GradleBuildsTest {
     @ParameterizedTest
     @MethodSource("gradles")
     void theInitScriptRunsAnUneditedBuildAndAnUpgradeIsBlamed(String gradle, @TempDir Path folder) throws Exception {
-        var output = new Shell(copy("unedited", folder, gradle)).run(
-                "DETSIM_SEEDS=2 DETSIM_RACES=off ./gradlew -I '" + MODULE.resolve("detsim.init.gradle")
-                        + "' detsimTest");
+        var output = new Shell(copy("unedited", folder, gradle)).run(WITH_INIT_SCRIPT + "detsimTest");
 
         assertThat(output).contains("Byte Buddy 1.15.11 to 1.17.8", "JUnit 5.9.3 to 5.10.5", "JaCoCo 0.8.12 to 0.8.14")
                 .containsPattern("MockTest: ran 2 of 2 seeds .* 0 failed")
                 .containsPattern("needsItsOwnJdk .* caused by an upgrade: JDK 17 to 25")
                 .doesNotContain("Error while instrumenting");
         assertThat(first(COMMAND, output)).contains("--init-script ", "detsim.init.gradle");
+    }
+
+    @ParameterizedTest
+    @MethodSource("gradles")
+    void aBuildWithStrictDependencyRulesIsConfiguredOnDemand(String gradle, @TempDir Path folder) throws Exception {
+        var output = new Shell(copy("rules", folder, gradle))
+                .run(WITH_INIT_SCRIPT + ":enforced:detsimTest :reproducible:detsimTest");
+
+        assertThat(output).contains("BUILD SUCCESSFUL")
+                .containsPattern("(?s)(VersionTest: ran 2 of 2 seeds.*){2}");
     }
 
     private static String first(Pattern pattern, String text) {
