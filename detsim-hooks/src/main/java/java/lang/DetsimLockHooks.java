@@ -3,6 +3,7 @@ package java.lang;
 import dev.detsim.hooks.Nullable;
 import java.util.concurrent.locks.AbstractQueuedSynchronizer;
 import java.util.concurrent.locks.LockSupport;
+import jdk.internal.misc.Unsafe;
 
 /**
  * Hooks that let each world use a shared {@code ReentrantLock} as if it were alone. The lock has one queue for all threads, but a world
@@ -15,7 +16,13 @@ import java.util.concurrent.locks.LockSupport;
  * </ul>
  */
 public final class DetsimLockHooks {
+    private static final long THREAD_ID = Unsafe.getUnsafe().objectFieldOffset(Thread.class, "tid");
     private DetsimLockHooks() {
+    }
+
+    /** Returns the ID that a thread has in the whole JVM, and not the one that its process sees. */
+    public static long uniqueId(Thread thread) {
+        return Unsafe.getUnsafe().getLong(thread, THREAD_ID);
     }
 
     /** Head of the method that queues for a synchronizer. */

@@ -105,11 +105,13 @@ public final class DetsimLoggerHooks {
         if (!VM.isSystemDomainLoader(module.getClassLoader())) {
             return finder.getLogger(name, module);
         }
-        DetsimMode.enterReal();
+        DetsimHolderTable process = DetsimMode.leaveProcess();
         try {
-            return finder.getLogger(name, module);
+            System.Logger logger = finder.getLogger(name, module);
+            return VM.isSystemDomainLoader(logger.getClass().getClassLoader()) ? logger
+                    : new DetsimOutsideLogger(logger);
         } finally {
-            DetsimMode.exitReal();
+            DetsimMode.returnTo(process);
         }
     }
 }

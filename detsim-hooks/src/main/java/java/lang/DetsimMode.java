@@ -94,6 +94,18 @@ public final class DetsimMode {
         }
     }
 
+    /** Enters real mode, and also switches to the static fields that classes have outside the worlds. Returns those of the caller. */
+    static DetsimHolderTable leaveProcess() {
+        enterReal();
+        return DetsimHolderTable.OUTSIDE.enter();
+    }
+
+    /** Undoes {@link #leaveProcess}. */
+    static void returnTo(DetsimHolderTable process) {
+        process.enter();
+        exitReal();
+    }
+
     /** Undoes {@link #enterReal}. */
     public static void exitReal() {
         if (active != 0 && Thread.currentCarrierThread() instanceof DetsimCarrier c && c.real > 0) {

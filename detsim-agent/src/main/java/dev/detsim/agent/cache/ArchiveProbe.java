@@ -3,6 +3,9 @@ package dev.detsim.agent.cache;
 import java.io.DataOutputStream;
 import java.io.File;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.net.URISyntaxException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -10,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import jdk.internal.misc.Unsafe;
 
 /**
@@ -29,7 +33,7 @@ final class ArchiveProbe {
             return new long[0];
         }
         try {
-            Process jvm = command().start();
+            Process jvm = start(command());
             byte[] output = jvm.getInputStream().readAllBytes();
             long[] hashes = new long[jvm.onExit().join().exitValue() == 0 ? output.length / Long.BYTES : 0];
             ByteBuffer.wrap(output).asLongBuffer().get(hashes);
@@ -37,6 +41,24 @@ final class ArchiveProbe {
             return hashes;
         } catch (IOException | URISyntaxException cannotStart) {
             return new long[0];
+        }
+    }
+
+    /**
+     * Avoids {@link ProcessBuilder#start}, which logs. That would load the project's logging library before the agent can rewrite it, and
+     * only in the JVM that creates the cache, whose runs no other JVM could then replay.
+     */
+    private static Process start(ProcessBuilder jvm) throws IOException {
+        try {
+            Method start = Class.forName("java.lang.ProcessImpl").getDeclaredMethod("start", String[].class, Map.class,
+                    String.class, Redirect[].class, boolean.class);
+            Redirect[] streams = {jvm.redirectInput(), jvm.redirectOutput(), jvm.redirectError()};
+            return (Process) DetsimModules.open(start).invoke(null, jvm.command().toArray(new String[0]),
+                    jvm.environment(), null, streams, false);
+        } catch (InvocationTargetException e) {
+            throw new IOException(e.getCause());
+        } catch (ReflectiveOperationException otherJdk) {
+            return jvm.start();
         }
     }
 
@@ -48,7 +70,7 @@ final class ArchiveProbe {
                 "--add-exports=java.base/jdk.internal.misc=ALL-UNNAMED", "-cp", jar.getPath(),
                 ArchiveProbe.class.getName());
         jvm.environment().keySet().removeAll(OPTION_VARIABLES);
-        return jvm.redirectError(ProcessBuilder.Redirect.DISCARD);
+        return jvm.redirectError(Redirect.DISCARD);
     }
 
     /** Writes the entries of the table to standard output. It reads them all first and uses no lambdas, because linking hashes classes. */

@@ -1,5 +1,6 @@
 package dev.detsim.agent.start;
 
+import dev.detsim.agent.ClassFileReader;
 import dev.detsim.agent.OwnClasses;
 import dev.detsim.agent.statics.StaticsTransformer.Origin;
 import java.io.File;
@@ -26,10 +27,20 @@ final class Origins {
     private Origins() {
     }
 
-    static Origin of(@Nullable ClassLoader loader, @Nullable ProtectionDomain domain) {
+    static Origin of(@Nullable ClassLoader loader, @Nullable ProtectionDomain domain, String name) {
         String jar = jarOf(domain);
-        return new Origin(loader, OwnClasses.contain(domain),
+        return new Origin(loader, OwnClasses.contain(domain) || isCopyOfOwn(domain, name),
                 jar.isEmpty() || !MARKED_JARS.computeIfAbsent(jar, Origins::hasMarker), jar);
+    }
+
+    /** A framework such as Quarkus transforms some of the project's classes, and defines them from memory, without a location. */
+    private static boolean isCopyOfOwn(@Nullable ProtectionDomain domain, String name) {
+        CodeSource source = domain == null ? null : domain.getCodeSource();
+        if (source == null || source.getLocation() != null) {
+            return false;
+        }
+        URL original = ClassFileReader.locate(ClassPath.loader(), name);
+        return original != null && original.getProtocol().equals("file");
     }
 
     private static String jarOf(@Nullable ProtectionDomain domain) {

@@ -83,7 +83,7 @@ final class Rewriting implements ClassFileTransformer {
         }
         try {
             return CachedModules.contains(module) ? ofJdk(name, loader == null, redefined != null, classFile)
-                    : ofApplication(Origins.of(loader, domain), name, redefined != null,
+                    : ofApplication(Origins.of(loader, domain, name), name, redefined != null,
                             classFile);
         } catch (Throwable e) {
             Failure.record(name, e);

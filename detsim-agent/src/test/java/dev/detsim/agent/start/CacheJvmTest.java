@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CacheJvmTest {
     private static final String HELLO = "hello true [5, 4, 3, 2, 1]\n";
     private static final String OWN = "detsim-" + System.getProperty("user.name");
+    private static final String LOADED = "loaded.txt";
 
     /** Holds the cache of a first start. */
     @TempDir
@@ -31,9 +32,16 @@ class CacheJvmTest {
     static void anUnusableHomeMeansAnotherPlaceAndNoWord() throws Exception {
         Path file = Files.createFile(first.resolve("file"));
         Jvm jvm = new Jvm().agent("").environment(Map.of("XDG_CACHE_HOME", file.toString()))
-                .with("-Djava.io.tmpdir=" + first);
+                .with("-Djava.io.tmpdir=" + first, "-Xlog:class+load:file=" + first.resolve(LOADED));
         assertThat(jvm.run(first, Hello.class)).isEqualTo(new Jvm.Outcome(0, HELLO));
         assertThat(onlyCache(first.resolve(OWN))).exists();
+    }
+
+    /** A logger would load the project's logging library too early to be rewritten, so the first JVM's runs would differ from all others. */
+    @Test
+    void makingTheCacheAsksForNoLogger() throws IOException {
+        assertThat(Files.readAllLines(first.resolve(LOADED))).anyMatch(line -> line.contains(".ArchiveProbe "))
+                .noneMatch(line -> line.contains("jdk.internal.logger.LoggerFinderLoader"));
     }
 
     @Test

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class OriginsTest {
     private static boolean isUnderTest(Path place) throws IOException {
         var source = new CodeSource(place.toUri().toURL(), (Certificate[]) null);
-        return Origins.of(null, new ProtectionDomain(source, null)).isUnderTest();
+        return Origins.of(null, new ProtectionDomain(source, null), "a/Class").isUnderTest();
     }
 
     @Test
@@ -31,7 +31,15 @@ class OriginsTest {
 
     @Test
     void aClassWithoutALocationIsUnderTest() {
-        assertThat(Origins.of(null, null).isUnderTest()).isTrue();
-        assertThat(Origins.of(null, new ProtectionDomain(null, null)).isUnderTest()).isTrue();
+        assertThat(Origins.of(null, null, "a/Class").isUnderTest()).isTrue();
+        assertThat(Origins.of(null, new ProtectionDomain(null, null), "a/Class").isUnderTest()).isTrue();
+    }
+
+    @Test
+    void aClassFromMemoryIsTheProjectsIfItsNamesakeIsInADirectory() {
+        var memory = new ProtectionDomain(new CodeSource(null, (Certificate[]) null), null);
+        assertThat(Origins.of(null, memory, "dev/detsim/agent/start/OriginsTest").isOwn()).isTrue();
+        assertThat(Origins.of(null, memory, "org/junit/jupiter/api/Test").isOwn()).isFalse();
+        assertThat(Origins.of(null, memory, "dev/detsim/agent/start/OriginsTest_Proxy").isOwn()).isFalse();
     }
 }

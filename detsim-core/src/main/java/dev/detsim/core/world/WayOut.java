@@ -38,6 +38,9 @@ enum WayOut {
     /** Testcontainers' other uses of Docker. */
     DOCKER("use the server through its client library once its container has started, and inject faults into"
             + " SimulatedContainers.node(container)", "the Docker "),
+    /** Servers that Quarkus starts for a test. */
+    DEV_SERVICES("set quarkus.devservices.enabled=false, and start the server with Testcontainers in a test resource",
+            "a Quarkus Dev Service"),
     /** No driver. */
     NO_NETWORK("add dev.detsim:detsim-net to the class path", "the network"),
     /** The module detsim-natives is missing. */

@@ -3,6 +3,7 @@ package dev.detsim.junit.extension;
 import dev.detsim.Sim;
 import dev.detsim.core.run.Worlds;
 import dev.detsim.core.world.Containers;
+import dev.detsim.runner.executor.Refusals;
 import java.util.Set;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.BeforeTestExecutionCallback;
@@ -67,7 +68,11 @@ public final class WorldExtension
         if (isSimulation(context)) {
             Worlds.testStarts();
         } else if (context.getConfigurationParameter(WORLD).isPresent()) {
-            Worlds.containers().ifPresent(Containers::enterTest);
+            if (Refusals.isBuiltByQuarkus(context.getRequiredTestClass())) {
+                Worlds.testStarts(); // The application's start has used up the delays and preemptions.
+            } else {
+                Worlds.containers().ifPresent(Containers::enterTest);
+            }
         }
     }
 

@@ -5,6 +5,7 @@ import dev.detsim.junit.extension.Requirements;
 import dev.detsim.junit.extension.WorldExtension;
 import java.io.IOException;
 import java.net.URL;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.HashMap;
@@ -121,10 +122,12 @@ public final class WorldLauncher {
 
     /** Returns listeners that include {@code listener}, and keep an older Jupiter from detecting extensions that the project does not want. */
     public static TestExecutionListener[] listeners(TestExecutionListener listener, Map<String, String> own) {
-        return CAN_LIMIT_DETECTION || !HAS_JUPITER || JupiterFeatures.detectsExtensions(own)
-                ? new TestExecutionListener[] {listener}
-                : new TestExecutionListener[] {new OnlyOurExtension(Worlds.currentThread().getContextClassLoader()),
-                    listener};
+        var listeners = new ArrayList<TestExecutionListener>(ForeignClasses.inUse().stream().toList());
+        if (!CAN_LIMIT_DETECTION && HAS_JUPITER && !JupiterFeatures.detectsExtensions(own)) {
+            listeners.add(new OnlyOurExtension(Worlds.currentThread().getContextClassLoader()));
+        }
+        listeners.add(listener);
+        return listeners.toArray(TestExecutionListener[]::new);
     }
 
     /** The context class loader while Jupiter detects extensions, which it does before it reports that the engine has started. */

@@ -2,6 +2,7 @@ package dev.detsim.junit.suite;
 
 import dev.detsim.Node;
 import dev.detsim.core.process.Region;
+import dev.detsim.runner.launch.JvmArguments;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,7 @@ record OuterSettings(Map<String, String> properties, Map<String, String> variabl
                 .map(option -> option.substring(OPTION.length()).split("=", 2)).filter(pair -> pair.length == 2)
                 .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (_, last) -> last, TreeMap::new));
         var variables = environment.entrySet().stream().filter(one -> !NOT_OF_THE_TESTS.test(one.getKey()))
+                .filter(one -> !JvmArguments.VARIABLES.contains(one.getKey())) // A forked JVM does not get them.
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (_, last) -> last, TreeMap::new));
         return new OuterSettings(properties, variables);
     }

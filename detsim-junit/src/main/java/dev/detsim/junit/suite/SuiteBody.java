@@ -11,6 +11,7 @@ import dev.detsim.core.run.Worlds;
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.world.Containers;
 import dev.detsim.junit.engine.SimulationFilter;
+import dev.detsim.junit.host.ForeignClasses;
 import dev.detsim.junit.host.WorldLauncher;
 import dev.detsim.runner.report.LaunchTool;
 import dev.detsim.runner.sweep.LeakedThreadsError;
@@ -54,6 +55,7 @@ record SuiteBody(SuiteClass suite) implements HostedBody {
             sim.allowUncaught(Throwable.class);
         }
         prepareProcess();
+        QuarkusTests.prepareProcess(suite.classNames());
         // The tests of a joint run have their verdicts already, so any failure is that of the run.
         var recorder = new TestRecorder(
                 suite.unit().isTeardown() ? TestSink.withoutResults() : TestSink.of(Worlds.tests()), suite.last());
@@ -81,6 +83,7 @@ record SuiteBody(SuiteClass suite) implements HostedBody {
 
     /** Runs the tests on the calling thread without simulation, and returns their results in the order in which they ended. */
     Map<String, Result> runPlainly() {
+        QuarkusTests.load(suite.classNames());
         var results = new LinkedHashMap<String, Result>();
         var recorder = new TestRecorder((id, failure, about) -> results.put(id, Result.ofPlainRun(failure, about)),
                 Optional.empty());
@@ -91,6 +94,10 @@ record SuiteBody(SuiteClass suite) implements HostedBody {
 
     /** Runs the tests after some others, with these parameters besides their own. The results of other classes are dropped. */
     private void run(List<String> before, TestExecutionListener listener, Map<String, String> more) {
+        QuarkusTests.launch(suite.classNames(), () -> launch(before, listener, more));
+    }
+
+    private void launch(List<String> before, TestExecutionListener listener, Map<String, String> more) {
         if (before.isEmpty()) {
             var engine = suite.unit().newEngine();
             (suite.unit().isTeardown() ? WorldLauncher.withOwnListeners(engine) : WorldLauncher.withSession(engine))
@@ -99,10 +106,14 @@ record SuiteBody(SuiteClass suite) implements HostedBody {
         }
         Stream<String> own = suite.tests().isEmpty() ? Stream.of(suite.type().getName())
                 : suite.tests().stream().map(id -> TestSequence.nameOf(suite.type(), id, suite.parameters()));
-        new TestSequence(Stream.concat(before.stream(), own).distinct().toList(), suite.type().getClassLoader(),
+        new TestSequence(Stream.concat(before.stream(), own).distinct().toList(), loader(),
                 suite.parameters())
                 .run(isLast -> isLast ? listener : new TestExecutionListener() {
                 }, more);
+    }
+
+    private ClassLoader loader() {
+        return ForeignClasses.inUse().map(ClassLoader.class::cast).orElse(suite.type().getClassLoader());
     }
 
     /** Those that would keep a JVM alive a while after the last test, without this one. */
@@ -150,9 +161,9 @@ record SuiteBody(SuiteClass suite) implements HostedBody {
         if (unit.hasJavaNames() && !suite.tests().isEmpty()) {
             return suite.tests().stream().map(id -> selectUniqueId(id)).toList();
         }
-        return unit.isSingleClass() ? List.of(selectClass(suite.type()))
+        return unit.isSingleClass() ? List.of(selectClass(QuarkusTests.loaded(suite.type())))
                 : unit.hasOnlyClasses()
-                        ? unit.classes().stream().map(name -> selectClass(suite.type().getClassLoader(), name)).toList()
+                        ? unit.classes().stream().map(name -> selectClass(loader(), name)).toList()
                         : unit.roots().stream().map(id -> selectUniqueId(id)).toList();
     }
 }

@@ -4,6 +4,7 @@ import dev.detsim.SimBody;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.junit.host.Lifecycle;
 import dev.detsim.junit.plain.PlainLauncher;
+import dev.detsim.runner.search.OrderSearch;
 import dev.detsim.runner.search.TestIndex;
 import dev.detsim.runner.sweep.FailureKey;
 import dev.detsim.runner.sweep.PlainLaunch;
@@ -52,6 +53,13 @@ record SuiteClass(TestUnit unit, Class<?> type, List<String> tests, Map<String, 
 
     SuiteClass ordered(Order other) {
         return new SuiteClass(unit, type, tests, parameters, strict, last, other);
+    }
+
+    /** Returns the names of the top-level classes that run in its world. */
+    List<String> classNames() {
+        return Stream
+                .of(Stream.of(type.getName()), unit.classes().stream(), before().stream().map(OrderSearch::classOf))
+                .flatMap(names -> names).distinct().toList();
     }
 
     @Override
@@ -260,6 +268,7 @@ record SuiteClass(TestUnit unit, Class<?> type, List<String> tests, Map<String, 
     @Override
     public SimBody body() {
         var _ = unit.newEngine();
+        QuarkusTests.load(classNames());
         return new SuiteBody(this);
     }
 }

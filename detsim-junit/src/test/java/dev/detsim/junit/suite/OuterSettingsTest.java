@@ -19,7 +19,8 @@ class OuterSettingsTest {
     @Test
     void variablesCountUnlessEachStartOrMachineHasOthers() {
         var settings = OuterSettings.of(List.of(), Map.of("SHOP", "open", "HOME", "/root", "_", "/usr/bin/mvn",
-                "JAVA_MAIN_CLASS_4711", "a.Launcher", "DETSIM_SEEDS", "5", "=C:", "C:\\shop", "SHLVL", "2", "_X", "1"));
+                "JAVA_MAIN_CLASS_4711", "a.Launcher", "DETSIM_SEEDS", "5", "=C:", "C:\\shop", "SHLVL", "2", "_X", "1",
+                "JAVA_TOOL_OPTIONS", "-Xmx1g"));
         assertThat(settings.variables()).isEqualTo(Map.of("SHOP", "open", "_X", "1"));
     }
 }

@@ -72,6 +72,20 @@ class RefusalsTest {
     }
 
     @Test
+    void memberOfASuiteThatQuarkusRejectsIsNamed() {
+        var rejected = new RuntimeException("should have been loaded with a QuarkusClassLoader");
+        rejected.setStackTrace(
+                new StackTraceElement[] {new StackTraceElement("io.quarkus.test.junit.QuarkusTestExtension",
+                        "getClassLoaderFromTestClass", null, 1)});
+        assertThat(refusal(ORDINARY, failed(rejected, Map.of())))
+                .hasValue("Quarkus loads it with its own class loader");
+
+        rejected.setStackTrace(new StackTraceElement[] {
+            new StackTraceElement("io.quarkus.test.junit.QuarkusTestExtension", "throwBootFailureException", null, 1)});
+        assertThat(refusal(ORDINARY, failed(rejected, Map.of()))).isEmpty();
+    }
+
+    @Test
     void simulationIsNotRefused() {
         assertThat(refusal(Named.of(RefusalsTest.class, "simulation"), failed(PROGRAM, Map.of()))).isEmpty();
     }

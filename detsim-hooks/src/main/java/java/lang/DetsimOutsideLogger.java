@@ -1,0 +1,52 @@
+package java.lang;
+
+import dev.detsim.hooks.Nullable;
+import java.util.ResourceBundle;
+
+/**
+ * A logger of the JDK itself that a library implements, such as JBoss LogManager. All worlds share it, and its level depends on the JVM.
+ * The library's code has scheduling points and static fields, so each call runs outside the calling process.
+ */
+final class DetsimOutsideLogger implements System.Logger {
+    private final System.Logger logger;
+
+    DetsimOutsideLogger(System.Logger logger) {
+        this.logger = logger;
+    }
+
+    @Override
+    public String getName() {
+        return logger.getName();
+    }
+
+    @Override
+    public boolean isLoggable(Level level) {
+        DetsimHolderTable process = DetsimMode.leaveProcess();
+        try {
+            return logger.isLoggable(level);
+        } finally {
+            DetsimMode.returnTo(process);
+        }
+    }
+
+    @Override
+    public void log(Level level, @Nullable ResourceBundle bundle, @Nullable String message,
+            @Nullable Throwable thrown) {
+        DetsimHolderTable process = DetsimMode.leaveProcess();
+        try {
+            logger.log(level, bundle, message, thrown);
+        } finally {
+            DetsimMode.returnTo(process);
+        }
+    }
+
+    @Override
+    public void log(Level level, @Nullable ResourceBundle bundle, @Nullable String format, Object... arguments) {
+        DetsimHolderTable process = DetsimMode.leaveProcess();
+        try {
+            logger.log(level, bundle, format, arguments);
+        } finally {
+            DetsimMode.returnTo(process);
+        }
+    }
+}
