@@ -44,6 +44,11 @@ public final class DetsimLoggerHooks {
         return DetsimOutputHooks.consoleErr(real);
     }
 
+    /** Returns false, because a world does not log the JDK's security events. */
+    public static boolean isLoggingSecurity() {
+        return false;
+    }
+
     /** slf4j-simple has written a line and released its lock. */
     public static void printed() {
         DetsimOutputHooks.printed();
