@@ -110,13 +110,14 @@ public final class DetsimLoggerHooks {
         if (!VM.isSystemDomainLoader(module.getClassLoader())) {
             return finder.getLogger(name, module);
         }
-        DetsimHolderTable process = DetsimMode.leaveProcess();
+        DetsimMode.enterOutside();
         try {
             System.Logger logger = finder.getLogger(name, module);
-            return VM.isSystemDomainLoader(logger.getClass().getClassLoader()) ? logger
-                    : new DetsimOutsideLogger(logger);
+            boolean isOfLibrary = !VM.isSystemDomainLoader(logger.getClass().getClassLoader())
+                    || System.getProperty("java.util.logging.manager") != null;
+            return isOfLibrary ? new DetsimOutsideLogger(logger) : logger;
         } finally {
-            DetsimMode.returnTo(process);
+            DetsimMode.exitOutside();
         }
     }
 }

@@ -94,15 +94,21 @@ public final class DetsimMode {
         }
     }
 
-    /** Enters real mode, and also switches to the static fields that classes have outside the worlds. Returns those of the caller. */
-    static DetsimHolderTable leaveProcess() {
+    /** Enters real mode, and also switches to the static fields that classes have outside the worlds. */
+    public static void enterOutside() {
         enterReal();
-        return DetsimHolderTable.OUTSIDE.enter();
+        DetsimThreadView view = DetsimThreadView.current();
+        if (view != null) {
+            view.leaveProcess();
+        }
     }
 
-    /** Undoes {@link #leaveProcess}. */
-    static void returnTo(DetsimHolderTable process) {
-        process.enter();
+    /** Undoes {@link #enterOutside}. */
+    public static void exitOutside() {
+        DetsimThreadView view = DetsimThreadView.current();
+        if (view != null) {
+            view.returnToProcess();
+        }
         exitReal();
     }
 

@@ -21,32 +21,32 @@ final class DetsimOutsideLogger implements System.Logger {
 
     @Override
     public boolean isLoggable(Level level) {
-        DetsimHolderTable process = DetsimMode.leaveProcess();
+        DetsimMode.enterOutside();
         try {
             return logger.isLoggable(level);
         } finally {
-            DetsimMode.returnTo(process);
+            DetsimMode.exitOutside();
         }
     }
 
     @Override
     public void log(Level level, @Nullable ResourceBundle bundle, @Nullable String message,
             @Nullable Throwable thrown) {
-        DetsimHolderTable process = DetsimMode.leaveProcess();
+        DetsimMode.enterOutside();
         try {
             logger.log(level, bundle, message, thrown);
         } finally {
-            DetsimMode.returnTo(process);
+            DetsimMode.exitOutside();
         }
     }
 
     @Override
     public void log(Level level, @Nullable ResourceBundle bundle, @Nullable String format, Object... arguments) {
-        DetsimHolderTable process = DetsimMode.leaveProcess();
+        DetsimMode.enterOutside();
         try {
             logger.log(level, bundle, format, arguments);
         } finally {
-            DetsimMode.returnTo(process);
+            DetsimMode.exitOutside();
         }
     }
 }

@@ -37,42 +37,42 @@ public final class DetsimQuarkusHooks {
     /** {@code loadClass} of a shared loader, as a child loader calls it. */
     public static Class<?> loadAndResolve(Object loader, String name, boolean resolve) throws ClassNotFoundException {
         Class<?> found;
-        DetsimHolderTable process = DetsimMode.leaveProcess();
+        DetsimMode.enterOutside();
         try {
             found = ((ClassLoader) loader).loadClass(name, resolve);
         } finally {
-            DetsimMode.returnTo(process);
+            DetsimMode.exitOutside();
         }
         return DetsimDefinedClassHooks.own(found);
     }
 
     /** {@code getResource} of a shared loader. */
     public static @Nullable URL getResource(Object loader, String name) {
-        DetsimHolderTable process = DetsimMode.leaveProcess();
+        DetsimMode.enterOutside();
         try {
             return ((ClassLoader) loader).getResource(name);
         } finally {
-            DetsimMode.returnTo(process);
+            DetsimMode.exitOutside();
         }
     }
 
     /** {@code getResources} of a shared loader. */
     public static Enumeration<URL> getResources(Object loader, String name) throws IOException {
-        DetsimHolderTable process = DetsimMode.leaveProcess();
+        DetsimMode.enterOutside();
         try {
             return ((ClassLoader) loader).getResources(name);
         } finally {
-            DetsimMode.returnTo(process);
+            DetsimMode.exitOutside();
         }
     }
 
     /** {@code getResourceAsStream} of a shared loader. */
     public static @Nullable InputStream getResourceAsStream(Object loader, String name) {
-        DetsimHolderTable process = DetsimMode.leaveProcess();
+        DetsimMode.enterOutside();
         try {
             return ((ClassLoader) loader).getResourceAsStream(name);
         } finally {
-            DetsimMode.returnTo(process);
+            DetsimMode.exitOutside();
         }
     }
 

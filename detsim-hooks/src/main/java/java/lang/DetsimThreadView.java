@@ -21,6 +21,10 @@ final class DetsimThreadView {
     /** The locks that the thread holds. */
     final DetsimOwnedLocks locks = new DetsimOwnedLocks();
 
+    /** The nesting of {@link #leaveProcess}, and the process that its outermost call has left. */
+    private int outsideDepth;
+    private DetsimHolderTable left;
+
     /** The view of a thread that was just made. */
     DetsimThreadView(Thread thread, DetsimHolderTable statics) {
         see(statics);
@@ -39,5 +43,20 @@ final class DetsimThreadView {
         statics = process;
         holders = process.holders;
         return before;
+    }
+
+    /** Switches to the static fields that classes have outside the worlds. */
+    void leaveProcess() {
+        if (outsideDepth++ == 0) {
+            left = see(DetsimHolderTable.OUTSIDE);
+        }
+    }
+
+    /** Undoes {@link #leaveProcess}. */
+    void returnToProcess() {
+        if (--outsideDepth == 0) {
+            see(left);
+            left = null;
+        }
     }
 }

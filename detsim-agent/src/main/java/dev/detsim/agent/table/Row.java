@@ -176,7 +176,9 @@ public sealed interface Row {
     enum Mode {
         /** The thread is outside the simulation. */
         REAL("real", "DetsimMode.enterReal", "DetsimMode.exitReal"),
-        /** The same, unless the receiver, which the first hook is given, was made in the world. */
+        /** The same, with the static fields that classes have outside the worlds. */
+        OUTSIDE("outside", "DetsimMode.enterOutside", "DetsimMode.exitOutside"),
+        /** Like {@link #REAL}, unless the receiver, which the first hook is given, was made in the world. */
         SHARED("shared", "DetsimLoggerHooks.enterShared", "DetsimMode.exitReal"),
         /** The thread leaves real mode if the receiver, a class loader or its class path, was made in the world. */
         LOADER("loader", "DetsimLoaderCall.enter", "DetsimLoaderCall.exit"),

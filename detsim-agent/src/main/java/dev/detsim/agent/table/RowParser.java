@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the table; {@code rewrites/README.md} describes its syntax. */
 final class RowParser {
     private static final String KINDS =
-            "set, call, inherit, field, own, after, entry, head, arg, result, exit, refuse, real, shared, loader, step, init";
+            "set, call, inherit, field, own, after, entry, head, arg, result, exit, refuse, real, outside, shared, loader, step, init";
     private static final String HOOK = "a hook [DetsimTimeHooks.nanoTime]";
 
     private final Map<String, List<Place>> sets = new HashMap<>();
@@ -73,6 +73,7 @@ final class RowParser {
             case "exit" -> new Row.Exit(source, method(c), lastHook(c));
             case "refuse" -> refusal(source, c);
             case "real" -> bracket(source, c, Row.Mode.REAL);
+            case "outside" -> bracket(source, c, Row.Mode.OUTSIDE);
             case "shared" -> bracket(source, c, Row.Mode.SHARED);
             case "loader" -> bracket(source, c, Row.Mode.LOADER);
             case "step" -> bracket(source, c, Row.Mode.STEP);

@@ -30,11 +30,11 @@ class QuarkusBuildTest {
         var stock = project.resolve("src/main/java/shop/Stock.java");
         Files.writeString(stock,
                 Files.readString(stock).replace("public boolean take", "public synchronized boolean take"));
-        assertThat(builds.maven(project, GOAL + "test", "-Dtest=OrdersTest,ProfileTest,ProcessTest", "-Ddetsim.seeds=2",
+        assertThat(builds.maven(project, GOAL + "test", "-Dtest=*Test", "-Ddetsim.seeds=2",
                 "-Ddetsim.check=all", "-Ddetsim.races=off"))
                 .contains("ProcessTest runs without simulation: java.lang.ProcessBuilder.start()",
-                        "4 tests simulated, 1 not simulated, 0 failed",
-                        "Tests run: 5, Failures: 0, Errors: 0, Skipped: 0", "BUILD SUCCESS");
+                        "5 tests simulated, 1 not simulated, 0 failed",
+                        "Tests run: 6, Failures: 0, Errors: 0, Skipped: 0", "BUILD SUCCESS");
     }
 
     private static String found(String pattern, String text) {
