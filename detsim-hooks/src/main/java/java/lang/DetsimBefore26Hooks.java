@@ -1,5 +1,9 @@
 package java.lang;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+
 /** The hooks of what JDK 25 has, and later versions have otherwise. */
 public final class DetsimBefore26Hooks {
     private DetsimBefore26Hooks() {
@@ -10,5 +14,17 @@ public final class DetsimBefore26Hooks {
         if (!(reference instanceof jdk.internal.ref.Cleaner)) {
             DetsimEnvironmentHooks.retain(reference, referent, queue);
         }
+    }
+
+    /** Sorts the entries of a directory of the runtime image by name, in a world. */
+    public static List<Object> inOrderOfNames(List<Object> entries) {
+        if (!DetsimMode.inWorld()) {
+            return entries;
+        }
+        var sorted = new TreeMap<String, Object>();
+        for (Object entry : entries.toArray()) { // Another world may be adding to the list.
+            sorted.put(entry.toString(), entry);
+        }
+        return new ArrayList<>(sorted.values());
     }
 }

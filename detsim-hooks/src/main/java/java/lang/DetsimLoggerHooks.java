@@ -112,10 +112,7 @@ public final class DetsimLoggerHooks {
         }
         DetsimMode.enterOutside();
         try {
-            System.Logger logger = finder.getLogger(name, module);
-            boolean isOfLibrary = !VM.isSystemDomainLoader(logger.getClass().getClassLoader())
-                    || System.getProperty("java.util.logging.manager") != null;
-            return isOfLibrary ? new DetsimOutsideLogger(logger) : logger;
+            return new DetsimOutsideLogger(finder.getLogger(name, module));
         } finally {
             DetsimMode.exitOutside();
         }

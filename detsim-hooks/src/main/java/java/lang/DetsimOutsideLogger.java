@@ -4,8 +4,8 @@ import dev.detsim.hooks.Nullable;
 import java.util.ResourceBundle;
 
 /**
- * A logger of the JDK itself that a library implements, such as JBoss LogManager. All worlds share it, and its level depends on the JVM.
- * The library's code has scheduling points and static fields, so each call runs outside the calling process.
+ * A logger of the JDK itself. All worlds share it, and its level depends on the JVM. A library such as JBoss LogManager can implement it,
+ * with scheduling points and static fields, so each call runs outside the calling process.
  */
 final class DetsimOutsideLogger implements System.Logger {
     private final System.Logger logger;
