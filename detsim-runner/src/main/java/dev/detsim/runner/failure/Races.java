@@ -9,6 +9,7 @@ import dev.detsim.runner.summary.CommonCause;
 import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.summary.Diagnosis.Category;
 import dev.detsim.runner.sweep.Deadline;
+import dev.detsim.runner.trial.Budget;
 import dev.detsim.runner.trial.Trial;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -24,22 +25,32 @@ final class Races {
     private static final Duration MOST_TIME = Duration.ofSeconds(20);
 
     private final Trial trial;
+    private final Budget budget;
     private final Grouping grouping;
     private final Reductions bisections;
     private final Map<String, Optional<RacingPair>> pairs = new LinkedHashMap<>();
     private long spentNanos;
     private final Deadline deadline = Deadline.after(MOST_TIME, () -> spentNanos);
 
-    Races(Trial trial, Reductions.Runner runner, FoundFailure found, Grouping grouping) {
+    Races(Trial trial, Budget budget, Reductions.Runner runner, FoundFailure found, Grouping grouping) {
         this.trial = trial;
+        this.budget = budget;
         this.grouping = grouping;
         bisections = new Reductions(trial, trial.plan().options(found.run().seed()).shown(Printing.NOTHING),
                 (subject, options) -> {
                     long start = trial.around().clocks().nanos();
                     var result = runner.run(subject, options);
-                    spentNanos += trial.around().clocks().nanos() - start;
+                    long nanos = trial.around().clocks().nanos() - start;
+                    spentNanos += nanos;
+                    budget.countOvertime(nanos);
                     return result;
-                }, deadline::usedShare);
+                }, this::usedShare);
+    }
+
+    /** If the user has set {@code detsim.explain}, the bisections of all seeds together exceed it by only the time of one seed. */
+    private double usedShare() {
+        double ofOvertime = (double) budget.overtimeNanos() / MOST_TIME.toNanos();
+        return Math.max(deadline.usedShare(), trial.settings().execution().isExplainSet() ? ofOvertime : 0);
     }
 
     /** Returns whether a test needs no shrinking, because it fails by the race of an earlier test. */
@@ -102,7 +113,7 @@ final class Races {
 
     /** A bisection that breaks does not hide the failure. */
     private void bisect(String test) {
-        if (grouping.includes(test) && !pairs.containsKey(test) && !deadline.isOver()) {
+        if (grouping.includes(test) && !pairs.containsKey(test) && usedShare() < 1) {
             try {
                 pairs.put(test, bisections.raceOf(test));
             } catch (RuntimeException e) {

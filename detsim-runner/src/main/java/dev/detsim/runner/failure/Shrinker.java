@@ -56,7 +56,7 @@ record Shrinker(Trial trial, Budget budget, RunFiles files) {
             }
         };
         var diagnoses = new Classifier(trial, here, replayed.found()).classify(Map.of());
-        var races = new Races(trial, here, replayed.found(), grouping);
+        var races = new Races(trial, budget, here, replayed.found(), grouping);
         boolean repeats = replayed.replay().run().filter(run::isSameAs).isPresent();
         return new ShrunkFailure(replayed.found(), replayed.replay().taking(Map.of(), new Analysis(
                 Shrinking.NOT_REPLAYED, Map.of(), repeats ? races.complete(diagnoses, Map.of()) : diagnoses)),
@@ -71,7 +71,7 @@ record Shrinker(Trial trial, Budget budget, RunFiles files) {
         }
         Reductions.Runner runner = (subject, options) -> Replayer.run(reproduction.jvm(), subject, options);
         var classifier = new Classifier(trial, runner, found);
-        var races = new Races(trial, runner, found, grouping);
+        var races = new Races(trial, budget, runner, found, grouping);
         Map<String, Reduction> minimal = Map.of();
         if (status == Shrinking.ATTEMPTED) {
             try {

@@ -22,6 +22,7 @@ public final class Budget implements SeedProcesses {
     private final SeedProcesses jvms;
     private final long whole;
     private final AtomicLong spent = new AtomicLong();
+    private final AtomicLong overtime = new AtomicLong();
     private final Deadline deadline;
 
     public Budget(SeedProcesses jvms, Duration whole) {
@@ -37,6 +38,16 @@ public final class Budget implements SeedProcesses {
     /** Returns the share of the budget that is used; 1 or more if none is left. */
     public double usedShare() {
         return deadline.usedShare();
+    }
+
+    /** Counts the duration of a run as overtime, if the budget is spent. */
+    public void countOvertime(long nanos) {
+        overtime.addAndGet(isSpent() ? nanos : 0);
+    }
+
+    /** Returns the total overtime, in nanoseconds. */
+    public long overtimeNanos() {
+        return overtime.get();
     }
 
     @Override
