@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,7 +35,10 @@ record CauseKeys(Predicate<String> isTestCode) {
     /** The message of these exceptions names the class or member that is missing, so the caller does not matter. */
     private static final Set<String> LINKAGE = Set.of(ClassNotFoundException.class.getName(),
             NoClassDefFoundError.class.getName(), NoSuchMethodError.class.getName(), NoSuchFieldError.class.getName(),
-            UnsupportedClassVersionError.class.getName(), ExceptionInInitializerError.class.getName());
+            UnsupportedClassVersionError.class.getName());
+    /** How the JVM recalls the exception of a static initializer at each later use of the class. The stack trace is the original one. */
+    private static final Pattern RECALLED = Pattern.compile(
+            "(?s)java\\.lang\\.ExceptionInInitializerError: Exception (\\S+?)(?:: (.*))? \\[in thread \".*\"]");
 
     /** Returns the keys for a test class. Test code is whatever was loaded from the same directory or jar. */
     static CauseKeys of(Class<?> test) {
@@ -80,12 +84,17 @@ record CauseKeys(Predicate<String> isTestCode) {
         var root = FailureKey.chain(thrown).toList().getLast();
         var kind = FailureKind.of(root);
         String type = StatedFailure.typeOf(root);
+        String message = Objects.requireNonNullElse(RemoteThrowable.messageOf(root), "");
+        var recalled = RECALLED.matcher(type + ": " + message);
+        if (recalled.matches()) {
+            type = recalled.group(1);
+            message = Objects.requireNonNullElse(recalled.group(2), "");
+        }
         var stack = program(Stream.of(root.getStackTrace()));
         if ((kind != FailureKind.EXCEPTION && kind != FailureKind.UNSATISFIED_LINK) || type.contains("Timeout")
                 || type.contains("TimedOut") || stack.isEmpty()) {
             return Optional.empty();
         }
-        String message = Objects.requireNonNullElse(RemoteThrowable.messageOf(root), "");
         String origin = LINKAGE.contains(type) && !message.isEmpty() ? ""
                 : root.getStackTrace()[0].getClassName() + " " + lines(withoutTests(stack)
                         .map(frames -> frames.stream().limit(THROWING_FRAMES).toList()).orElse(stack));

@@ -7,6 +7,7 @@ import dev.detsim.runner.shrink.RacingPair;
 import dev.detsim.runner.summary.CommonCause;
 import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.summary.Diagnosis.Category;
+import dev.detsim.runner.sweep.FailureKey;
 import dev.detsim.runner.trial.Trial;
 import java.util.Optional;
 import java.util.Set;
@@ -70,13 +71,24 @@ public final class Grouping {
                         : Optional.empty();
     }
 
-    /** Returns the report on the constant exception of a test, if experiments with another test have classified it in exactly one way. */
+    /** Returns the report of another test on this test's constant exception, if a plain JVM puts both tests in the same class. */
     Optional<ReportedCauses.Entry> knownException(String test, RunResult run) {
-        var known = constantException(test, run).stream()
-                .flatMap(exception -> Stream.of(Category.values()).filter(Category::needsNoTrigger)
-                        .flatMap(category -> earlier(test, classified(exception, category)).stream()))
-                .toList();
-        return known.size() == 1 ? Optional.of(known.getFirst()) : Optional.empty();
+        return constantException(test, run)
+                .filter(exception -> Stream.of(Category.values()).filter(Category::needsNoTrigger)
+                        .anyMatch(category -> earlier(test, classified(exception, category)).isPresent()))
+                .flatMap(exception -> onPlainJvm(test, run).filter(Category::needsNoTrigger)
+                        .flatMap(category -> earlier(test, classified(exception, category))));
+    }
+
+    /** If the comparison breaks, the test gets an analysis of its own, which reports that. */
+    private Optional<Category> onPlainJvm(String test, RunResult run) {
+        try {
+            return Optional.of(PlainComparison.of(trial.subject(), trial.around().system())
+                    .blame(test, FailureKey.of(run.of(test))).map(Diagnosis::category)
+                    .orElse(Category.SIMULATION_LIMIT));
+        } catch (RuntimeException e) {
+            return Optional.empty();
+        }
     }
 
     /** Returns the report of another test to which this test can refer. */

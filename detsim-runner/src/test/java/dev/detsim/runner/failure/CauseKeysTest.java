@@ -77,6 +77,22 @@ class CauseKeysTest {
     }
 
     @Test
+    void aClassThatCannotBeInitializedIsOneCauseAndAnotherClassIsNot() {
+        String stack = "p.Config.read:1 p.Config.load:2 t.A.a:1";
+        assertThat(laterUse(": no file", stack)).isEqualTo(exception("no file", stack));
+        assertThat(laterUse("", stack)).isEqualTo(exception("", stack))
+                .isNotEqualTo(laterUse("", "p.Pool.open:1 p.Pool.start:2 t.B.b:1"));
+    }
+
+    /** Returns the cause of what the JVM throws for a class whose initializer has failed before. */
+    private static CommonCause laterUse(String message, String frames) {
+        var first = new ExceptionInInitializerError(
+                "Exception java.lang.IllegalStateException" + message + " [in thread \"main\"]");
+        return KEYS.ofException(new NoClassDefFoundError("Could not initialize class").initCause(at(first, frames)))
+                .orElseThrow();
+    }
+
+    @Test
     void aRaceIsTheSameWhicheverTestRunsIntoIt() {
         assertThat(race("p.State.set:1 p.App.init:2", "p.State.get:5 p.App.flag:3 t.A.a:1"))
                 .isEqualTo(race("p.State.set:1 p.App.init:2", "p.State.get:5 p.App.text:8 t.B.b:1"));

@@ -3,11 +3,14 @@ package dev.detsim.tests.suite;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.lang.ref.WeakReference;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Type;
 
@@ -107,6 +110,27 @@ final class Causes {
         @Test
         void otherBugBehindAFuture() throws Exception {
             assertEquals(Type.INT_TYPE, resultOf(() -> Type.getType("?")));
+        }
+    }
+
+    /** Both tests get the same exception from a library if an object is not collected. Only the second one has a leak. */
+    @TestMethodOrder(MethodOrderer.MethodName.class)
+    static class Collected {
+        private static final Object KEPT = new Object();
+
+        @Test
+        void garbage() {
+            requireCollected(new WeakReference<>(new Object()));
+        }
+
+        @Test
+        void leak() {
+            requireCollected(new WeakReference<>(KEPT));
+        }
+
+        private static void requireCollected(WeakReference<?> reference) {
+            System.gc();
+            assertEquals("", reference.get() == null ? "" : readFutureClass());
         }
     }
 

@@ -87,6 +87,15 @@ class CommonCauseTest {
     }
 
     @Test
+    void aBugIsNotExcusedByALimitWithTheSameException() {
+        var run = run(Map.of("detsim.seeds", "2"), Causes.Collected.class);
+
+        assertThat(run.printed).containsPattern("Collected.garbage .* a limit of the simulation")
+                .containsPattern("Collected.leak .* fails on a plain JVM too");
+        assertThat(run.referring()).isEmpty();
+    }
+
+    @Test
     void eachTestKeepsItsMinimalPlanAndItsBaselineEntry(@TempDir Path directory) throws IOException {
         Path json = directory.resolve("report.json");
         Path corpus = Files.createDirectory(directory.resolve("corpus"));
