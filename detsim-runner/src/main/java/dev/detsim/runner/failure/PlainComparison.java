@@ -8,9 +8,9 @@ import dev.detsim.runner.summary.Diagnosis.Category;
 import dev.detsim.runner.sweep.FailureKey;
 import dev.detsim.runner.sweep.Subject;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 
@@ -18,12 +18,14 @@ import java.util.stream.IntStream;
  * Compares a test that fails in every seed with plain JVMs, to blame the test, an upgrade or the simulation.
  *
  * @param upgrades  what the build plugin has changed; empty if this JVM is like the project's own
- * @param confirmed the root causes for which repeated runs have already blamed the upgrades
+ * @param libraries those of the upgrades that replace a library
+ * @param confirmed the root causes that repeated runs have already blamed on upgrades, each with the responsible ones
  */
-record PlainComparison(List<String> upgrades, Runs runs, Set<FailureKey> confirmed) {
+record PlainComparison(List<String> upgrades, List<String> libraries, Runs runs,
+        Map<FailureKey, List<String>> confirmed) {
     /** The number of pairs of runs that must agree. A test that fails at random gives such a pattern at most once in 256 times. */
     static final int ROUNDS = 4;
-    private static final Set<FailureKey> CONFIRMED = ConcurrentHashMap.newKeySet();
+    private static final Map<FailureKey, List<String>> CONFIRMED = new ConcurrentHashMap<>();
 
     /** The plain runs of one subject. */
     @FunctionalInterface
@@ -33,7 +35,7 @@ record PlainComparison(List<String> upgrades, Runs runs, Set<FailureKey> confirm
     }
 
     static PlainComparison of(Subject subject, Properties system) {
-        return new PlainComparison(PlainJvm.upgrades(subject, system),
+        return new PlainComparison(PlainJvm.upgrades(subject, system), PlainJvm.libraryUpgrades(system),
                 (setup, round) -> PlainJvm.results(subject, system, setup, round), CONFIRMED);
     }
 
@@ -69,13 +71,28 @@ record PlainComparison(List<String> upgrades, Runs runs, Set<FailureKey> confirm
                             .orElseGet(() -> end(Setup.UPGRADED))));
         }
         var root = simulated.cause().orElse(simulated);
-        boolean isKnown = !root.line().isEmpty() && confirmed.contains(root);
-        if (!isKnown && !IntStream.range(1, ROUNDS).allMatch(round -> passes(test, Setup.PROJECT, round)
-                && failureOf(test, Setup.UPGRADED, round).equals(upgraded))) {
-            return unknown("its result on a plain JVM varies from run to run");
+        var blamed = root.line().isEmpty() ? null : confirmed.get(root);
+        if (blamed == null) {
+            if (!IntStream.range(1, ROUNDS).allMatch(round -> passes(test, Setup.PROJECT, round)
+                    && failureOf(test, Setup.UPGRADED, round).equals(upgraded))) {
+                return unknown("its result on a plain JVM varies from run to run");
+            }
+            blamed = responsible(test);
+            confirmed.put(root, blamed);
         }
-        confirmed.add(root);
-        return Category.UPGRADE.with(text());
+        return Category.UPGRADE.with(String.join(", ", blamed));
+    }
+
+    /** Tells the JDK from the libraries. The opposite experiment would not, because the old libraries fail on the new JDK. */
+    private List<String> responsible(String test) {
+        var ofJdk = upgrades.stream().filter(upgrade -> !libraries.contains(upgrade)).toList();
+        if (ofJdk.isEmpty() || libraries.isEmpty()) {
+            return upgrades;
+        } else if (passes(test, Setup.UPGRADED_LIBRARIES, 0)) {
+            return ofJdk;
+        }
+        return failureOf(test, Setup.UPGRADED_LIBRARIES, 0).equals(failureOf(test, Setup.UPGRADED, 0)) ? libraries
+                : upgrades;
     }
 
     private boolean passes(String test, Setup setup, int round) {

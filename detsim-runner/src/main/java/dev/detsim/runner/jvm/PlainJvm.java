@@ -30,7 +30,9 @@ public final class PlainJvm {
         /** Those of the project's own build. */
         PROJECT,
         /** Those of this JVM, which a build plugin may have upgraded. */
-        UPGRADED
+        UPGRADED,
+        /** The project's own JDK, with the libraries of this JVM. */
+        UPGRADED_LIBRARIES
     }
 
     private record Run(Subject subject, Setup setup, int round) {
@@ -71,6 +73,11 @@ public final class PlainJvm {
                 .map(project -> project.upgrades(Runtime.version().feature())).orElse(List.of());
     }
 
+    /** Returns the upgrades that {@link Setup#UPGRADED_LIBRARIES} keeps. */
+    public static List<String> libraryUpgrades(Properties system) {
+        return project(system).map(ProjectJvm::libraries).orElse(List.of());
+    }
+
     /** The file can be gone if a replay script outlives a clean build. */
     private static Optional<ProjectJvm> project(Properties system) {
         var file = Optional.ofNullable(system.getProperty(ProjectJvm.PROPERTY)).map(Path::of).filter(Files::exists);
@@ -88,7 +95,7 @@ public final class PlainJvm {
             try {
                 var here = ThisJvm.of(subject.type(), system);
                 return run.setup() == Setup.UPGRADED ? runUpgraded(subject, here, directory)
-                        : runAsProject(subject, here, directory);
+                        : runOnOwnJdk(subject, run.setup(), here, directory);
             } finally {
                 try (var files = Files.walk(directory)) {
                     files.toList().reversed().forEach(file -> file.toFile().delete());
@@ -112,9 +119,11 @@ public final class PlainJvm {
                         : Optional.empty();
     }
 
-    private static Optional<Results> runAsProject(Subject subject, ThisJvm here, Path directory) throws IOException {
-        var run = new ProjectRun(project(here.properties()).orElseThrow(), subject.plainLaunch().orElseThrow(),
-                directory);
+    private static Optional<Results> runOnOwnJdk(Subject subject, Setup setup, ThisJvm here, Path directory)
+            throws IOException {
+        var project = project(here.properties()).orElseThrow();
+        var run = new ProjectRun(setup == Setup.PROJECT ? project : project.withUpgradedLibraries(),
+                subject.plainLaunch().orElseThrow(), directory);
         var arguments = arguments(subject, here);
         var options = arguments.subList(0, arguments.lastIndexOf("-cp"));
         Path results = directory.resolve(ProjectRun.RESULTS);

@@ -37,6 +37,13 @@ public record ProjectJvm(String java, int jdk, List<String> libraries, List<Stri
         return all;
     }
 
+    /** Returns a copy that keeps the upgraded libraries, and still leaves out the jars that the project does not have at all. */
+    public ProjectJvm withUpgradedLibraries() {
+        var leftOut = new TreeMap<>(files);
+        leftOut.values().removeIf(own -> !own.isEmpty());
+        return new ProjectJvm(java, jdk, List.of(), options, leftOut);
+    }
+
     /** Returns the line that a plugin prints for the result of {@link #upgrades}. */
     public static String notice(List<String> upgrades) {
         return "Upgraded for this run only: " + String.join(", ", upgrades);

@@ -6,6 +6,7 @@ import dev.detsim.runner.jvm.PlainJvm.Results;
 import dev.detsim.runner.jvm.PlainJvm.Setup;
 import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.sweep.FailureKey;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,11 +21,11 @@ class PlainComparisonTest {
     private static final FailureKey FAILURE = new FailureKey("AssertionError", "A.test:1", "", Optional.empty());
     private static final FailureKey OTHER = new FailureKey("LinkageError", "A.test:1", "", Optional.empty());
 
-    private final Set<FailureKey> confirmed = new HashSet<>();
+    private final Map<FailureKey, List<String>> confirmed = new HashMap<>();
     private final Set<String> started = new HashSet<>();
 
     private String blame(List<String> upgrades, String project, String upgraded) {
-        return new PlainComparison(upgrades, (setup, round) -> {
+        return new PlainComparison(upgrades, List.of(), (setup, round) -> {
             started.add(setup + " " + round);
             return results((setup == Setup.PROJECT ? project : upgraded).charAt(round));
         }, confirmed).blame("test", FAILURE).map(Diagnosis::text).orElse("the simulation");
@@ -65,6 +66,21 @@ class PlainComparisonTest {
     void aRaceIsNotBlamedOnAnUpgrade(String project, String upgraded) {
         assertThat(blame(project, upgraded)).startsWith("not classified").endsWith("varies from run to run");
         assertThat(confirmed).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            p | JDK 17 to 25
+            f | ASM 9.1 to 9.8
+            o | JDK 17 to 25, ASM 9.1 to 9.8
+            t | JDK 17 to 25, ASM 9.1 to 9.8
+            """)
+    void aRunWithOnlyTheNewLibrariesTellsThemFromTheJdk(char withLibraries, String blamed) {
+        var letters = Map.of(Setup.PROJECT, 'p', Setup.UPGRADED, 'f', Setup.UPGRADED_LIBRARIES, withLibraries);
+        var comparison = new PlainComparison(List.of("JDK 17 to 25", "ASM 9.1 to 9.8"), List.of("ASM 9.1 to 9.8"),
+                (setup, _) -> results(letters.getOrDefault(setup, 't')), confirmed);
+
+        assertThat(comparison.blame("test", FAILURE).map(Diagnosis::text)).contains("caused by an upgrade: " + blamed);
     }
 
     @Test

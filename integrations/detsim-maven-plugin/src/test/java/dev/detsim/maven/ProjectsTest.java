@@ -162,7 +162,7 @@ class ProjectsTest {
                 "BUILD SUCCESS");
 
         String table = maven(project, GOAL + "test", "-Ddetsim.seeds=2", "-Ddetsim.races=off");
-        assertThat(table).containsPattern("needsItsOwnJUnit .* caused by an upgrade: .*JUnit 5.9.3 to 5.10.5")
+        assertThat(table).containsPattern("needsItsOwnJUnit .* caused by an upgrade: JUnit 5.9.3 to 5.10.5")
                 .containsPattern("isBroken .* fails on a plain JVM too")
                 .containsPattern("needsACollection .* a limit of the simulation").contains("BUILD FAILURE");
     }
