@@ -4,6 +4,7 @@ import dev.detsim.core.vm.Debugger;
 import java.io.File;
 import java.net.URISyntaxException;
 import java.security.CodeSource;
+import java.util.Optional;
 import net.bytebuddy.agent.ByteBuddyAgent;
 import org.jspecify.annotations.Nullable;
 
@@ -33,11 +34,21 @@ final class Agents {
 
     /** Starts the agent that came with the JVM if it waits for that, or else attaches it if it is missing. */
     static synchronized void require() {
+        modulePathError(Agents.class).ifPresent(error -> {
+            throw new IllegalStateException(error);
+        });
         if (!isPresent()) {
             come();
             EarlyClasses.note();
         }
         requireAccess(Agents.class.getClassLoader());
+    }
+
+    static Optional<String> modulePathError(Class<?> type) {
+        return Optional.ofNullable(type.getModule().getName()).map("""
+                the module [%s] is on the module path: expected detsim and JUnit on the class path. With Maven, add \
+                -Dsurefire.useModulePath=false or -Dfailsafe.useModulePath=false. With Gradle, set \
+                modularity.inferModulePath = false for the test task"""::formatted);
     }
 
     private static void come() {

@@ -29,6 +29,8 @@ public final class CounterNames {
     public static final String ESCAPES = "escapes: ";
     /** Prefix of a thread that a plain JUnit test left running. */
     public static final String LEAKED_THREAD = "left thread ";
+    /** The number of test classes after which Jupiter still had a resource to close. */
+    public static final String SHARED_RESOURCES = "classes with shared resources";
     /** Prefix of a sentence that says how a node differs from the container that it stands for. */
     public static final String CONTAINER_NOTICE = "container notice: ";
     /** The number of nodes that were started in place of containers. */

@@ -2,9 +2,11 @@ package dev.detsim.junit.extension;
 
 import dev.detsim.Sim;
 import dev.detsim.core.run.Worlds;
+import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.world.Containers;
 import dev.detsim.runner.executor.Refusals;
 import java.util.Set;
+import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.BeforeTestExecutionCallback;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
@@ -17,13 +19,14 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.platform.engine.UniqueId;
 import org.opentest4j.TestAbortedException;
 
-/** Connects Jupiter to the simulation that it runs in. For a plain test under {@code detsim.all}, it only reports the moment of failure. */
+/** Connects Jupiter to the simulation that it runs in. For a plain test under {@code detsim.all}, it only reports the moment of failure, and shared resources. */
 public final class WorldExtension
         implements
             TestExecutionExceptionHandler,
             LifecycleMethodExecutionExceptionHandler,
             BeforeTestExecutionCallback,
             AfterTestExecutionCallback,
+            AfterAllCallback,
             ParameterResolver,
             ExecutionCondition {
     /** The configuration parameter that Jupiter has in every world. */
@@ -83,6 +86,14 @@ public final class WorldExtension
         }
         if (context.getConfigurationParameter(WORLD).isPresent()) {
             Worlds.containers().ifPresent(Containers::leaveTest);
+        }
+    }
+
+    @Override
+    public void afterAll(ExtensionContext context) {
+        if (context.getConfigurationParameter(WORLD).isPresent() && !isSimulation(context)
+                && SharedResources.exist(context)) {
+            Worlds.count(CounterNames.SHARED_RESOURCES);
         }
     }
 

@@ -1,13 +1,10 @@
 package dev.detsim.junit.host;
 
 import dev.detsim.agent.ClassFileReader;
-import java.net.URLDecoder;
+import dev.detsim.runner.launch.TestClassPath;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.CodeSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import org.junit.platform.commons.support.ReflectionSupport;
@@ -28,7 +25,7 @@ public final class SessionListeners {
             ALL.stream().filter(type -> Stream.of(type.getNestMembers()).anyMatch(SessionListeners::usesStore))
                     .toList();
     private static final List<Class<? extends LauncherSessionListener>> OWN =
-            ALL.stream().filter(type -> directoryOf(type).isPresent()).toList();
+            ALL.stream().filter(type -> TestClassPath.source(type).anyMatch(Files::isDirectory)).toList();
 
     private SessionListeners() {
     }
@@ -36,14 +33,6 @@ public final class SessionListeners {
     /** Returns whether the project has written a session listener. */
     public static boolean hasOwn() {
         return !OWN.isEmpty();
-    }
-
-    /** Returns the directory from which a class was loaded; empty for a class of a jar. */
-    public static Optional<Path> directoryOf(Class<?> type) {
-        return Optional.ofNullable(type.getProtectionDomain().getCodeSource()).map(CodeSource::getLocation)
-                .filter(url -> url.getProtocol().equals("file"))
-                .map(url -> Path.of(URLDecoder.decode(url.getPath().replace("+", "%2B"), StandardCharsets.UTF_8)))
-                .filter(Files::isDirectory);
     }
 
     private static boolean usesStore(Class<?> type) {

@@ -1,7 +1,10 @@
 package dev.detsim.junit.suite;
 
+import dev.detsim.runner.search.TestIndex;
 import dev.detsim.runner.verdict.Check;
+import dev.detsim.runner.verdict.KnownFailure;
 import dev.detsim.runner.verdict.TestOutcome;
+import dev.detsim.runner.verdict.TestRecord;
 import dev.detsim.runner.verdict.TestResult;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -10,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.UniqueId;
 
@@ -70,7 +74,16 @@ final class ClassResults {
                         .noneMatch(result -> result.about().type().isTest() || result.thrown().isPresent());
     }
 
-    boolean hasFailed() {
+    boolean hasFailedInWorld() {
+        return judged.hasFailed();
+    }
+
+    /** Returns the number of subjects that were not refused, and at least 1. */
+    int worlds() {
+        return Math.max(1, (int) judged.records().stream().filter(record -> record.refusal().isEmpty()).count());
+    }
+
+    private boolean hasFailed() {
         return judged.hasFailed() || results.values().stream().anyMatch(Result::isFailed);
     }
 
@@ -80,10 +93,15 @@ final class ClassResults {
                 .anyMatch(test -> test.getValue().isFailed() && (test.getKey() + "/").startsWith(node + "/"));
     }
 
-    /** Returns whether a test has passed in a simulation. */
+    /** Returns whether a test has passed in a simulation, and the baseline has excused no failure in it or around it. */
     boolean hasPassed(String test) {
         var verdict = judged.tests().get(test);
-        return verdict != null && verdict.outcome() instanceof TestOutcome.Passed;
+        return verdict != null && verdict.outcome() instanceof TestOutcome.Passed
+                && judged.records().stream()
+                        .flatMap(record -> Stream.of(Check.values())
+                                .flatMap(check -> record.known(check).keySet().stream()))
+                        .map(KnownFailure::test)
+                        .noneMatch(known -> known.equals(TestRecord.WHOLE) || TestIndex.areRelated(known, test));
     }
 
     /** Returns whether anything in a container has ended. */

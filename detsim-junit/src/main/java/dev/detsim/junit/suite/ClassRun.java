@@ -1,10 +1,13 @@
 package dev.detsim.junit.suite;
 
+import dev.detsim.core.trace.CounterNames;
 import dev.detsim.runner.search.TestIndex;
 import dev.detsim.runner.session.TestSession;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.verdict.TestOutcome;
 import dev.detsim.runner.verdict.TestResult;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,7 +30,10 @@ final class ClassRun {
     /** The IDs of the leaves that are to be simulated. */
     private final List<String> leaves;
     private @Nullable Discovered discovered;
+    private boolean isChecked;
+    private Optional<String> obstacle = Optional.empty();
     private boolean hasRun;
+    private boolean hasSharedResources;
     private Optional<ClassResults> results = Optional.empty();
 
     /** The whole unit, and the IDs of the leaves that its engine finds in it without any filter. */
@@ -41,19 +47,19 @@ final class ClassRun {
         this.leaves = TestTree.leaves(top).filter(isSimulated).map(leaf -> LastingId.of(leaf.getUniqueId())).toList();
     }
 
-    /** Returns the subject that runs the passed tests of several units in one world. */
+    /** Returns the subject that runs the passed tests of several units in one world. Its name does not depend on their order. */
     static SuiteClass jointly(List<ClassRun> runs) {
-        var first = runs.getFirst();
+        var first = Collections.min(runs, Comparator.comparing(run -> run.type().getName()));
         var tops = runs.stream().flatMap(run -> run.roots().stream()).toList();
-        var whole = first.suite(unit(first.engine, tops, true));
+        var whole = first.suite(unit(first.engine, tops, runs.stream().mapToInt(ClassRun::worlds).sum()));
         return runs.stream().allMatch(run -> Set.copyOf(run.passedTests()).equals(run.discovered().leaves)) ? whole
                 : whole.selecting(runs.stream().flatMap(run -> run.passedTests().stream()).toList());
     }
 
-    private static TestUnit unit(Class<?> engine, List<TestDescriptor> tops, boolean isTeardown) {
+    private static TestUnit unit(Class<?> engine, List<TestDescriptor> tops, int joined) {
         return new TestUnit(engine, tops.stream().map(node -> node.getUniqueId().toString()).toList(),
                 tops.stream().flatMap(node -> TestTree.classOf(node).stream()).map(Class::getName).toList(), Map.of(),
-                isTeardown);
+                joined);
     }
 
     TestDescriptor top() {
@@ -73,9 +79,8 @@ final class ClassRun {
     /** Runs the unit, and returns its results; empty if its engine has to run all of it without simulation. */
     Optional<ClassResults> run() {
         try {
-            var obstacle = whyNotSelectable();
-            obstacle.ifPresent(reason -> suites.fallBack(type().getName(), leaves.size(), reason));
-            results = obstacle.isPresent() ? Optional.empty() : sweep(selection());
+            whyNotSelectable().ifPresent(reason -> suites.fallBack(type().getName(), leaves.size(), reason));
+            results = whyNotSelectable().isPresent() ? Optional.empty() : sweep(selection());
             return results;
         } finally {
             hasRun = true;
@@ -84,6 +89,14 @@ final class ClassRun {
 
     /** Returns why the engine would not find the tests in a world. Such a world would skip them all, and the build would pass. */
     Optional<String> whyNotSelectable() {
+        if (!isChecked) {
+            obstacle = findObstacle();
+            isChecked = true;
+        }
+        return obstacle;
+    }
+
+    private Optional<String> findObstacle() {
         if (Stream.of(engine.getConstructors()).noneMatch(each -> each.getParameterCount() == 0)) {
             return Optional.of("its engine " + engine.getName() + " has no public constructor without parameters");
         }
@@ -147,7 +160,7 @@ final class ClassRun {
 
     private Discovered discovered() {
         if (discovered == null) {
-            var unit = top.isRoot() ? unit(engine, roots(), false) : TestUnit.ofClass(engine);
+            var unit = top.isRoot() ? unit(engine, roots(), 0) : TestUnit.ofClass(engine);
             var tests = SuiteBody.tests(suite(unit));
             boolean hasJavaNames = unit.isSingleClass() && TestMethod.canRead(top.getUniqueId());
             discovered = new Discovered(suite(hasJavaNames ? unit : unit.naming(tests)), tests.keySet());
@@ -171,6 +184,7 @@ final class ClassRun {
             tried = left;
             left = missed(session.soFar(), selection);
         }
+        hasSharedResources = session.hasCounted(CounterNames.SHARED_RESOURCES);
         var tests = session.soFar().tests();
         for (String method : selection.tests().stream().filter(id -> !tests.containsKey(id)).toList()) {
             tests.values().stream().filter(test -> test.id().startsWith(method + "/") && test.evidence().isSwept())
@@ -188,7 +202,8 @@ final class ClassRun {
             return List.of((SuiteClass) planned.get());
         } else if (suites.options().perMethod() && selection.unit().isSingleClass()) {
             return selection.tests().stream()
-                    .collect(Collectors.groupingBy(selection::methodOf, LinkedHashMap::new, Collectors.toList()))
+                    .collect(
+                            Collectors.groupingBy(selection.names()::methodOf, LinkedHashMap::new, Collectors.toList()))
                     .values().stream().map(selection::selecting).toList();
         }
         return List.of(Set.copyOf(selection.tests()).equals(discovered().leaves) ? discovered().whole : selection);
@@ -209,11 +224,21 @@ final class ClassRun {
         return hasRun;
     }
 
-    boolean hasFailed() {
-        return results.filter(ClassResults::hasFailed).isPresent();
+    boolean hasFailedInWorld() {
+        return results.filter(ClassResults::hasFailedInWorld).isPresent();
     }
 
-    /** Returns the IDs of the leaves that have passed in a simulation. */
+    /** Returns whether Jupiter still had a resource to close when the class had ended. */
+    boolean hasSharedResources() {
+        return hasSharedResources;
+    }
+
+    /** Returns the number of worlds among which one seed has divided the tests. */
+    int worlds() {
+        return results.map(ClassResults::worlds).orElse(0);
+    }
+
+    /** Returns the IDs of the leaves that have passed in a simulation, and have no known failure. */
     List<String> passedTests() {
         return results.map(own -> leaves.stream().filter(own::hasPassed).toList()).orElse(List.of());
     }

@@ -48,6 +48,11 @@ final class Couplings {
                                         .anyMatch(method -> method.contains("."))));
     }
 
+    /** Returns whether a TestNG class has or inherits listeners or suite-level methods. */
+    static boolean actsOnOtherClasses(Class<?> type) {
+        return !suiteLevel(type).isEmpty();
+    }
+
     /** Returns the listeners and the methods through which a TestNG class acts on other classes. */
     private static Set<Object> suiteLevel(Class<?> type) {
         var listeners = annotations(type).filter(each -> each.annotationType().getName().equals(TESTNG + "Listeners"))

@@ -85,6 +85,12 @@ final class EngineEvents implements EngineExecutionListener {
         return List.copyOf(unannounced);
     }
 
+    /** Fails the nodes that an engine has left open when it threw. The launcher adds that exception to the engine's own result. */
+    synchronized void failAll(Throwable thrown) {
+        List.copyOf(open.values()).stream().filter(each -> !each.node.isRoot())
+                .forEach(each -> add(each.node, TestExecutionResult.failed(thrown)));
+    }
+
     /** Finishes the nodes that are still open, the innermost first. */
     synchronized void finishAll() {
         while (!open.isEmpty()) {

@@ -1,6 +1,7 @@
 package dev.detsim.junit.suite;
 
 import dev.detsim.junit.extension.Requirements;
+import dev.detsim.junit.host.SessionListeners;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -59,7 +60,7 @@ final class EngineRun {
             if (!units.isEmpty()) {
                 events.executionStarted(root);
                 units.forEach(unit -> simulate(unit, request, events));
-                checkTeardown(request, events);
+                runJointly(request, events);
             }
             if (units.isEmpty() || !plain.isEmpty()) {
                 new PlainExecution(engine, suites.request(), request).run(plain, events);
@@ -68,6 +69,9 @@ final class EngineRun {
                                 top -> suites.fallBack(nameOf(top), count(TestTree.leaves(top)),
                                         "its engine did not list it before the run"));
             }
+        } catch (RuntimeException | Error e) {
+            events.failAll(e);
+            throw e;
         } finally {
             events.finishAll();
         }
@@ -99,12 +103,16 @@ final class EngineRun {
                 () -> TestTree.leaves(top).forEach(plain::add));
     }
 
-    /** After a failure, the build fails anyway, and the joint run would mostly repeat that failure. */
-    private void checkTeardown(ExecutionRequest request, EngineEvents events) {
+    /** After a failure in a world, the build fails anyway, and the joint run would mostly repeat that failure. */
+    private void runJointly(ExecutionRequest request, EngineEvents events) {
         var passed = units.stream().filter(unit -> !unit.passedTests().isEmpty()).toList();
-        if (isCanceled(request) || passed.isEmpty() || units.stream().anyMatch(ClassRun::hasFailed)
-                || !suites.allowsJointRun()
-                || !EngineHooks.needJointRun(engine, passed.stream().<Class<?>>map(ClassRun::type).toList())) {
+        if (isCanceled(request) || passed.isEmpty() || !suites.allowsJointRun()
+                || !(suites.isJointReplay() || needJointRun(passed))) {
+            return;
+        } else if (units.stream().anyMatch(ClassRun::hasFailedInWorld)) {
+            suites.print(
+                    "detsim: the joint run of all classes of [%s] was skipped, because a test has failed. It checks the teardown that they share"
+                            .formatted(engine.getId()));
             return;
         }
         try {
@@ -113,6 +121,12 @@ final class EngineRun {
         } catch (RuntimeException | Error e) {
             events.add(root, TestExecutionResult.failed(e));
         }
+    }
+
+    private boolean needJointRun(List<ClassRun> passed) {
+        return SessionListeners.hasOwn() || (passed.stream().mapToInt(ClassRun::worlds).sum() > 1
+                && (passed.stream().anyMatch(ClassRun::hasSharedResources) || EngineHooks.exist(engine,
+                        passed.stream().<Class<?>>map(ClassRun::type).toList(), suites.settings())));
     }
 
     /** Adds the tests that get no simulation to the closing table. Those of detsim's own engine in a suite are simulated by that engine. */

@@ -1,6 +1,7 @@
 package dev.detsim.junit.suite;
 
 import dev.detsim.agent.AgentException;
+import dev.detsim.core.run.Worlds;
 import dev.detsim.junit.entry.OpenSessions;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -33,6 +34,9 @@ final class LauncherEngines implements AutoCloseable {
 
     /** Replaces each engine until this object is closed. */
     LauncherEngines(UnaryOperator<TestEngine> replacement) {
+        Worlds.modulePathError(Launcher.class).ifPresent(error -> {
+            throw new AgentException(error);
+        });
         OpenSessions.launchers().stream().flatMap(LauncherEngines::enginesIn).forEach(engines -> {
             var originals = List.copyOf(engines);
             set(engines, originals.stream().map(replacement).toList());
@@ -60,27 +64,22 @@ final class LauncherEngines implements AutoCloseable {
                 .flatMap(type -> Stream.of(type.getDeclaredFields()))
                 .filter(field -> !Modifier.isStatic(field.getModifiers()));
         if (part.getClass().getName().equals(ORCHESTRATOR)) {
-            return fields.filter(field -> field.getType() == Iterable.class).map(field -> read(field, part))
+            return fields.filter(field -> field.getType() == Iterable.class)
+                    .map(field -> read(field, part))
                     .filter(Collection.class::isInstance).map(engines -> (Collection<TestEngine>) engines);
         }
         return fields
                 .filter(field -> field.getType() == Launcher.class || field.getType().getName().equals(ORCHESTRATOR))
-                .flatMap(field -> Stream.ofNullable(read(field, part))).flatMap(LauncherEngines::enginesIn);
+                .flatMap(field -> Stream.ofNullable(read(field, part)))
+                .flatMap(LauncherEngines::enginesIn);
     }
 
     private static @Nullable Object read(Field field, Object owner) {
         try {
-            var _ = field.trySetAccessible();
+            field.setAccessible(true);
             return field.get(owner);
         } catch (IllegalAccessException e) {
-            throw new AgentException(
-                    """
-                            detsim cannot simulate plain tests, because the module [%s] is not open to it: expected JUnit on the class \
-                            path. Add the JVM option --add-opens=%<s/%s=%s."""
-                            .formatted(owner.getClass().getModule().getName(),
-                                    field.getDeclaringClass().getPackageName(),
-                                    Objects.requireNonNullElse(LauncherEngines.class.getModule().getName(),
-                                            "ALL-UNNAMED")));
+            throw new IllegalStateException(UNREACHABLE, e);
         }
     }
 }

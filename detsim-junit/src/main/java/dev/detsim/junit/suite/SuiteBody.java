@@ -56,12 +56,18 @@ record SuiteBody(SuiteClass suite) implements HostedBody {
         }
         prepareProcess();
         QuarkusTests.prepareProcess(suite.classNames());
-        // The tests of a joint run have their verdicts already, so any failure is that of the run.
-        var recorder = new TestRecorder(
-                suite.unit().isTeardown() ? TestSink.withoutResults() : TestSink.of(Worlds.tests()), suite.last());
-        run(Worlds.settings().get(PlanSettings.Option.AFTER).map(names -> List.of(names.split(",")))
-                .orElse(suite.before()),
-                recorder, WorldLauncher.parameters(suite.parameters(), sim.seed()));
+        var recorder = suite.unit().isJoint() ? TestRecorder.ofJointRun()
+                : new TestRecorder(TestSink.of(Worlds.tests()), suite.last());
+        try {
+            run(Worlds.settings().get(PlanSettings.Option.AFTER).map(names -> List.of(names.split(",")))
+                    .orElse(suite.before()), recorder, WorldLauncher.parameters(suite.parameters(), sim.seed()));
+        } catch (RuntimeException | AssertionError e) {
+            if (!suite.unit().isJoint()) {
+                throw e;
+            }
+            recorder.failOutsideTests(e); // A session listener must not hide the failure of a test.
+            recorder.throwFirst();
+        }
         if (!isStrict) {
             recorder.throwFirst();
         }
@@ -100,7 +106,7 @@ record SuiteBody(SuiteClass suite) implements HostedBody {
     private void launch(List<String> before, TestExecutionListener listener, Map<String, String> more) {
         if (before.isEmpty()) {
             var engine = suite.unit().newEngine();
-            (suite.unit().isTeardown() ? WorldLauncher.withOwnListeners(engine) : WorldLauncher.withSession(engine))
+            (suite.unit().isJoint() ? WorldLauncher.withOwnListeners(engine) : WorldLauncher.withSession(engine))
                     .execute(request(more), WorldLauncher.listeners(listener, suite.parameters()));
             return;
         }

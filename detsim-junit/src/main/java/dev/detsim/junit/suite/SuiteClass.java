@@ -1,7 +1,6 @@
 package dev.detsim.junit.suite;
 
 import dev.detsim.SimBody;
-import dev.detsim.core.plan.PlanText;
 import dev.detsim.junit.host.Lifecycle;
 import dev.detsim.junit.plain.PlainLauncher;
 import dev.detsim.runner.search.OrderSearch;
@@ -9,15 +8,11 @@ import dev.detsim.runner.search.TestIndex;
 import dev.detsim.runner.sweep.FailureKey;
 import dev.detsim.runner.sweep.PlainLaunch;
 import dev.detsim.runner.sweep.Subject;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.platform.engine.UniqueId;
@@ -35,10 +30,6 @@ import org.junit.platform.engine.UniqueId;
  */
 record SuiteClass(TestUnit unit, Class<?> type, List<String> tests, Map<String, String> parameters,
         boolean strict, Optional<String> last, Order order) implements Subject {
-    /** So many methods are called by their names. */
-    private static final int NAMED = 3;
-    private static final String TEARDOWN = "all classes";
-
     /**
      * The tests that run first, as the names of a {@link TestSequence}.
      *
@@ -96,24 +87,12 @@ record SuiteClass(TestUnit unit, Class<?> type, List<String> tests, Map<String, 
 
     @Override
     public Optional<Subject> overlapping(String name) {
-        var whole = selecting(List.of());
-        if (Subject.super.overlapping(name).isPresent() || unit.isTeardown()) {
-            return Subject.super.overlapping(name);
-        } else if (name.equals(type.getName())
-                || unit.classes().stream().anyMatch(member -> (name + ".").startsWith(member + "."))) {
-            return Optional.of(whole);
-        } else if (!name.startsWith(type.getName() + (unit.hasJavaNames() ? "." : "["))) {
-            return Optional.empty();
-        }
-        var listed = "+"
-                + PlanText.test(
-                        name.substring(type.getName().length() + 1, name.length() - (unit.hasJavaNames() ? 0 : 1)))
-                + "+";
-        ToIntFunction<String> position = id -> listed.indexOf("+" + PlanText.test(nameOf(id)) + "+");
-        var named = selecting(SuiteBody.tests(whole).keySet().stream().filter(id -> position.applyAsInt(id) >= 0)
-                .sorted(Comparator.comparingInt(position).thenComparing(Comparator.naturalOrder())).toList());
-        boolean hasAll = PlanText.test(named.qualified()).equals(PlanText.test(name));
-        return hasAll && named.tests.stream().anyMatch(this::includes) ? Optional.of(named) : Optional.empty();
+        return Subject.super.overlapping(name).or(() -> names().otherSelection(name));
+    }
+
+    @Override
+    public int parts() {
+        return Math.max(1, unit.joined());
     }
 
     /** Returns empty if one of the IDs is that of a class, or if no method would be left. A suite is separated by whole classes. */
@@ -142,80 +121,33 @@ record SuiteClass(TestUnit unit, Class<?> type, List<String> tests, Map<String, 
         return id.equals(method) || id.startsWith(method + "/");
     }
 
-    /** Returns the method of a test, whatever part of it the ID is about. */
-    TestMethod methodOf(String id) {
-        return unit.methodOf(id).orElseGet(() -> TestMethod.of(type, id));
-    }
-
-    private String nameOf(String id) {
-        var method = methodOf(id);
-        return unit.hasJavaNames() || method.type().isEmpty() || method.type().equals(type.getName()) ? method.name()
-                : simple(method.type()) + "." + method.name();
-    }
-
-    private static String simple(String className) {
-        return className.substring(className.lastIndexOf('.') + 1);
+    SuiteNames names() {
+        return new SuiteNames(this);
     }
 
     @Override
     public Optional<String> method() {
-        if (unit.isTeardown()) {
-            return Optional.of(TEARDOWN);
-        }
-        return tests.isEmpty() ? Optional.empty()
-                : Optional.of(tests.stream().map(this::nameOf).distinct().collect(Collectors.joining("+")));
+        return names().method();
     }
 
-    /** Names that are not those of Java methods stand in brackets, as in {@code pkg.SeatSpec[sells a seat once]}. */
     @Override
     public String qualified() {
-        return type.getName() + method()
-                .map(name -> unit.hasJavaNames() ? "." + name : "[" + name + "]").orElse("");
+        return names().qualified();
     }
 
-    /** Of a long list of methods a line would show nothing else. */
     @Override
     public String spoken() {
-        var name = simple(type.getName());
-        if (unit.isTeardown() || (tests.isEmpty() && unit.classes().size() > 1)) {
-            return "%s (%s in one world)".formatted(name,
-                    unit.classes().size() > 1 ? unit.classes().size() + " classes" : "all tests");
-        }
-        return tests.size() <= NAMED ? name + qualified().substring(type.getName().length())
-                : "%s (%d of its tests)".formatted(name, tests.size());
+        return names().displayName();
     }
 
-    /** Without classes, a replay script selects the tests by their IDs. */
     @Override
     public Map<String, List<String>> replayed() {
-        return selected().isEmpty() ? wholly(unit.roots()) : selected();
+        return names().forReplayScript();
     }
 
-    private static Map<String, List<String>> wholly(List<String> names) {
-        var selected = new LinkedHashMap<String, List<String>>();
-        names.forEach(name -> selected.put(name, List.of()));
-        return selected;
-    }
-
-    /**
-     * A nested class that is inherited is found only with the class that inherits it. If a build tool cannot select the tests by name, it
-     * runs their whole class, which is divided in the same way again.
-     */
     @Override
     public Map<String, List<String>> selected() {
-        if (!unit.isSingleClass()) {
-            return wholly(unit.hasOnlyClasses() ? unit.classes() : List.of());
-        } else if (!unit.hasJavaNames() && !tests.stream().allMatch(id -> methodOf(id).type().equals(type.getName()))) {
-            return wholly(List.of(type.getName()));
-        }
-        var selected = new LinkedHashMap<String, List<String>>();
-        tests.stream().map(this::methodOf).distinct().forEach(method -> {
-            selected.computeIfAbsent(method.type(), _ -> new ArrayList<>()).add(method.name());
-            if (!method.type().startsWith(type.getName())) {
-                selected.computeIfAbsent(type.getName(), _ -> new ArrayList<>()).add(method.name());
-            }
-        });
-        return selected.isEmpty() ? Subject.super.selected() : selected;
+        return names().forBuildTool();
     }
 
     @Override
@@ -223,30 +155,14 @@ record SuiteClass(TestUnit unit, Class<?> type, List<String> tests, Map<String, 
         return qualified() + tests + (before().isEmpty() ? "" : " after " + before());
     }
 
-    /** Jupiter puts the types of the parameters behind a name, if only to say that there are none. */
     @Override
     public Optional<String> qualified(String test, Record about) {
-        var seen = (About) about;
-        if (!seen.type().isTest()) {
-            return Optional.empty();
-        }
-        return Optional.of(TestMethod.canRead(UniqueId.parse(test))
-                ? TestMethod.of(type, test).type() + "." + seen.names().legacy().replace("()", "")
-                : classOf(seen) + "[" + seen.names().legacy() + "]");
+        return names().ofTest(test, (About) about);
     }
 
-    /** A container is listed under its own class if the world has several. */
     @Override
     public String nameOf(String test, Optional<Record> about) {
-        boolean isInOtherClass =
-                about.isPresent() && (!unit.isSingleClass() || TestTree.isInSuite(UniqueId.parse(test)));
-        return about.flatMap(known -> qualified(test, known))
-                .orElse(isInOtherClass ? classOf((About) about.get())
-                        : unit.isTeardown() ? qualified() : type.getName());
-    }
-
-    private String classOf(About test) {
-        return test.source().flatMap(TestTree::classNameOf).orElse(type.getName());
+        return names().ofNode(test, about.map(About.class::cast));
     }
 
     @Override

@@ -17,6 +17,7 @@ import dev.detsim.runner.trial.Defaults;
 import dev.detsim.runner.trial.Planner;
 import dev.detsim.runner.verdict.TestOutcome;
 import dev.detsim.runner.verdict.TestResult;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -123,7 +124,11 @@ public final class Suites implements SuiteEntry.Found {
         means().runner.summary().addUnsimulated(name, tests, reason);
     }
 
-    /** Does the same for selected tests that no run has refused, and says so at once. */
+    synchronized void print(String line) {
+        means().runner.print(line);
+    }
+
+    /** Records selected tests that run without simulation although no run has refused them, and says so at once. */
     synchronized void fallBack(String name, long tests, String reason) {
         means().runner.print("detsim: %s runs without simulation: %s".formatted(name, reason));
         addUnsimulated(name, tests, reason);
@@ -160,15 +165,15 @@ public final class Suites implements SuiteEntry.Found {
         return expectsResults() && !Boolean.getBoolean("dev.detsim.isolated");
     }
 
-    /** Runs several classes in one world with one seed and the sum of their time limits, and returns the failure. */
+    /** Runs several classes in one world with one seed, and returns the failure. */
     synchronized Optional<Throwable> runJointly(SuiteClass classes) {
-        if (plannedTest().filter(name -> classes.overlapping(name).isEmpty()).isPresent()) {
+        if (plannedTest().filter(name -> classes.overlapping(name).isEmpty()).isPresent() && !isJointReplay()) {
             return Optional.empty();
         }
-        var session = means().runner.open(_ -> true, () -> false);
-        session.runOnce(classes,
-                new Defaults(Seeds.range(0, 1), DEFAULTS.timeLimit().multipliedBy(classes.unit().roots().size()),
-                        DEFAULTS.delays(), 1, RaceRules.OFF, DEFAULTS.date()));
+        var session = settings.mode() instanceof Mode.PlanReplay(Path plan) ? means().runner.openReplay(plan)
+                : means().runner.open(_ -> true, () -> false);
+        session.runOnce(classes, new Defaults(Seeds.range(0, 1), DEFAULTS.timeLimit(), DEFAULTS.delays(), 1,
+                RaceRules.OFF, DEFAULTS.date()));
         var result = session.finish();
         result.refusals().forEach(refusal -> addUnsimulated(classes.qualified(), 0,
                 "the run of all classes together was not checked: " + refusal.reason()));
@@ -180,11 +185,17 @@ public final class Suites implements SuiteEntry.Found {
         return Planner.plannedTest(settings);
     }
 
+    /** Returns whether the plan is that of a joint run. The classes then run their seeds first, which decide the tests of that run. */
+    boolean isJointReplay() {
+        return plannedTest().filter(SuiteNames::isJoint).isPresent();
+    }
+
     private Means means() {
         if (means == null) {
             boolean isAlone = simulations.stream().flatMap(root -> root.getDescendants().stream())
                     .noneMatch(test -> test.isTest() || test.mayRegisterTests());
-            var runner = new SubjectRunner(ReplayMain.surroundings(settings()), settings, isAlone);
+            var runner = new SubjectRunner(ReplayMain.surroundings(settings()),
+                    isJointReplay() ? settings.withoutPlan() : settings, isAlone);
             means = new Means(runner, settings.mode() instanceof Mode.FlakySearch(Duration time)
                     ? Optional.of(new Hunt(Collections.min(List.of(time, settings.execution().budget()
                             .map(whole -> whole.dividedBy(isAlone ? 1 : 2)).orElse(time))), runner,

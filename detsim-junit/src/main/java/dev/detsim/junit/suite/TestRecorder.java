@@ -20,6 +20,7 @@ final class TestRecorder implements TestExecutionListener {
     private final TestSink log;
     private final Optional<String> last;
     private final Deque<Running> running = new ArrayDeque<>();
+    private boolean isJoint;
     private @Nullable Throwable first;
     private @Nullable Throwable engineFailure;
 
@@ -43,6 +44,13 @@ final class TestRecorder implements TestExecutionListener {
     TestRecorder(TestSink log, Optional<String> last) {
         this.log = log;
         this.last = last;
+    }
+
+    /** Returns a recorder for a joint run. Its tests have their verdicts already, so each failure is one of the run. */
+    static TestRecorder ofJointRun() {
+        var recorder = new TestRecorder(TestSink.withoutResults(), Optional.empty());
+        recorder.isJoint = true;
+        return recorder;
     }
 
     @Override
@@ -92,8 +100,8 @@ final class TestRecorder implements TestExecutionListener {
         if (isEngine(test)) {
             engineFailure = failure;
             failOutsideTests(failure);
-        } else if (first == null) {
-            first = failure;
+        } else if (first == null || isJoint) {
+            failOutsideTests(failure);
         }
         return failure;
     }

@@ -23,7 +23,7 @@ import org.junit.platform.launcher.TestExecutionListener;
  * methods of a class share one run of that class.
  */
 record TestSequence(List<String> names, ClassLoader loader, Map<String, String> parameters) {
-    private static final String LISTENERS = "testng.listeners";
+    static final String LISTENERS = "testng.listeners";
     /** Found by the class initializer, which leaves no trace in the world that happens to run it. */
     private static final List<Class<?>> ENGINES = ServiceLoader.load(TestEngine.class).stream()
             .<Class<?>>map(ServiceLoader.Provider::type).filter(type -> type != DetsimEngine.class).toList();

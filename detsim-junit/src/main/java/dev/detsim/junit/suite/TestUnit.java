@@ -13,17 +13,22 @@ import org.junit.platform.engine.TestEngine;
  * @param roots      the IDs of the top-level nodes; empty for a single class
  * @param classes    the names of the classes of those nodes
  * @param methods    the names of the tests by ID; empty if a single class has IDs that {@link TestMethod} can read
- * @param isTeardown whether the tests have been simulated separately, and now run together to check what outlives their classes
+ * @param joined     for a joint run, the number of worlds in which its tests have run separately; otherwise 0
  */
 record TestUnit(Class<?> engine, List<String> roots, List<String> classes, Map<String, TestMethod> methods,
-        boolean isTeardown) {
+        int joined) {
     /** Returns the unit of a single class. */
     static TestUnit ofClass(Class<?> engine) {
-        return new TestUnit(engine, List.of(), List.of(), Map.of(), false);
+        return new TestUnit(engine, List.of(), List.of(), Map.of(), 0);
     }
 
     TestUnit naming(Map<String, TestMethod> names) {
-        return new TestUnit(engine, roots, classes, names, isTeardown);
+        return new TestUnit(engine, roots, classes, names, joined);
+    }
+
+    /** Returns whether its tests now run together to check what outlives their classes. */
+    boolean isJoint() {
+        return joined > 0;
     }
 
     /** Returns whether each top-level node is a class. Cucumber's are files. */

@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Finds the class path of tests without JDK internals. Build tools often set {@code java.class.path} to only a part of it. */
-final class TestClassPath {
+public final class TestClassPath {
     private TestClassPath() {
     }
 
     /** Returns the files and directories that the loader of a test class searches, apart from the module path. */
-    static List<Path> of(Class<?> test) throws IOException {
+    public static List<Path> of(Class<?> test) throws IOException {
         var entries = new LinkedHashSet<>(paths("java.class.path"));
         var loaders = new ArrayList<URLClassLoader>();
         for (var loader = test.getClassLoader(); loader != null; loader = loader.getParent()) {
@@ -41,7 +41,7 @@ final class TestClassPath {
     }
 
     /** Returns the jar or directory that a class was loaded from, if any. */
-    static Stream<Path> source(Class<?> type) {
+    public static Stream<Path> source(Class<?> type) {
         return Stream.ofNullable(type.getProtectionDomain().getCodeSource())
                 .flatMap(source -> Stream.ofNullable(source.getLocation())).flatMap(TestClassPath::file);
     }

@@ -112,4 +112,9 @@ public record Knobs(List<Setting> settings, List<String> unknown, List<String> c
         return new Knobs(Stream.concat(others, Stream.of(new Setting(knob, text, knob.key())))
                 .sorted(Comparator.comparing(Setting::knob)).toList(), unknown, conflicts);
     }
+
+    /** Returns a copy in which an option is not set. */
+    Knobs without(Knob knob) {
+        return new Knobs(settings.stream().filter(setting -> setting.knob() != knob).toList(), unknown, conflicts);
+    }
 }

@@ -103,6 +103,11 @@ public record Settings(Mode mode, Overrides overrides, Execution execution, Outp
         return of(given.with(Knob.PLAN, plan.toString()));
     }
 
+    /** Returns a copy that runs seeds instead of a plan. */
+    public Settings withoutPlan() {
+        return of(given.without(Knob.PLAN));
+    }
+
     /** Returns a copy with those options of an earlier build that decide which failures a test can have, unless they are set here. */
     public Settings inheriting(Map<String, String> earlier) {
         var all = given;

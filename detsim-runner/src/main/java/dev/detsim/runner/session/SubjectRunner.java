@@ -83,7 +83,12 @@ public final class SubjectRunner implements AutoCloseable {
 
     /** Starts a test. {@code isSelected} tells for which test IDs of a plain class the test framework expects a result. */
     public TestSession open(Predicate<String> isSelected, BooleanSupplier isCanceled) {
-        return new TestSession(this, isSelected, isCanceled);
+        return new TestSession(this, settings, isSelected, isCanceled);
+    }
+
+    /** Starts a test that replays a plan, whatever the other tests do. */
+    public TestSession openReplay(Path plan) {
+        return new TestSession(this, settings.replaying(plan), _ -> true, () -> false);
     }
 
     /** Returns the rows of the closing table. */
@@ -96,10 +101,6 @@ public final class SubjectRunner implements AutoCloseable {
         open(_ -> true, () -> false).reject(subject, error);
     }
 
-    Settings settings() {
-        return settings;
-    }
-
     Resources resources() {
         return resources;
     }
@@ -109,9 +110,13 @@ public final class SubjectRunner implements AutoCloseable {
     }
 
     Setup setUp(Subject subject, Defaults defaults) {
+        return setUp(subject, defaults, settings);
+    }
+
+    Setup setUp(Subject subject, Defaults defaults, Settings own) {
         hasPlainTests |= subject.isOrdinary();
         var read = inputs.orElseGet(() -> begin(subject.type().getClassLoader()));
-        return Setup.of(Planner.of(subject, defaults, read.now()), settings, around, read);
+        return Setup.of(Planner.of(subject, defaults, read.now()), own, around, read);
     }
 
     /** Prepares the files of the test run. This is part of the first test, so that a bad path fails a test. */

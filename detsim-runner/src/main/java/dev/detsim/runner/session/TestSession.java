@@ -4,6 +4,7 @@ import dev.detsim.runner.executor.SeedRules;
 import dev.detsim.runner.launch.BuildMemory;
 import dev.detsim.runner.launch.Interrupts;
 import dev.detsim.runner.option.Mode;
+import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.phase.OrderPhase;
 import dev.detsim.runner.phase.Phase;
 import dev.detsim.runner.sweep.Deadline;
@@ -30,25 +31,29 @@ import java.util.function.Predicate;
  * end, the {@link Judge} turns them into the one result that all outputs get.
  */
 public final class TestSession {
+    private static final List<Check> BASIC_CHECKS = List.of(Check.CORPUS, Check.EARLIER_FAILURES, Check.SEEDS);
+
     private final SubjectRunner runner;
+    private final Settings settings;
     private final Predicate<String> isSelected;
     private final BooleanSupplier isCanceled;
     private final List<TestRecord> records = new ArrayList<>();
     private final List<SubjectRun> runs = new ArrayList<>();
 
-    TestSession(SubjectRunner runner, Predicate<String> isSelected, BooleanSupplier isCanceled) {
+    TestSession(SubjectRunner runner, Settings settings, Predicate<String> isSelected, BooleanSupplier isCanceled) {
         this.runner = runner;
+        this.settings = settings;
         this.isSelected = isSelected;
         this.isCanceled = isCanceled;
     }
 
     /** Runs one of so many subjects that are left to share the time budget. Its sweep ends early once it {@code isEnough}. */
     public void run(Subject subject, Defaults defaults, long left, Predicate<Tally> isEnough) {
-        var mode = runner.settings().mode();
+        var mode = settings.mode();
         var time = runner.resources().time();
         Consumer<Deadline> checks =
                 deadline -> run(subject, defaults, phases(mode, SeedRules.until(isEnough)), deadline);
-        if (runner.settings().execution().budget().isPresent()
+        if (settings.execution().budget().isPresent()
                 && (mode instanceof Mode.Sweep || mode instanceof Mode.FlakySearch)) {
             time.within(time.share(left), checks);
         } else {
@@ -58,7 +63,7 @@ public final class TestSession {
 
     /** Runs those tests of a plain class that its seeds did not reach. No shard knows which these are, so the merge step runs their seeds. */
     public void runRest(Subject subject, Defaults defaults, long left) {
-        var mode = runner.settings().mode();
+        var mode = settings.mode();
         if (mode instanceof Mode.Merge) {
             run(subject, defaults, phases(new Mode.Sweep(), SeedRules.NONE), Deadline.NONE);
         } else if (!(mode instanceof Mode.Shard || mode instanceof Mode.PlanReplay)) {
@@ -66,11 +71,15 @@ public final class TestSession {
         }
     }
 
-    /** Runs a subject with one seed, whatever number the options ask for. No shard runs it, so the merge step does. */
+    /**
+     * Runs a subject with its saved plans and one seed, whatever searches and number of seeds the options ask for. Only a fix gets more seeds.
+     * No shard runs it, so the merge step does.
+     */
     public void runOnce(Subject subject, Defaults defaults) {
-        var mode = runner.settings().mode();
+        var mode = settings.mode() instanceof Mode.Merge ? new Mode.Sweep() : settings.mode();
         run(subject, defaults,
-                phases(mode instanceof Mode.Merge ? new Mode.Sweep() : mode, SeedRules.until(seen -> seen.seeds() > 0)),
+                setup -> phases(mode, SeedRules.until(seen -> seen.seeds() > 0 && setup.earlier().isEmpty()))
+                        .apply(setup).stream().filter(phase -> BASIC_CHECKS.contains(phase.check())).toList(),
                 Deadline.NONE);
     }
 
@@ -79,11 +88,11 @@ public final class TestSession {
      * goes as far as the seeds that failed.
      */
     public TestRecord search(Subject subject, Defaults defaults, Deadline deadline, Predicate<Tally> isEnough) {
-        var key = "search " + subject.id() + runner.settings().given().spoken();
+        var key = "search " + subject.id() + settings.given().spoken();
         var known = BuildMemory.get(key);
         long least = known.isEmpty() ? 0 : Long.parseLong(known);
         run(subject, defaults,
-                phases(runner.settings().mode(), SeedRules.until(isEnough).needing(seen -> seen.seeds() < least)),
+                phases(settings.mode(), SeedRules.until(isEnough).needing(seen -> seen.seeds() < least)),
                 deadline);
         long first = runs.getLast().setup().trial().plan().seeds().at(0);
         Judge.judge(List.of(records.getLast()), _ -> true).listed().stream()
@@ -127,7 +136,7 @@ public final class TestSession {
         var record = open(subject);
         try (var interrupts = Interrupts.suspend()) {
             runner.resources().results().started(subject);
-            var setup = runner.setUp(subject, defaults);
+            var setup = runner.setUp(subject, defaults, settings);
             runs.add(new SubjectRun(setup, phases.apply(setup), record, runner.resources(), isCanceled));
             runs.getLast().run(deadline);
             announceRefusal(record);
@@ -148,7 +157,7 @@ public final class TestSession {
     }
 
     private TestRecord open(Subject subject) {
-        records.add(new TestRecord(subject, runner.settings().mode() instanceof Mode.Shard));
+        records.add(new TestRecord(subject, settings.mode() instanceof Mode.Shard));
         return records.getLast();
     }
 
@@ -162,6 +171,12 @@ public final class TestSession {
     public boolean isRefused() {
         return records.stream().anyMatch(record -> !record.isShard()
                 && record.refusal().filter(refusal -> refusal.part().isEmpty()).isPresent());
+    }
+
+    /** Returns whether a counter was positive in one of the seeds so far. */
+    public boolean hasCounted(String counter) {
+        return runs.stream().flatMap(run -> run.swept().stream())
+                .anyMatch(sweep -> sweep.result().tally().everCounted().contains(counter));
     }
 
     /** Returns the result so far, to decide what else to run. At least one subject must have run. */

@@ -24,6 +24,11 @@ public interface Subject {
         return this;
     }
 
+    /** Returns the number of other subjects whose tests it runs together. It gets the sum of their time limits. */
+    default int parts() {
+        return 1;
+    }
+
     /** Whether it also runs without a world, so that nothing has failed if it calls what is not simulated. */
     default boolean isOrdinary() {
         return false;

@@ -22,6 +22,7 @@ import dev.detsim.runner.sweep.SweepPlan;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -38,6 +39,8 @@ import java.util.regex.Pattern;
  */
 public record Planner(Subject subject, SimBody body, Defaults defaults, Instant now) {
     private static final Pattern PROCESSORS = Pattern.compile("-XX:ActiveProcessorCount=([1-9]\\d{0,3})");
+    /** Maximum sum of time limits, which must fit into a {@code long} as nanoseconds. */
+    private static final Duration LONGEST_SUM = Duration.ofDays(36_500);
 
     /**
      * Returns the trial that runs the test with these settings.
@@ -89,14 +92,18 @@ public record Planner(Subject subject, SimBody body, Defaults defaults, Instant 
     }
 
     private SweepPlan sweep(Settings settings, RaceRules races) {
-        var overrides = settings.overrides();
         var options = RunOptions.of(RunPlan.of(0).with(planSettings(settings))).named(subject.qualified())
-                .limited(overrides.timeLimit().orElse(defaults.timeLimit()))
+                .limited(timeLimit(settings))
                 .heldUp(delays(settings));
         var processors = processors(settings);
         var sized =
                 processors.isEmpty() ? options : options.planned(options.plan().onProcessors(processors.getAsInt()));
         return plan(seeds(settings), withStaleReads(sized, races), dates(settings), settings);
+    }
+
+    private Duration timeLimit(Settings settings) {
+        var each = settings.overrides().timeLimit().orElse(defaults.timeLimit());
+        return each.multipliedBy(Math.clamp(LONGEST_SUM.toSeconds() / (each.toSeconds() + 1), 1, subject.parts()));
     }
 
     /** A saved plan decides everything but the watchdog. One that inherits its options does not say whether reads can be stale. */

@@ -3,6 +3,8 @@ package dev.detsim.tests.verdict;
 import static dev.detsim.tests.verdict.Verdict.FAILED;
 import static dev.detsim.tests.verdict.Verdict.NOT_SIMULATED;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -10,6 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /** A fallback to a run without simulation is no failure, and erases none. */
 class FallbackVerdictTest {
@@ -54,6 +59,16 @@ class FallbackVerdictTest {
         var result = plain(PlainSamples.SetUpEndsAfterFallback.class).runEdited().expectStatus(1);
         assertThat(result.console()).contains("the tool is broken", "cleaned up")
                 .doesNotContain("NullPointerException");
+    }
+
+    @Test
+    void testThatCrashesItsEngineIsNotReportedAsPassed() {
+        var listener = new SummaryGeneratingListener();
+        var request = LauncherDiscoveryRequestBuilder.request()
+                .selectors(selectClass(PlainSamples.CrashesTheEngine.class))
+                .configurationParameter("detsim.all", "-" + PlainSamples.CrashesTheEngine.class.getName()).build();
+        assertThatThrownBy(() -> LauncherFactory.create().execute(request, listener)).hasMessage("on purpose");
+        assertThat(listener.getSummary().getTestsSucceededCount()).isZero();
     }
 
     private Build plain(Class<?> type, String... methods) {

@@ -13,6 +13,10 @@ import static dev.detsim.tests.verdict.Verdict.FAILED;
 import static dev.detsim.tests.verdict.Verdict.PASSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.tests.verdict.JointSamples.Leak;
+import dev.detsim.tests.verdict.JointSamples.OtherLeak;
+import dev.detsim.tests.verdict.JointSamples.WithTool;
+import dev.detsim.tests.verdict.JointSamples.WithoutResource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,6 +108,44 @@ class OptionPairsTest {
         }
         assertThat(disagreements).withFailMessage("%d disagreements in %d cells; the outputs are in %s%n%s",
                 disagreements.size(), total, home, String.join("\n", disagreements)).isEmpty();
+    }
+
+    /** A build has only one joint run, so this row needs builds of its own. Its bug is a leak that no single class shows. */
+    @Test
+    void jointRunAgreesWithTheTruth() throws Exception {
+        Path earlier = home.resolve("joint");
+        var before = jointBuild(OtherLeak.class).withBaseline(List.of())
+                .with("corpus=" + Files.createDirectories(earlier.resolve("corpus"))).run();
+        Files.write(earlier.resolve("baseline.txt"), before.newEntries());
+        Files.copy(before.reportFile(), earlier.resolve("before.json"));
+
+        for (var column : COLUMNS) {
+            boolean isExcused = column.contains(BASELINE) && !column.contains(PROVE);
+            var result = runJointBuild(OtherLeak.class, column, earlier).expectStatus(isExcused ? 0 : 1);
+            assertThat(result.section(isExcused ? BuildResult.KNOWN : BuildResult.FAILURES)).as("%s", column)
+                    .anyMatch(row -> row.contains("[all classes]"));
+            assertThat(result.report().array("failed")).as("%s", column).hasSize(isExcused ? 0 : 1);
+            if (!column.contains(FORKS)) {
+                assertThat(runJointBuild(WithoutResource.class, column, earlier).expectStatus(0).console())
+                        .as("%s", column).contains("classes in one world");
+            }
+        }
+    }
+
+    private Build jointBuild(Class<?>... others) {
+        return Build.of(home, Stream.concat(Stream.of(Leak.class), Stream.of(others)).map(Class::getName).toList())
+                .with("all=true", "seeds=3");
+    }
+
+    private BuildResult runJointBuild(Class<?> second, Set<Option> column, Path earlier) throws Exception {
+        Path inputs = copyOf(earlier);
+        var build = (column.contains(FALLBACK) ? jointBuild(second, WithTool.class) : jointBuild(second))
+                .with(column.stream().flatMap(option -> option.settings(inputs)).toList());
+        if (column.contains(SHARDS)) {
+            build.with("shard=0").run().expectStatus(0);
+            build.with("shard=1").run().expectStatus(0);
+        }
+        return build.run();
     }
 
     private void compileRows() throws IOException {

@@ -282,4 +282,12 @@ final class PlainSamples {
             SimulationSamples.logJvm();
         }
     }
+
+    /** JUnit does not catch this error, so the test never finishes. */
+    static class CrashesTheEngine {
+        @Test
+        void crashes() {
+            throw new OutOfMemoryError("on purpose");
+        }
+    }
 }

@@ -87,13 +87,36 @@ class EngineBuildsTest {
         assertThat(run(found("reproduce: (.*)", printed))).contains(Samples.LEAKED, "BUILD FAILURE");
     }
 
+    @Test
+    void junitOnTheModulePathFailsWithTheRemedy() throws IOException {
+        writePom("oldest");
+        Path pom = project.resolve("pom.xml");
+        Files.writeString(pom, Files.readString(pom).replaceFirst("<testOutputDirectory>.*</testOutputDirectory>", """
+                <plugins>
+                  <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version></plugin>
+                  <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version></plugin>
+                </plugins>"""));
+        Files.writeString(Files.createDirectories(project.resolve("src/main/java")).resolve("module-info.java"),
+                "module shop {}");
+        Path test = Files.createDirectories(project.resolve("src/test/java/tests")).resolve("ShopTest.java");
+        Files.writeString(test, "package tests; class ShopTest { @org.junit.jupiter.api.Test void passes() {} }");
+        Files.writeString(project.resolve("src/test/java/module-info.java"),
+                "open module tests { requires org.junit.jupiter.api; }");
+
+        assertThat(run(GOAL + "-Dmaven.compiler.release=17"))
+                .contains("-Dsurefire.useModulePath=false", "BUILD FAILURE").doesNotContain("internal error");
+    }
+
     private void assertReproduces(String printed) throws IOException {
         assertThat(printed).contains("sold twice", "Replay: verified in a fresh JVM", "BUILD FAIL");
         assertThat(run(found("reproduce: (.*)", printed))).contains("sold twice", "BUILD FAIL",
                 "trace hash " + found("Replay: .*trace hash (\\w+)", printed));
     }
 
+    /** Before JUnit 5.12, only the context class loader keeps a simulation from detecting {@link JupiterSamples.Unwanted}. */
     private void writePom(String engine) throws IOException {
+        Files.writeString(Files.createDirectories(project.resolve("META-INF/services"))
+                .resolve("org.junit.jupiter.api.extension.Extension"), JupiterSamples.Unwanted.class.getName());
         var dependencies = requireNonNull(LIBRARIES.get(engine)).stream()
                 .map(library -> "<dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version></dependency>"
                         .formatted((Object[]) library.split(":", -1)))

@@ -109,6 +109,14 @@ public final class JupiterSamples {
         }
     }
 
+    /** {@code EngineBuildsTest} lists this extension as a service, but does not turn the detection of extensions on. */
+    public static class Unwanted implements BeforeAllCallback {
+        @Override
+        public void beforeAll(ExtensionContext context) {
+            throw new AssertionError("an unwanted extension was detected");
+        }
+    }
+
     /** Only {@code EngineBuildsTest} registers this listener. */
     public static class SessionLeakCheck implements LauncherSessionListener {
         @Override
