@@ -49,6 +49,15 @@ public interface Node {
     Node variable(String name, String value);
 
     /**
+     * Answers a helper program that its processes start from now on, also from a simple script of {@code sh -c}. A program without an answer
+     * fails the test, except for {@code chmod}, {@code df}, {@code du}, {@code ln} and {@code ls}, which act on the node's disk.
+     *
+     * @param name   the program's name without a directory, such as {@code hostname}
+     * @param answer {@link Command#MISSING}, or a function from the arguments to the output and the exit status
+     */
+    Node command(String name, Command answer);
+
+    /**
      * Sets its wall clock, as an administrator or NTP would: at once it is {@code ahead} of the world's, or behind if that is
      * negative, and from then on it gains so many microseconds a second, or loses them. {@link System#nanoTime}, sleeps and
      * timers go on as before.

@@ -74,6 +74,9 @@ public interface Sim {
     /** Makes nodes {@code prefix1} to {@code prefixN}. */
     List<Node> nodes(String prefix, int count);
 
+    /** Does what {@link Node#command} does, for the test method itself and for each node that has no answer of its own to this program. */
+    void command(String name, Command answer);
+
     /** The network between the nodes. */
     Network network();
 

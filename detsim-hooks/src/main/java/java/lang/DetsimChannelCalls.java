@@ -38,6 +38,9 @@ public interface DetsimChannelCalls {
     /** {@code mmap(2)} with one of the protections of {@code sun.nio.ch.UnixFileDispatcherImpl}: the address. */
     long map(int fd, int protection, long position, long length) throws IOException;
 
+    /** {@code munmap(2)} of a whole mapping of the calling process. Other addresses are ignored. */
+    void unmap(long address, long length);
+
     /** {@code msync(2)} of the part of a mapped file that has these addresses. */
     void forceMapped(long address, long length) throws IOException;
 

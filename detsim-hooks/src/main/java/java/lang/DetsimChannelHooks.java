@@ -136,8 +136,11 @@ public final class DetsimChannelHooks {
         return calls().map(DetsimFileHooks.number(fd), protection, position, length);
     }
 
-    /** {@code unmap(long, long)}: mapped memory is kept until its world ends. */
+    /** {@code unmap(long, long)}: only a call in a world counts, and not that of the garbage collector. */
     public static int unmap(Object self, long address, long length) {
+        if (DetsimFileHooks.hasDisk()) {
+            calls().unmap(address, length);
+        }
         return 0;
     }
 

@@ -36,7 +36,6 @@ public final class DetsimClasses {
     };
     /** Whether the rewriting of some class has depended on others whose internal names begin so. */
     public static volatile Predicate<String> dependedOn = start -> false;
-    private static int registered;
 
     private DetsimClasses() {
     }
@@ -73,10 +72,8 @@ public final class DetsimClasses {
     public static int register(DetsimHolder prototype) {
         DetsimMode.enterReal();
         try {
-            synchronized (DetsimClasses.class) {
-                DetsimHolders.put(prototype.type(), prototype);
-                return registered++;
-            }
+            DetsimHolders.put(prototype.type(), prototype);
+            return DetsimHolderIndexes.take(prototype.type());
         } finally {
             DetsimMode.exitReal();
         }

@@ -60,7 +60,7 @@ public final class DetsimEnvironmentHooks {
     public static void retain(Object reference, Object referent, Object queue) {
         DetsimWorld w = DetsimWorld.current();
         if (w != null && referent != null) {
-            w.runtime.retain(referent);
+            w.runtime.retain(reference, referent);
         }
     }
 

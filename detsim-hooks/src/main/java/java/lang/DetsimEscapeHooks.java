@@ -6,9 +6,6 @@ import java.io.FileOutputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
 import java.net.ServerSocket;
 import java.net.SocketImpl;
 import jdk.internal.misc.Unsafe;
@@ -25,21 +22,11 @@ public final class DetsimEscapeHooks {
     private DetsimEscapeHooks() {
     }
 
-    /**
-     * Head of a method that is refused under this name. Native libraries that are let in may link foreign functions; programs that they ask
-     * about the machine are missing there.
-     */
-    public static void refused(String call) throws IOException {
+    /** Head of a method that is refused under this name. Native libraries that are let in may link foreign functions. */
+    public static void refused(String call) {
         DetsimWorld w = DetsimWorld.current();
-        if (w == null) {
-            return;
-        }
-        boolean startsProgram = call.startsWith("java.lang.ProcessBuilder");
-        if (!startsProgram && !call.startsWith("java.lang.foreign") || !DetsimNatives.isAskedByAdmitted()) {
+        if (w != null && !(call.startsWith("java.lang.foreign") && DetsimNatives.isAskedByAdmitted())) {
             throw w.refuse(call);
-        }
-        if (startsProgram) {
-            throw new IOException("Cannot run program: error=2, No such file or directory");
         }
     }
 
@@ -107,36 +94,11 @@ public final class DetsimEscapeHooks {
     }
 
     /**
-     * Result of {@code AbstractLinker.downcallHandle}. The handle may be older than a world, so each call of it asks, unless a library has
-     * it that is let in.
-     */
-    public static MethodHandle downcall(MethodHandle handle) {
-        return DetsimNatives.isAskedByAdmitted() ? handle : MethodHandles.foldArguments(handle, Downcall.CHECK);
-    }
-
-    /**
      * Result of {@code Module.isNativeAccessEnabled}, by which libraries such as Netty choose between foreign functions and Java. In a JVM it
      * becomes true with the first native library, so that a world would depend on those before it.
      */
     public static boolean nativeAccess(boolean enabled) {
         return DetsimWorld.current() == null ? enabled : DetsimNatives.isAskedByAdmitted();
-    }
-
-    /** Made when the first foreign function is linked. */
-    private static final class Downcall {
-        static final MethodHandle CHECK = check();
-
-        private static MethodHandle check() {
-            try {
-                return MethodHandles.lookup().findStatic(Downcall.class, "refused", MethodType.methodType(void.class));
-            } catch (ReflectiveOperationException e) {
-                throw new InternalError(e);
-            }
-        }
-
-        static void refused() throws IOException {
-            DetsimEscapeHooks.refused("a foreign function (java.lang.foreign.Linker.downcallHandle)");
-        }
     }
 
     /** {@code System.console}: a node has no terminal. */

@@ -290,7 +290,10 @@ public final class DetsimHashes {
             if (!isEarly(c, stored(c))) {
                 renew(c, hashOf(c));
             }
-            SETTLED[slot(c)] = c;
+            ClassLoader loader = c.getClassLoader0();
+            if (loader == null || !DetsimLoaders.isMadeInWorld(loader)) { // The table must not keep a process's loader alive.
+                SETTLED[slot(c)] = c;
+            }
         }
     }
 }

@@ -7,10 +7,19 @@ import jdk.internal.misc.Unsafe;
  * without a holder, too. It is read without a lock, and written under one that is taken in real mode.
  */
 final class DetsimHolders {
-    private static volatile Entry[] table = new Entry[1 << 10];
-    private static int size;
+    /** A loader that a process has made has its own table, so that its classes can be unloaded. */
+    private static final DetsimHolders SHARED = new DetsimHolders(1 << 10);
+    private volatile Entry[] table;
+    private int size;
 
-    private DetsimHolders() {
+    /** Creates a table whose capacity is a power of two. */
+    DetsimHolders(int capacity) {
+        table = new Entry[capacity];
+    }
+
+    private static DetsimHolders tableFor(Class<?> type) {
+        DetsimHolders own = DetsimLoaders.holdersOf(type.getClassLoader());
+        return own == null ? SHARED : own;
     }
 
     private record Entry(Class<?> type, DetsimHolder holder) {
@@ -26,7 +35,7 @@ final class DetsimHolders {
     }
 
     private static Entry find(Class<?> type) {
-        Entry[] entries = table;
+        Entry[] entries = tableFor(type).table;
         return entries[slot(entries, type)];
     }
 
@@ -60,17 +69,19 @@ final class DetsimHolders {
 
     /** To be called in real mode. */
     static void put(Class<?> type, DetsimHolder holder) {
-        synchronized (DetsimHolders.class) {
-            if (size * 2 > table.length) {
-                grow();
-            }
-            int slot = slot(table, type);
-            size += table[slot] == null ? 1 : 0;
-            table[slot] = new Entry(type, holder);
-        }
+        tableFor(type).add(type, holder);
     }
 
-    private static void grow() {
+    private synchronized void add(Class<?> type, DetsimHolder holder) {
+        if (size * 2 > table.length) {
+            grow();
+        }
+        int slot = slot(table, type);
+        size += table[slot] == null ? 1 : 0;
+        table[slot] = new Entry(type, holder);
+    }
+
+    private void grow() {
         Entry[] more = new Entry[table.length * 2];
         for (Entry entry : table) {
             if (entry != null) {

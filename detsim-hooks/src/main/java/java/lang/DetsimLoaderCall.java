@@ -57,6 +57,15 @@ public final class DetsimLoaderCall {
         }
     }
 
+    /** Returns the nearest of a loader and its ancestors that no process has made; null stands for the JVM's own. */
+    public static @Nullable ClassLoader sharedAncestor(ClassLoader loader) {
+        ClassLoader ancestor = loader;
+        while (ancestor != null && DetsimLoaders.isMadeInWorld(ancestor)) {
+            ancestor = ancestor.getParent();
+        }
+        return ancestor;
+    }
+
     /** Returns whether the calling thread is in such a call. Its reads have no scheduling points, and no faults. */
     public static boolean isActive() {
         DetsimContinuation thread = mounted();

@@ -1,5 +1,6 @@
 package java.lang;
 
+import dev.detsim.hooks.Nullable;
 import jdk.internal.misc.Unsafe;
 
 /**
@@ -15,13 +16,21 @@ final class DetsimLoaders {
 
     /** Marks a loader, and stands where it has an object of its own that it only locks. */
     private static final class OfProcess {
+        private final DetsimHolders holders = new DetsimHolders(16);
     }
 
     /** Marks a loader whose constructor is about to return. */
     static void made(ClassLoader loader) {
-        if (DetsimMode.inWorld()) {
+        DetsimWorld world = DetsimWorld.current();
+        if (world != null) {
             U.putReference(loader, LOCK, new OfProcess());
+            world.runtime.createdLoader(loader);
         }
+    }
+
+    /** Returns the table for the holders of a loader's classes, or null if no process has made the loader. */
+    static @Nullable DetsimHolders holdersOf(ClassLoader loader) {
+        return loader.assertionLock instanceof OfProcess own ? own.holders : null;
     }
 
     /** Returns whether a simulated process has made a class loader or a {@code URLClassPath}. */

@@ -1,5 +1,7 @@
 package java.lang;
 
+import java.util.Arrays;
+
 /**
  * The locks that a process uses in place of objects that all processes share: class objects and constants. Only the
  * process's own code uses the table, one thread at a time.
@@ -51,6 +53,13 @@ public final class DetsimLocks {
             size++;
         }
         return values[slot];
+    }
+
+    /** Forgets all locks. */
+    void clear() {
+        Arrays.fill(keys, null);
+        Arrays.fill(values, null);
+        size = 0;
     }
 
     private void grow() {

@@ -4,8 +4,8 @@ import jdk.internal.misc.Unsafe;
 import jdk.internal.util.ArraysSupport;
 
 /**
- * Native memory that stands for a mapped file of a world. It is kept for the next world and never given back: the JDK unmaps when
- * the garbage collector comes, and would hit whoever had got the same address by then.
+ * Native memory that stands for a mapped file of a world. Its pages return to the operating system, but its addresses are kept for
+ * the next mapping: the JDK unmaps when the garbage collector comes, and would hit whoever had got the same address by then.
  */
 public final class DetsimMappedMemory {
     private static final Unsafe U = Unsafe.getUnsafe();
@@ -39,16 +39,34 @@ public final class DetsimMappedMemory {
                 return m;
             }
         }
-        return new DetsimMappedMemory(Math.max(LEAST, (size + PAGE - 1) & -PAGE));
+        return new DetsimMappedMemory(capacityFor(size));
+    }
+
+    /** Returns the number of bytes that the memory for {@code size} bytes has at least. */
+    public static long capacityFor(long size) {
+        return Math.max(LEAST, (size + PAGE - 1) & -PAGE);
+    }
+
+    /** Frees its pages, after its last mapping is gone. */
+    public void clear() {
+        DetsimPages.discard(address, capacity);
+        DetsimMode.enterReal();
+        try {
+            synchronized (DetsimMappedMemory.class) {
+                truncated -= end < largestEnd ? 1 : 0;
+                end = 0;
+                largestEnd = 0;
+            }
+        } finally {
+            DetsimMode.exitReal();
+        }
     }
 
     /** Another world may have it: no thread that could touch it is left. */
     public void release() {
+        clear();
         synchronized (DetsimMappedMemory.class) {
             taken = false;
-            truncated -= end < largestEnd ? 1 : 0;
-            end = 0;
-            largestEnd = 0;
         }
     }
 

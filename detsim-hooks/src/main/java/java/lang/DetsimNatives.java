@@ -61,18 +61,35 @@ public final class DetsimNatives {
 
     /** Whether the caller of the JDK is such a class. */
     static boolean isAskedByAdmitted() {
+        return admits(caller());
+    }
+
+    /** Returns the name of the class that has called the JDK or the core; empty if there is none. */
+    static String caller() {
         DetsimMode.enterReal();
         try {
             for (StackTraceElement frame : new Throwable().getStackTrace()) {
                 String name = frame.getClassName();
-                if (!name.startsWith("java.") && !name.startsWith("jdk.") && !name.startsWith("sun.")) {
-                    return admits(name);
+                if (!name.startsWith("java.") && !name.startsWith("jdk.") && !name.startsWith("sun.")
+                        && !name.startsWith("dev.detsim.core.")) {
+                    return name;
                 }
             }
-            return false;
+            return "";
         } finally {
             DetsimMode.exitReal();
         }
+    }
+
+    /** Returns the option that admits the library that has called the JDK. */
+    public static String optionForCaller() {
+        String caller = caller();
+        return "-Ddetsim.natives=" + (caller.contains(".") ? caller.substring(0, caller.lastIndexOf('.') + 1) : caller);
+    }
+
+    /** Returns a segment of native memory, without the warning that code outside the JDK would cause. */
+    public static MemorySegment segment(long address, long bytes) {
+        return MemorySegment.ofAddress(address).reinterpret(bytes);
     }
 
     /** The address at which C code can call a function of Java; for ever. To be called in real mode. */

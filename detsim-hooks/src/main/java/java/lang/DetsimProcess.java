@@ -22,6 +22,8 @@ public abstract class DetsimProcess {
 
     /** What it has of simulated native libraries; null before it has used any. Set by the core. */
     public Object natives;
+    /** Stands for it in the records of native memory; null before it has allocated any. Set by the core. */
+    public Object nativeHeap;
     /** The state of its Logback. Set by the core. */
     public DetsimLogging logging;
     /** What it does when it gets signals. */
@@ -32,6 +34,9 @@ public abstract class DetsimProcess {
 
     /** Returns its copies of the JDK's static fields. */
     public abstract DetsimStaticFields fields();
+
+    /** Runs an action in real mode when the process has ended and none of its threads is left, unless the world ends first. */
+    public abstract void whenGone(Runnable action);
 
     /** The process id. */
     public abstract long pid();

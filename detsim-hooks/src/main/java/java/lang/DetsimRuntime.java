@@ -1,6 +1,7 @@
 package java.lang;
 
 import dev.detsim.hooks.Nullable;
+import java.io.IOException;
 import java.util.concurrent.ForkJoinPool;
 
 /** The JVM as the calling process sees it. Methods are called on the world's carrier. */
@@ -29,8 +30,20 @@ public abstract class DetsimRuntime {
     /** Returns the copies in which the caller finds a static field of the JDK, or null if it uses the real field. */
     public abstract @Nullable DetsimStaticFields ownerOf(String field);
 
-    /** Keeps an object alive until the world ends, so that the garbage collector cannot choose when references to it are cleared. */
-    public abstract void retain(Object referent);
+    /** Keeps the referent of a new reference alive, so that the garbage collector cannot choose when the reference is cleared. */
+    public abstract void retain(Object reference, Object referent);
+
+    /** Makes the reference that was last {@linkplain #retain retained} keep its referent even when its process is gone. */
+    public abstract void keepLastReference();
+
+    /** Notes a class loader that the process has created. */
+    public abstract void createdLoader(ClassLoader loader);
+
+    /** Notes that the caller is about to enter the lock with which such a loader loads a class. */
+    public abstract void beforeLoading(Object lock);
+
+    /** Implements {@code ProcessBuilder.start}. For a library that {@code expectsNone}, a program without an answer is missing. */
+    public abstract Process start(ProcessBuilder builder, boolean expectsNone) throws IOException;
 
     /** Implements {@code Runtime.exit}, and {@code Runtime.halt}, which runs no shutdown hooks. */
     public abstract void exit(int status, boolean runsHooks);

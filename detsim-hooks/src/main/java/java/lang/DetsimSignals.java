@@ -1,5 +1,6 @@
 package java.lang;
 
+import java.util.Arrays;
 import java.util.Objects;
 import jdk.internal.misc.Signal;
 import jdk.internal.misc.Signal.Handler;
@@ -26,6 +27,11 @@ public final class DetsimSignals {
         Handler before = of(signal);
         handlers[signal.getNumber()] = handler;
         return before;
+    }
+
+    /** Forgets all handlers. */
+    public void clear() {
+        Arrays.fill(handlers, null);
     }
 
     private static boolean isTaken(Signal signal) {

@@ -153,9 +153,12 @@ final class FileFunctions {
         return address < 0 ? fail((int) -address) : address;
     }
 
-    /** A mapped file is kept until its world ends. */
     static int munmap(long address, long length) {
-        return MemoryFunctions.free(address);
+        if (!DetsimMappedMemory.contains(address)) {
+            return MemoryFunctions.free(address);
+        }
+        DetsimWorld.current().files().channels().unmap(address, length);
+        return 0;
     }
 
     static long mremap(long address, long length, long wanted, int flags) {

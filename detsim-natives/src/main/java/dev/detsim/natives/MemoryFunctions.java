@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import jdk.internal.misc.Unsafe;
 
 /**
- * The heap of C code. What a process has not freed is freed with its world. New memory is zero, so that it is the same in each run. Before a
+ * The heap of C code. What a process has not freed is freed when it is gone. New memory is zero, so that it is the same in each run. Before a
  * block stand its beginning in the real heap, its size, and a mark.
  */
 final class MemoryFunctions {
@@ -59,6 +59,23 @@ final class MemoryFunctions {
             U.putLong(address - 8, 0);
             DetsimMemoryHooks.free(U, U.getLong(address - 24));
         }
+        return 0;
+    }
+
+    /** A node has no swap space, so all its memory is locked already. */
+    static int mlock(long address, long length) {
+        return 0;
+    }
+
+    static int munlock(long address, long length) {
+        return 0;
+    }
+
+    static int mlockall(int flags) {
+        return 0;
+    }
+
+    static int munlockall() {
         return 0;
     }
 

@@ -13,7 +13,11 @@ final class NativeErrno {
 
     /** Sets it; -1, which functions return that fail. */
     static int fail(int errno) {
-        U.putInt(ADDRESS, errno);
+        if (JavaCalls.caller() instanceof DetsimContinuation thread) {
+            thread.errno = errno;
+        } else {
+            U.putInt(ADDRESS, errno);
+        }
         return -1;
     }
 

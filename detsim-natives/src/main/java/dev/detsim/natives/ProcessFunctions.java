@@ -11,7 +11,10 @@ final class ProcessFunctions {
     private static final int EINVAL = 22;
     private static final int ENAMETOOLONG = 36;
     private static final int UTSNAME_TEXT = 65;
+    private static final int PAGE = 4096;
+    private static final int TICKS_PER_SECOND = 100;
     // Names of sysconf(3).
+    private static final int SC_CLK_TCK = 2;
     private static final int SC_PAGESIZE = 30;
     private static final int SC_NPROCESSORS_CONF = 83;
     private static final int SC_NPROCESSORS_ONLN = 84;
@@ -30,6 +33,22 @@ final class ProcessFunctions {
 
     static int geteuid() {
         return USER;
+    }
+
+    static int getuid() {
+        return USER;
+    }
+
+    static int getgid() {
+        return USER;
+    }
+
+    static int getegid() {
+        return USER;
+    }
+
+    static int getpagesize() {
+        return PAGE;
     }
 
     static long getenv(long name) {
@@ -78,9 +97,15 @@ final class ProcessFunctions {
         return 0;
     }
 
+    /** A process may lower its limits, but the simulation does not enforce that, so only "no limit" can be set. */
+    static int setrlimit(int resource, long limits) {
+        return U.getLong(limits) == -1 ? 0 : SystemFunctions.unknown("setrlimit with a finite limit");
+    }
+
     static long sysconf(int name) {
         return switch (name) {
-            case SC_PAGESIZE -> 4096;
+            case SC_CLK_TCK -> TICKS_PER_SECOND;
+            case SC_PAGESIZE -> PAGE;
             case SC_NPROCESSORS_CONF, SC_NPROCESSORS_ONLN -> Runtime.getRuntime().availableProcessors();
             default -> -1;
         };

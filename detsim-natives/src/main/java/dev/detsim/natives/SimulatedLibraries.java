@@ -23,6 +23,7 @@ public final class SimulatedLibraries implements DetsimNativeCalls.Libraries {
     /** Enables the simulation of native libraries. The core calls this method by name, before the first world. */
     public static void begin() {
         DetsimNativeCalls.libraries = ALL;
+        DetsimLibc.installed = new JavaCalls();
     }
 
     /** Loads a library for C code; in real mode. */

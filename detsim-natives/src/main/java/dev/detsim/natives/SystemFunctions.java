@@ -28,7 +28,7 @@ final class SystemFunctions {
     /** Those that depend on their arguments alone, those of C++, whose library is simulated, and what belongs to the loading of one. */
     private static final Pattern REAL =
             Pattern.compile("(a?(cos|sin|tan)h?|atan2|ceil|exp|floor|fmod|log|log10|log2|pow|sqrt"
-                    + "|trunc|ll?round|frexpl|fe[gs]etround|__isnan|mem\\w+|str(?!dup)\\w+|qsort(_r)?|sig(add|empty|fill)set|__ctype_\\w+|getpagesize|is\\w+|to(low|upp)er"
+                    + "|trunc|ll?round|frexpl|fe[gs]etround|__isnan|mem\\w+|str(?!dup)\\w+|qsort(_r)?|sig(add|empty|fill)set|__ctype_\\w+|is\\w+|to(low|upp)er"
                     + "|wc\\w+|wmem\\w+|mb\\w+|btowc|wctob|\\w*locale|__\\w+_l|nl_langinfo|d?gettext|bind\\w*textdomain\\w*|iconv\\w*"
                     + "|v?sn?printf|sscanf|backtrace\\w*|__tls_get_addr|pthread_mutexattr_\\w+"
                     + "|__stack_chk_fail|__cxa_(?!atexit|thread_atexit)\\w+|__gmon_start__|_Jv_RegisterClasses|_ITM_\\w+|_ZGT\\w+"
@@ -40,7 +40,7 @@ final class SystemFunctions {
     private static final Set<String> FORMATTING = Set.of("snprintf", "vsnprintf");
     /** Functions that the tested versions of the stores import, but call only for debugging or for features that need real processes. */
     private static final Pattern RARELY_CALLED =
-            Pattern.compile("__getdelim|_?exit|dup2|execlp|fork|fseek|kill|mkostemp|mlock|mprotect|msync"
+            Pattern.compile("__getdelim|_?exit|dup2|execlp|fork|fseek|kill|mkostemp|mprotect|msync"
                     + "|pclose|popen|raise|signal|sigwait|statfs|waitpid");
     private static final Unsafe U = Unsafe.getUnsafe();
     private static final Method UNKNOWN = method("unknown");
@@ -141,6 +141,9 @@ final class SystemFunctions {
 
     /** What C code has called has thrown this: C code is left, and its native method throws it. */
     static int failed(Throwable thrown) {
+        if (JavaCalls.caller() != null) {
+            U.throwException(thrown);
+        }
         DetsimCarrier.current().thrownInNative = thrown;
         U.putLong(MachineCode.LEFT, 1);
         return 0;

@@ -44,6 +44,17 @@ public final class NativeBodies {
         return writer.toByteArray();
     }
 
+    static void loadArguments(MethodVisitor code, boolean isStatic, String descriptor) {
+        int local = 0;
+        if (!isStatic) {
+            code.visitVarInsn(Opcodes.ALOAD, local++);
+        }
+        for (Type type : Type.getArgumentTypes(descriptor)) {
+            code.visitVarInsn(type.getOpcode(Opcodes.ILOAD), local);
+            local += type.getSize();
+        }
+    }
+
     private static final class Adder extends ClassVisitor {
         private final String owner;
         private final boolean hasFrames;
@@ -120,17 +131,6 @@ public final class NativeBodies {
             loadArguments(code, isStatic, descriptor);
             code.visitMethodInsn(isStatic ? Opcodes.INVOKESTATIC : Opcodes.INVOKESPECIAL, owner, name, descriptor,
                     false);
-        }
-
-        private static void loadArguments(MethodVisitor code, boolean isStatic, String descriptor) {
-            int local = 0;
-            if (!isStatic) {
-                code.visitVarInsn(Opcodes.ALOAD, local++);
-            }
-            for (Type type : Type.getArgumentTypes(descriptor)) {
-                code.visitVarInsn(type.getOpcode(Opcodes.ILOAD), local);
-                local += type.getSize();
-            }
         }
 
         private static void leave(MethodVisitor code) {

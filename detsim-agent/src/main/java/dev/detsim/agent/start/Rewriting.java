@@ -10,6 +10,7 @@ import dev.detsim.agent.rewrite.ClassRewriter.Rewritten;
 import dev.detsim.agent.rewrite.Fallbacks;
 import dev.detsim.agent.rewrite.InheritedMethods;
 import dev.detsim.agent.rewrite.JdkRaceHooks;
+import dev.detsim.agent.rewrite.JnaBodies;
 import dev.detsim.agent.rewrite.NativeBodies;
 import dev.detsim.agent.statics.StaticsTransformer;
 import dev.detsim.agent.statics.StaticsTransformer.Origin;
@@ -83,7 +84,8 @@ final class Rewriting implements ClassFileTransformer {
         }
         try {
             return CachedModules.contains(module) ? ofJdk(name, loader == null, redefined != null, classFile)
-                    : ofApplication(Origins.of(loader, domain, name), name, redefined != null,
+                    : withJnaBodies(redefined,
+                            ofApplication(Origins.of(loader, domain, name), name, redefined != null, classFile),
                             classFile);
         } catch (Throwable e) {
             Failure.record(name, e);
@@ -158,11 +160,19 @@ final class Rewriting implements ClassFileTransformer {
 
     /** Last, since handlers are rewritten that a killed thread must not run, and it must run these. */
     private byte @Nullable [] withBodies(String name, boolean redefined, byte @Nullable [] made, byte[] classFile) {
-        if (!NativeBodies.concern(name) || redefined && !grown.contains(name)) {
+        boolean isJna = name.equals(JnaBodies.NATIVE);
+        if (!isJna && !NativeBodies.concern(name) || redefined && !grown.contains(name)) {
             return made;
         }
         grown.add(name);
-        return NativeBodies.add(made == null ? classFile : made);
+        byte[] whole = made == null ? classFile : made;
+        return isJna ? JnaBodies.add(whole) : NativeBodies.add(whole);
+    }
+
+    private static byte @Nullable [] withJnaBodies(@Nullable Class<?> redefined, byte @Nullable [] made,
+            byte[] classFile) {
+        DetsimJnaHooks.Bodies mapped = redefined == null ? null : DetsimJnaHooks.bodies;
+        return mapped != null && mapped.has(redefined) ? JnaBodies.add(made == null ? classFile : made) : made;
     }
 
     /** Rewrites a class outside the JDK by the table. */

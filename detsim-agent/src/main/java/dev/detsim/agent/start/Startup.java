@@ -155,6 +155,7 @@ public final class Startup {
         rewriting.tell(watched);
         DetsimWrites.watch = watched::watch;
         DetsimAccessTrace.instrument = watched::trace;
+        JnaClasses.install(retransformation);
         rewriting.own(retransformation);
         stopAfterFailure();
         log.step("loaded classes retransformed");

@@ -28,6 +28,9 @@ final class LoaderSource implements ClassSource {
         if (l == null || ignored.test(className)) {
             return null;
         }
+        if (DetsimLoaderCall.sharedAncestor(l) != l) {
+            return NodeClassFiles.tryRead(l, className);
+        }
         // An application's own loader may fail for reasons of its own. It then has no class file to show.
         return l == SYSTEM ? ClassFileReader.read(l, className) : ClassFileReader.tryRead(l, className);
     }

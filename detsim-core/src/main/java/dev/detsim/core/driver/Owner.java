@@ -14,6 +14,10 @@ public interface Owner {
     /** False once the process has ended or is being killed. */
     boolean alive();
 
+    /** Runs an action when the process has ended and none of its threads is left, unless the world ends first. */
+    default void whenGone(Runnable action) {
+    }
+
     /** What it has open. */
     default FileTable files() {
         return new FileTable();

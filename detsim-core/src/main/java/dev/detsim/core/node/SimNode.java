@@ -2,6 +2,7 @@ package dev.detsim.core.node;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.detsim.Command;
 import dev.detsim.DiskError;
 import dev.detsim.DiskProfile;
 import dev.detsim.DiskSpeed;
@@ -132,6 +133,12 @@ public final class SimNode implements Node {
     @Override
     public Node variable(String name, String value) {
         settings.variable(name, value);
+        return this;
+    }
+
+    @Override
+    public Node command(String name, Command answer) {
+        settings.commands().put(name, answer);
         return this;
     }
 

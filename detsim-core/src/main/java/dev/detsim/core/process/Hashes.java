@@ -24,6 +24,10 @@ final class Hashes {
         return positive(Draws.mix(s.key + ++s.count * 0x9E3779B97F4A7C15L));
     }
 
+    void clear() {
+        streams.clear();
+    }
+
     /** The hash of the {@code n}-th object that {@code label} names. */
     static int of(String label, int n) {
         return positive(new Draws(n, label).next());

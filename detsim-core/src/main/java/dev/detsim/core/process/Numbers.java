@@ -58,6 +58,11 @@ public final class Numbers {
         return hashes.next(type);
     }
 
+    /** Lets the classes of a dead process be unloaded. */
+    void forgetClasses() {
+        hashes.clear();
+    }
+
     /** The next value, from 0 on, of a counter that names things. */
     public int count(String counter) {
         return counters.merge(counter, 1, Integer::sum) - 1;

@@ -2,6 +2,7 @@ package dev.detsim.core.process;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.detsim.core.command.Answers;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -42,12 +43,14 @@ public final class Settings {
             "java.nio.file.spi.DefaultFileSystemProvider", "java.util.Arrays.useLegacyMergeSort",
             "jdk.charset.GB18030", "jdk.nio.maxCachedBufferSize");
     private final Region region;
+    private final Answers commands;
     private final Map<String, String> properties = new LinkedHashMap<>();
     private final Map<String, String> environment = new TreeMap<>();
 
     /** The settings of a new node of this name, in a world whose machines are in this region. */
     public Settings(String host, Region region) {
         this.region = region;
+        commands = new Answers();
         environment.put("HOME", "/home/user");
         environment.put("HOSTNAME", host);
         environment.put("LOGNAME", "user");
@@ -57,6 +60,7 @@ public final class Settings {
 
     private Settings(Settings other) {
         region = other.region;
+        commands = other.commands;
         properties.putAll(other.properties);
         environment.putAll(other.environment);
     }
@@ -72,6 +76,11 @@ public final class Settings {
         return new Region(properties.getOrDefault("user.language", region.language()),
                 properties.getOrDefault("user.country", region.country()),
                 properties.getOrDefault("user.timezone", variable.isEmpty() ? region.zone() : variable));
+    }
+
+    /** Returns the node's answers to helper programs. Running processes share them. */
+    public Answers commands() {
+        return commands;
     }
 
     /** Sets a system property. */

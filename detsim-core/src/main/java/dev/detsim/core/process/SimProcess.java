@@ -1,5 +1,6 @@
 package dev.detsim.core.process;
 
+import dev.detsim.core.command.Answers;
 import dev.detsim.core.driver.FileTable;
 import dev.detsim.core.driver.Host;
 import dev.detsim.core.driver.Owner;
@@ -7,6 +8,8 @@ import dev.detsim.core.schedule.ProcessState;
 import dev.detsim.core.time.NodeClock;
 import dev.detsim.core.time.StartDate;
 import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -37,6 +40,10 @@ public final class SimProcess extends DetsimProcess implements Owner {
     private final StartUp startUp;
     private final FileTable files;
     private final LastWords lastWords = new LastWords();
+    private final Answers commands;
+    private final List<Object> referents = new ArrayList<>();
+    private final List<Object> ownReferences = new ArrayList<>();
+    private final List<Runnable> whenGone = new ArrayList<>();
 
     /** The gifts of the world to a new process: its id and numbers, the clock of its node, when the world has begun, the time since, and its table of open files. */
     public record Birth(ProcessId id, Numbers numbers, NodeClock clock, StartDate date, long now, FileTable files) {
@@ -55,6 +62,7 @@ public final class SimProcess extends DetsimProcess implements Owner {
         started = clock.at(birth.now);
         startUp = new StartUp(birth.now);
         files = birth.files;
+        commands = settings.commands();
         fields = new Statics(new FirstValues(this, settings.copy()));
     }
 
@@ -131,6 +139,42 @@ public final class SimProcess extends DetsimProcess implements Owner {
     public void end() {
         alive = false;
         state.end();
+    }
+
+    @Override
+    public void whenGone(Runnable action) {
+        whenGone.add(action);
+    }
+
+    /** Frees the memory of a process that has ended and has no thread left. Its files and sockets may still refer to this object. */
+    public void release() {
+        whenGone.forEach(Runnable::run);
+        whenGone.clear();
+        numbers.forgetClasses();
+        statics.clear();
+        fields.clear();
+        signals.clear();
+        logging = new DetsimLogging(statics, null);
+        natives = null;
+        pool = null;
+        group = null;
+        out = null;
+        err = null;
+    }
+
+    /** Returns the referents of all weak, soft and phantom references that it has created. */
+    public List<Object> referents() {
+        return referents;
+    }
+
+    /** Returns those of these references that belong to the program, and not to a cache of the JDK. */
+    public List<Object> ownReferences() {
+        return ownReferences;
+    }
+
+    /** Returns its node's answers to helper programs. */
+    public Answers commands() {
+        return commands;
     }
 
     /** The end of what it printed. */

@@ -38,6 +38,12 @@ final class Statics extends DetsimStaticFields {
         return scratch;
     }
 
+    /** Drops the values of a process that has no thread left. */
+    void clear() {
+        values.clear();
+        initialized.clear();
+    }
+
     @Override
     public Object read(String field, Object real, int begin) {
         if (field.equals(MANAGER_OF_LOGGING_BEAN)) {

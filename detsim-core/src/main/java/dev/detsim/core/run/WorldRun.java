@@ -10,6 +10,7 @@ import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.vm.Unblocker;
 import dev.detsim.core.world.World;
+import dev.detsim.core.world.diagnostics.HeapWatch;
 import dev.detsim.core.world.diagnostics.Outcome;
 import dev.detsim.core.world.diagnostics.Watchdog;
 import dev.detsim.core.world.diagnostics.WatchedWorld;
@@ -38,6 +39,7 @@ final class WorldRun {
     private final World world;
     private final WatchedWorld watched;
     private final Watchdog watchdog;
+    private final HeapWatch heap = new HeapWatch();
 
     private WorldRun(RunOptions options, @Nullable String host, Consumer<Node> prepare) {
         this.options = options;
@@ -67,6 +69,7 @@ final class WorldRun {
             world.resources.close(e);
             throw e;
         } finally {
+            world.releaseReferents();
             DetsimRaces.end(world.hooks());
             DetsimWrites.end(world.hooks());
             end(world.hooks());
@@ -97,7 +100,7 @@ final class WorldRun {
 
     private RunResult await(SimBody body) {
         world.start(Devices.FACTORIES, new BodyThread(world, body), over::countDown);
-        Stuck stuck = awaitEnd() ? null : stuck();
+        Stuck stuck = awaitEnd();
         boolean ended = stuck == null || stop(stuck.error);
         Outcome.End end = world.outcome.state();
         Optional<RunPlan> asRun = options.planFile().map(_ -> world.choices.asRun());
@@ -167,14 +170,26 @@ final class WorldRun {
         return stuck == null ? world.outcome.failure() : stuck.error;
     }
 
-    /** False if the watchdog gives the world up. */
-    private boolean awaitEnd() {
+    /** Returns null if the world ends, and else why it is given up. */
+    private @Nullable Stuck awaitEnd() {
         while (!awaitBriefly()) {
+            if (heap.isExhausted()) {
+                reportFullHeap();
+                return new Stuck(watched.runningThread(), new StuckError(HeapWatch.advice()));
+            }
             if (!watchdog.look(watched.sight())) {
-                return false;
+                return stuck();
             }
         }
-        return true;
+        if (HeapWatch.isCauseOf(world.outcome.failure())) {
+            reportFullHeap();
+        }
+        return null;
+    }
+
+    /** The report comes much later, and may itself run out of memory. */
+    private void reportFullHeap() {
+        SharedOutput.realErr().println("detsim: seed " + options.seed() + ": " + HeapWatch.advice());
     }
 
     private boolean awaitBriefly() {

@@ -2,6 +2,7 @@ package dev.detsim.core.run;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.detsim.Command;
 import dev.detsim.Episode;
 import dev.detsim.Faults;
 import dev.detsim.Integration;
@@ -43,6 +44,11 @@ final class WorldSim implements Sim {
     private World here() {
         world.threads.checkInside("Sim");
         return world;
+    }
+
+    @Override
+    public void command(String name, Command answer) {
+        here().nodes.test().command(name, answer);
     }
 
     @Override

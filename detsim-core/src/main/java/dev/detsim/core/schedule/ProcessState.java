@@ -46,6 +46,11 @@ public final class ProcessState {
         }
     }
 
+    /** Returns whether any of its threads has not ended. */
+    public boolean hasThreads() {
+        return first != null;
+    }
+
     boolean isNew() {
         return first == null;
     }

@@ -31,6 +31,11 @@ public final class Deadlocks {
         }
     }
 
+    /** Lets the memory of threads that have ended be freed. */
+    void forgetEnded() {
+        noted.removeIf(t -> !t.linked);
+    }
+
     private void forgetOthers() {
         noted.removeIf(t -> {
             t.notedAtLock = t.linked && isAtLock(t);

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The live threads of a world, in the order in which they were made, and how new ones come to be. */
 public final class Threads {
+    /** The monitors of the class loaders that these threads have created. */
+    public final LoadingLocks loadingLocks = new LoadingLocks(this);
     private DetsimWorld world;
     private final long seed;
     /** The numbers of all processes that there were. */
@@ -87,7 +89,7 @@ public final class Threads {
     /** The continuation of a new virtual thread of {@code process}, which runs on so many processors. */
     public SimThread adopt(Thread vehicle, Runnable target, SimProcess process, int processors) {
         int number = process.numbers().nextThread();
-        SimThread t = new SimThread(world, vehicle, target,
+        SimThread t = new SimThread(this, vehicle, target,
                 new SimThread.Identity(next++, process, number, process.numbers().keyOf(number)));
         t.dead = !process.alive();
         if (episode > 0) {
@@ -190,6 +192,12 @@ public final class Threads {
         t.previous = null;
         t.next = null;
         return true;
+    }
+
+    /** Drops the references to threads that have ended. */
+    void forgetEnded() {
+        lastOwner = null;
+        loadingLocks.forgetEnded();
     }
 
     /** How many threads are alive. */

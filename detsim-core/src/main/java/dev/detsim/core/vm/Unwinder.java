@@ -24,6 +24,8 @@ public final class Unwinder {
     /** The threads that are to end, by their numbers. */
     private final NavigableMap<Integer, SimThread> dying = new TreeMap<>();
     private final ProcessKilled death = new ProcessKilled();
+    /** The killed processes that still have threads. */
+    private final List<SimProcess> killed = new ArrayList<>();
     private boolean pending;
 
     Unwinder(Stepper stepper, Threads threads) {
@@ -50,6 +52,30 @@ public final class Unwinder {
         });
     }
 
+    /** Frees the memory of a killed process as soon as its last thread has ended. */
+    public void releaseWhenGone(SimProcess process) {
+        killed.add(process);
+        releaseGone();
+    }
+
+    /** Frees the memory of those processes whose last thread has ended. */
+    public void releaseGone() {
+        if (killed.isEmpty()) {
+            return;
+        }
+        DetsimMode.enterReal();
+        try {
+            for (SimProcess process : killed.stream().filter(one -> !one.state().hasThreads()).toList()) {
+                killed.remove(process);
+                threads.forgetEnded();
+                stepper.deadlocks.forgetEnded();
+                process.release();
+            }
+        } finally {
+            DetsimMode.exitReal();
+        }
+    }
+
     /** A process that was killed has made a thread. */
     void created(SimThread t) {
         dying.put(t.number, t);
@@ -71,6 +97,7 @@ public final class Unwinder {
             dying.values().removeIf(t -> !t.linked);
         }
         pending = false;
+        releaseGone();
     }
 
     private boolean unwind(DetsimCarrier me, SimThread t) {

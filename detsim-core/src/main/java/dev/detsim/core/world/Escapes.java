@@ -18,7 +18,11 @@ final class Escapes {
 
     /** Fails the run, and returns the error for the caller to throw. */
     EscapeError refuse(String call) {
-        EscapeError error = new EscapeError(call, WayOut.of(call));
+        return refuse(call, WayOut.of(call));
+    }
+
+    EscapeError refuse(String call, String advice) {
+        EscapeError error = new EscapeError(call, advice);
         outcome.fail(error);
         return error;
     }

@@ -2,6 +2,7 @@ package dev.detsim.core.world;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.detsim.core.command.Commands;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.process.SimProcess;
 import dev.detsim.core.trace.Kind;
@@ -11,7 +12,7 @@ import dev.detsim.core.vm.Threads;
 import dev.detsim.core.world.diagnostics.EventLog;
 import dev.detsim.core.world.lifecycle.Nodes;
 import dev.detsim.core.world.lifecycle.Processes;
-import java.util.ArrayList;
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.ForkJoinPool;
 import org.jspecify.annotations.Nullable;
@@ -20,17 +21,22 @@ import org.jspecify.annotations.Nullable;
 final class ProcessRuntime extends DetsimRuntime {
     private static final String PARALLELISM = "java.util.concurrent.ForkJoinPool.common.parallelism";
     private static final String LOGGERS = "java/util/logging/";
+    /** Larger than the ID of any simulated process. */
+    private static final long FIRST_CHILD_PID = 4_000_000;
     private final int processors;
     private final Threads threads;
     private final Stepper stepper;
     private final Processes processes;
     private final Nodes nodes;
     private final EventLog events;
-    private final List<Object> retained = new ArrayList<>();
+    private final Escapes escapes;
+    /** The referents of the references that processes have created. */
+    final Referents referents = new Referents();
     private boolean reportedProcessors;
 
     ProcessRuntime(int processors, Threads threads, Stepper stepper, Processes processes, Nodes nodes,
-            EventLog events) {
+            EventLog events, Escapes escapes) {
+        this.escapes = escapes;
         this.processors = processors;
         this.threads = threads;
         this.stepper = stepper;
@@ -99,8 +105,34 @@ final class ProcessRuntime extends DetsimRuntime {
     }
 
     @Override
-    public void retain(Object referent) {
-        retained.add(referent);
+    public void retain(Object reference, Object referent) {
+        referents.retain(processes.current(), reference, referent);
+    }
+
+    @Override
+    public void keepLastReference() {
+        referents.keepLast(processes.current());
+    }
+
+    @Override
+    public void createdLoader(ClassLoader loader) {
+        threads.loadingLocks.add(loader);
+    }
+
+    @Override
+    public void beforeLoading(Object lock) {
+        if (threads.running() instanceof SimThread thread) {
+            threads.loadingLocks.claim(thread, lock);
+        }
+    }
+
+    @Override
+    public Process start(ProcessBuilder builder, boolean expectsNone) throws IOException {
+        SimProcess process = processes.current();
+        events.add(Kind.PROCESS, process.host().name(), () -> "runs " + String.join(" ", builder.command()));
+        return new Commands(List.of(process.commands(), processes.body().commands()),
+                advice -> escapes.refuse("java.lang.ProcessBuilder.start()", advice))
+                .start(builder, expectsNone, FIRST_CHILD_PID + process.numbers().count("child process"));
     }
 
     @Override
@@ -122,6 +154,7 @@ final class ProcessRuntime extends DetsimRuntime {
         stepper.turns.ended(thread.state);
         threads.unlink(thread);
         nodes.threadEnded(thread);
+        stepper.unwinder.releaseGone();
     }
 
     SimProcess process() {

@@ -7,8 +7,8 @@ enum WayOut {
     /** Programs. */
     PROCESS("run the program's Java code as a node, with sim.node(\"name\").main(…).start()", "java.lang.Process"),
     /** Native code. */
-    LIBRARY("turn off the library's native code (most libraries have a pure-Java fallback)", "java.lang.foreign",
-            "a foreign function"),
+    LIBRARY("turn off the library's native code (most libraries have a pure-Java fallback), or let its calls be real"
+            + " with the option %s", "java.lang.foreign", "a foreign function"),
     /** Schedulers. */
     SCHEDULER("start the virtual thread with the default scheduler", "a virtual thread"),
     /** A bean from outside. */
@@ -59,6 +59,7 @@ enum WayOut {
     /** The advice for a call. */
     static String of(String call) {
         return Arrays.stream(values()).filter(way -> Arrays.stream(way.calls).anyMatch(call::startsWith)).findFirst()
-                .map(way -> way.advice).orElse("use an API that detsim simulates");
+                .map(way -> way == LIBRARY ? way.advice.formatted(DetsimNatives.optionForCaller()) : way.advice)
+                .orElse("use an API that detsim simulates");
     }
 }

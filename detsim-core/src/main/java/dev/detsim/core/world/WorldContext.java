@@ -230,7 +230,7 @@ final class WorldContext implements DriverContext {
     @Override
     public void work(LongSupplier nanos) {
         SimThread t = threads.running();
-        long time = t.isObserved() ? nanos.getAsLong() : 0;
+        long time = t.makesRoom() ? nanos.getAsLong() : 0;
         if (time > 0 && !stepper.completesAtOnce(t, time)) {
             working.await(time, false);
         }

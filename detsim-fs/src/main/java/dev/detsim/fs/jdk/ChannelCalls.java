@@ -140,6 +140,11 @@ final class ChannelCalls implements DetsimChannelCalls {
     }
 
     @Override
+    public void unmap(long address, long length) {
+        open.mapped().unmap(address, length);
+    }
+
+    @Override
     public void forceMapped(long address, long length) throws IOException {
         check(open.syncMapped(address, length));
     }

@@ -112,8 +112,8 @@ public final class DiskFaults {
     /** Waits while the disk of the calling process does not answer; {@code file} is null if the call is on no open file. */
     void awaitAnswer(@Nullable OpenFile file) {
         DiskErrors here = here();
-        if (here == null) {
-            return;
+        if (here == null || (DetsimWorld.current() != null && DetsimWorld.current().isInitializing())) {
+            return; // A thread that must finish its step holds a monitor that others cannot wait for.
         }
         for (Rule rule : here.rules()) {
             if (here.strikes(rule, DiskError.STALL, file)) {

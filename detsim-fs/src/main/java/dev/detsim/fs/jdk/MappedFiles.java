@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,23 +27,31 @@ final class MappedFiles {
     private final HostDisks disks;
     private final DiskEffects effects;
     private final List<Mapped> files = new ArrayList<>(0);
-    /** All that this world has taken: threads of a killed process may still touch it. */
+    /** The private copies that processes have mapped. */
+    private final List<Mapping> copies = new ArrayList<>(0);
+    /** All that this world has taken. It keeps what is unmapped too, so that an access after an unmap cannot reach another world. */
     private final List<DetsimMappedMemory> memories = new ArrayList<>(0);
+    private final List<DetsimMappedMemory> unused = new ArrayList<>(0);
 
     MappedFiles(HostDisks disks, DiskEffects effects) {
         this.disks = disks;
         this.effects = effects;
     }
 
+    private record Mapping(Owner process, long address, long length, DetsimMappedMemory memory) {
+    }
+
     /** A file, and what is mapped of it to be written: from the first byte to the last. */
     private static final class Mapped {
         private final DetsimMappedMemory memory;
-        private final List<Owner> processes = new ArrayList<>(1);
+        private final List<Mapping> mappings = new ArrayList<>(1);
+        private final long capacity;
         private OpenFile file;
         private long from = Long.MAX_VALUE;
         private long to;
 
-        Mapped(OpenFile file, DetsimMappedMemory memory) {
+        Mapped(OpenFile file, DetsimMappedMemory memory, long capacity) {
+            this.capacity = capacity;
             this.file = file;
             this.memory = memory;
         }
@@ -57,6 +67,11 @@ final class MappedFiles {
     }
 
     private DetsimMappedMemory take(long size) {
+        for (int i = 0; i < unused.size(); i++) {
+            if (unused.get(i).capacity() >= DetsimMappedMemory.capacityFor(size)) {
+                return unused.remove(i);
+            }
+        }
         DetsimMappedMemory memory = DetsimMappedMemory.take(size);
         memories.add(memory);
         return memory;
@@ -67,6 +82,7 @@ final class MappedFiles {
         if (protection == PRIVATE) {
             DetsimMappedMemory copy = take(length);
             copy(file, position, length, copy, 0);
+            copies.add(new Mapping(disks.process(), copy.address(), length, copy));
             return copy.address();
         }
         settle(file.inode());
@@ -82,23 +98,52 @@ final class MappedFiles {
         } else {
             copy(file, position, length, m.memory, position);
         }
+        m.mappings.add(new Mapping(disks.process(), m.memory.address() + position, length, m.memory));
         return m.memory.address() + position;
+    }
+
+    /** {@code munmap(2)} of a whole mapping of the calling process. */
+    void unmap(long address, long length) {
+        Owner process = disks.process();
+        Predicate<Mapping> isIt =
+                mapping -> mapping.process == process && mapping.address == address && mapping.length == length;
+        for (Mapped m : List.copyOf(files)) {
+            m.mappings.stream().filter(isIt).findFirst().ifPresent(mapping -> remove(m, mapping, Runnable::run));
+        }
+        copies.stream().filter(isIt).findFirst().ifPresent(copy -> removeCopy(copy, Runnable::run));
+    }
+
+    /** {@code when} frees the memory after the file's last mapping. */
+    private void remove(Mapped m, Mapping mapping, Executor when) {
+        m.mappings.removeIf(other -> other == mapping);
+        if (m.mappings.isEmpty()) {
+            settle(m);
+            files.remove(m);
+            when.execute(() -> free(m.memory));
+        }
+    }
+
+    private void removeCopy(Mapping copy, Executor when) {
+        copies.removeIf(other -> other == copy);
+        when.execute(() -> free(copy.memory));
+    }
+
+    private void free(DetsimMappedMemory memory) {
+        memory.clear();
+        unused.add(memory);
     }
 
     private Mapped mapped(OpenFile file, long end) throws IOException {
         Mapped m = of(file.inode());
         if (m == null) {
-            m = new Mapped(file, take(end));
+            m = new Mapped(file, take(end), DetsimMappedMemory.capacityFor(end));
             files.add(m);
         }
-        if (end > m.memory.capacity()) {
+        if (end > m.capacity) {
             throw new IOException(
                     "Map failed: [" + file.name()
                             + "] is already mapped, and the simulation cannot extend a mapped file beyond "
-                            + m.memory.capacity() + " bytes. Map less, or create the largest mapping first.");
-        }
-        if (!m.processes.contains(disks.process())) {
-            m.processes.add(disks.process());
+                            + m.capacity + " bytes. Map less, unmap it, or create the largest mapping first.");
         }
         return m;
     }
@@ -162,7 +207,7 @@ final class MappedFiles {
         Mapped m = files.isEmpty() ? null : of(by.inode());
         if (m != null) {
             m.memory.resized(by.inode().size());
-            long most = Math.min(end, m.memory.capacity());
+            long most = Math.min(end, m.capacity);
             copy(m.file, position, Math.max(0, most - position), m.memory, position);
         }
     }
@@ -178,16 +223,17 @@ final class MappedFiles {
         return address - Objects.requireNonNull(of(file.inode())).memory.address();
     }
 
-    /** What a process has stored stays; what its threads store from now on does not count. */
+    /** What a process has stored stays; what its threads store from now on does not count. They may touch the memory until they are gone. */
     void processEnded(Owner process) {
         for (Mapped m : List.copyOf(files)) {
-            if (m.processes.remove(process)) {
+            List<Mapping> own = m.mappings.stream().filter(mapping -> mapping.process == process).toList();
+            if (!own.isEmpty() && own.size() < m.mappings.size()) {
                 settle(m);
-                if (m.processes.isEmpty()) {
-                    files.remove(m);
-                }
             }
+            own.forEach(mapping -> remove(m, mapping, process::whenGone));
         }
+        copies.stream().filter(copy -> copy.process == process).toList()
+                .forEach(copy -> removeCopy(copy, process::whenGone));
     }
 
     /** No thread of the world is left. */

@@ -125,7 +125,7 @@ final class Content {
 
     /** What a write of {@code length} bytes will replace. */
     UnsyncedBytes.Former former(long position, int length) {
-        if (position >= size && tail == null) {
+        if (tail == null && (position >= size || (position % PAGE + length <= PAGE && isHole(position)))) {
             return NOTHING;
         }
         ByteBuffer bytes = ByteBuffer.allocate(Math.clamp(size - position, 0, length));

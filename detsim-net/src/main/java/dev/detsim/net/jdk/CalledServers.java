@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 final class CalledServers {
     /** What people read; a program may try all ports. */
     private static final int SHOWN = 5;
+    /** {@code InetAddress.isReachable} connects to this port, and expects no server there. */
+    private static final int ECHO_PORT = 7;
     private final OpenSockets sockets;
     private final Map<String, String> called = new LinkedHashMap<>();
     private final Set<String> unknown = new LinkedHashSet<>();
@@ -26,6 +28,9 @@ final class CalledServers {
 
     /** The calling process connects to a port. */
     void call(InetAddress address, int port) {
+        if (port == ECHO_PORT) {
+            return;
+        }
         boolean isLocal = address.isLoopbackAddress() || address.isAnyLocalAddress();
         Host host = isLocal ? sockets.process().host() : sockets.hostAt(address);
         String server = (host == null ? address.getHostAddress() : host.name()) + ":" + port;

@@ -1,5 +1,6 @@
 package dev.detsim.net.jdk;
 
+import dev.detsim.Command;
 import dev.detsim.DiskError;
 import dev.detsim.DiskProfile;
 import dev.detsim.DiskSpeed;
@@ -43,6 +44,11 @@ public record FakeNode(String name) implements Node {
 
     @Override
     public Node property(String key, String value) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Node command(String name, Command answer) {
         throw new UnsupportedOperationException();
     }
 

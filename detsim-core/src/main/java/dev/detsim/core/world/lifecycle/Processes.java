@@ -68,6 +68,9 @@ public final class Processes {
         }
         process.end();
         stepper.unwinder.kill(process);
+        if (!outcome.hasEnded()) {
+            stepper.unwinder.releaseWhenGone(process);
+        }
         SimThread caller = threads.running();
         if (caller != null) {
             if (!caller.dead) {

@@ -20,7 +20,7 @@ import java.nio.file.Path;
 @SuppressWarnings("restricted")
 final class NativeDoors {
     private static final String LIBRARY = "/lib/x86_64-linux-gnu/libm.so.6";
-    private static final MethodHandle MADE_BEFORE = processId();
+    private static final MethodHandle MADE_BEFORE = function("sched_getcpu");
 
     private NativeDoors() {
     }
@@ -29,11 +29,12 @@ final class NativeDoors {
         cases.put("system-load", sim -> missing(() -> System.load(LIBRARY)));
         cases.put("load-library", sim -> missing(() -> System.loadLibrary("m")));
         cases.put("runtime-load", sim -> missing(() -> Runtime.getRuntime().load(LIBRARY)));
-        cases.put("foreign-call", sim -> (int) processId().invokeExact());
+        cases.put("foreign-call", sim -> (int) function("sched_getcpu").invokeExact());
+        cases.put("foreign-call-of-libc", sim -> (int) function("getpid").invokeExact());
         cases.put("foreign-call-made-before", sim -> (int) MADE_BEFORE.invokeExact());
         cases.put("native-access", _ -> nativeAccess());
         cases.put("foreign-upcall", sim -> upcall());
-        cases.put("foreign-library", sim -> SymbolLookup.libraryLookup("libm.so.6", Arena.global()));
+        cases.put("foreign-library", sim -> SymbolLookup.libraryLookup("libz.so.1", Arena.global()));
         cases.put("foreign-library-file", sim -> SymbolLookup.libraryLookup(Path.of(LIBRARY), Arena.global()));
         cases.put("foreign-memory", sim -> {
             try (Arena arena = Arena.ofConfined()) {
@@ -63,9 +64,9 @@ final class NativeDoors {
         return false;
     }
 
-    private static MethodHandle processId() {
+    private static MethodHandle function(String name) {
         Linker linker = Linker.nativeLinker();
-        return linker.downcallHandle(linker.defaultLookup().find("getpid").orElseThrow(),
+        return linker.downcallHandle(linker.defaultLookup().find(name).orElseThrow(),
                 FunctionDescriptor.of(ValueLayout.JAVA_INT));
     }
 

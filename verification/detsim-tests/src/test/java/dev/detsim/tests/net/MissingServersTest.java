@@ -37,6 +37,14 @@ class MissingServersTest {
     }
 
     @Test
+    void aCheckForReachabilityNeedsNoServer() {
+        assertThat(missing(sim -> {
+            assertThat(sim.node("back").address().isReachable(1000)).isTrue();
+            throw new IllegalStateException("on purpose");
+        })).isEmpty();
+    }
+
+    @Test
     void failingRunNamesThem() {
         assertThat(missing(_ -> {
             call();
