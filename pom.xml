@@ -408,6 +408,7 @@
         <module>integrations/detsim-kafka</module>
         <module>verification/services</module>
         <module>verification/jepsen</module>
+        <module>verification/systems</module>
         <module>verification/engines</module>
         <module>verification/example-orders</module>
       </modules>
@@ -566,6 +567,7 @@
         <module>integrations/detsim-kafka</module>
         <module>verification/services</module>
         <module>verification/jepsen</module>
+        <module>verification/systems</module>
         <module>verification/engines</module>
         <module>verification/example-orders</module>
       </modules>

@@ -86,10 +86,12 @@ public final class DetsimEscapeHooks {
      */
     private static void checkAdmitted(Class<?> caller, String call) {
         if (!DetsimNatives.admits(caller.getName())) {
-            throw new UnsatisfiedLinkError(call
-                    + ": this native library is not let into a simulation, as what it does is real."
-                    + " If the program cannot do without it, let it in by -Ddetsim.natives=" + caller.getPackageName()
-                    + ". or put it behind an interface of your own, and give the simulation another one");
+            String advice = call.contains("netty_transport_native")
+                    ? "It would open real sockets, so configure the program to use Netty's NIO transport"
+                    : "If the program cannot do without it, let it in by -Ddetsim.natives=" + caller.getPackageName()
+                            + ". or put it behind an interface of your own, and give the simulation another one";
+            throw new UnsatisfiedLinkError(
+                    call + ": this native library is not let into a simulation, as what it does is real. " + advice);
         }
     }
 

@@ -51,7 +51,8 @@ public final class DetsimMemoryHooks {
 
     /** Returns the boundary for a block, which is also the room that it needs for moving. A program cannot align to more than its size. */
     private static long boundary(long bytes) {
-        return bytes < 2 * MALLOC_ALIGNMENT || bytes > Long.MAX_VALUE / 2 ? 0 : Math.min(PAGE, Long.highestOneBit(bytes));
+        return bytes < 2 * MALLOC_ALIGNMENT || bytes > Long.MAX_VALUE / 2 ? 0
+                : Math.min(PAGE, Long.highestOneBit(bytes));
     }
 
     private static long moved(long start, long bytes) {
@@ -109,7 +110,8 @@ public final class DetsimMemoryHooks {
         long address = unsafe.allocateMemory(bytes);
         DetsimWorld world = owner();
         if (world != null && DetsimCarrier.running() instanceof DetsimContinuation thread && thread.arena != null) {
-            books.allocated(world, new Block(address, address, bytes), thread.arena.isCloseable() ? thread.arena : null);
+            books.allocated(world, new Block(address, address, bytes),
+                    thread.arena.isCloseable() ? thread.arena : null);
             thread.arena = null;
         }
         return address;

@@ -29,7 +29,8 @@ final class JnaMemory {
             case "getFloat" -> U.getFloat(at);
             case "getDouble" -> U.getDouble(at);
             case "getStringBytes" -> MemoryFunctions.bytes(at, Math.toIntExact(MemoryFunctions.length(at)));
-            case "getDirectByteBuffer" -> segment(at, (long) arguments[3]).asByteBuffer().order(ByteOrder.nativeOrder());
+            case "getDirectByteBuffer" ->
+                segment(at, (long) arguments[3]).asByteBuffer().order(ByteOrder.nativeOrder());
             case "indexOf" -> indexOf(at, (byte) arguments[3]);
             default -> {
                 change(method, at, arguments);

@@ -40,7 +40,10 @@ final class JnaNatives {
             case "sizeof" -> SIZES[(int) arguments[0]];
             case "getNativeVersion", "getAPIChecksum" -> version();
             case "getLastError" -> JavaCalls.thread().errno;
-            case "setLastError" -> JavaCalls.thread().errno = (int) arguments[0];
+            case "setLastError" -> {
+                JavaCalls.thread().errno = (int) arguments[0];
+                yield null;
+            }
             case "malloc" -> MemoryFunctions.malloc((long) arguments[0]);
             case "free" -> MemoryFunctions.free((long) arguments[0]);
             case "open" -> open((String) arguments[0]);
@@ -118,8 +121,10 @@ final class JnaNatives {
     private static Number callReal(String name, Number[] arguments, ValueLayout result) throws Throwable {
         DetsimMode.enterReal();
         try {
-            MemoryLayout[] layouts = Stream.of(arguments).map(number -> number instanceof Double ? ValueLayout.JAVA_DOUBLE
-                    : number instanceof Float ? ValueLayout.JAVA_FLOAT : ValueLayout.JAVA_LONG).toArray(MemoryLayout[]::new);
+            MemoryLayout[] layouts = Stream.of(arguments)
+                    .map(number -> number instanceof Double ? ValueLayout.JAVA_DOUBLE
+                            : number instanceof Float ? ValueLayout.JAVA_FLOAT : ValueLayout.JAVA_LONG)
+                    .toArray(MemoryLayout[]::new);
             MethodHandle function =
                     DetsimNatives.foreign(DetsimNatives.address(name), FunctionDescriptor.of(result, layouts));
             return (Number) function.invokeWithArguments((Object[]) arguments);

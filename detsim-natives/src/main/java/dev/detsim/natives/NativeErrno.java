@@ -13,7 +13,8 @@ final class NativeErrno {
 
     /** Sets it; -1, which functions return that fail. */
     static int fail(int errno) {
-        if (JavaCalls.caller() instanceof DetsimContinuation thread) {
+        DetsimContinuation thread = JavaCalls.caller();
+        if (thread != null) {
             thread.errno = errno;
         } else {
             U.putInt(ADDRESS, errno);

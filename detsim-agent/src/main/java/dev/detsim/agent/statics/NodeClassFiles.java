@@ -36,7 +36,8 @@ final class NodeClassFiles {
     private static byte @Nullable [] fromSharedLoader(ClassLoader loader, String className, URL url) {
         DetsimMode.enterOutside();
         try {
-            for (ClassLoader shared : new ClassLoader[] {DetsimLoaderCall.sharedAncestor(loader), DetsimStartup.loader}) {
+            for (ClassLoader shared : new ClassLoader[] {DetsimLoaderCall.sharedAncestor(loader),
+                DetsimStartup.loader}) {
                 if (url.toString().equals(String.valueOf(ClassFileReader.locate(shared, className)))) {
                     return ClassFileReader.tryRead(shared, className);
                 }

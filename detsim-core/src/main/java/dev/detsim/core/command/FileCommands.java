@@ -66,7 +66,8 @@ final class FileCommands {
             return Optional.empty();
         }
         if (name.equals("df") && allows("kP")) {
-            String header = "Filesystem " + (has('P') ? "1024-blocks Used Available Capacity" : "1K-blocks Used Available Use%");
+            String header = "Filesystem "
+                    + (has('P') ? "1024-blocks Used Available Capacity" : "1K-blocks Used Available Use%");
             return Optional.of(() -> forEach(0, header + " Mounted on\n", (_, path) -> free(Files.getFileStore(path))));
         }
         if (name.equals("du") && allows("sk") && has('s')) {

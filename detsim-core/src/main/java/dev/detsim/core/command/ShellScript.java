@@ -11,7 +11,8 @@ final class ShellScript {
     private static final String PART = "'([^']*+)'|\"([^\"$`\\\\]*+)\"|([\\w@%+=:,./-]++)";
     private static final Pattern WORD_PART = Pattern.compile(PART);
     private static final Pattern TOKEN = Pattern.compile(
-            "[ \t]*+(?:(?<end>;|&&|\n)|(?<redirect>[12]?> ?/dev/null|2>&1)(?![^\\s;&])|(?<word>(?:" + PART + ")++)(?![^\\s;&]))");
+            "[ \t]*+(?:(?<end>;|&&|\n)|(?<redirect>[12]?> ?/dev/null|2>&1)(?![^\\s;&])|(?<word>(?:" + PART
+                    + ")++)(?![^\\s;&]))");
 
     /**
      * One command of a script.

@@ -75,7 +75,8 @@ public final class LoadingLocks {
             }
         }
         for (WeakReference<ClassLoader> reference : loaders) {
-            if (reference.get() instanceof ClassLoader loader && holds(loader)) {
+            ClassLoader loader = reference.get();
+            if (loader != null && holds(loader)) {
                 return true;
             }
         }

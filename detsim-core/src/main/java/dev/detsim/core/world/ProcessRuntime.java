@@ -121,7 +121,8 @@ final class ProcessRuntime extends DetsimRuntime {
 
     @Override
     public void beforeLoading(Object lock) {
-        if (threads.running() instanceof SimThread thread) {
+        SimThread thread = threads.running();
+        if (thread != null) {
             threads.loadingLocks.claim(thread, lock);
         }
     }

@@ -63,7 +63,8 @@ final class Referents {
     private void link(SimProcess process) {
         links.removeIf(link -> link.refersTo(null));
         for (Object reference : process.ownReferences()) {
-            if (U.getReference(reference, REFERENT) instanceof Object referent) {
+            Object referent = U.getReference(reference, REFERENT);
+            if (referent != null) {
                 var link = new Link(referent);
                 U.compareAndSetReference(reference, NEXT, null, link);
                 links.add(new WeakReference<>(link));
@@ -77,7 +78,8 @@ final class Referents {
     /** Lets the garbage collector clear the references of dead processes. Call when the world has ended. */
     void release() {
         for (WeakReference<Link> reference : links) {
-            if (reference.get() instanceof Link link) {
+            Link link = reference.get();
+            if (link != null) {
                 link.target = null;
             }
         }

@@ -21,14 +21,17 @@ class ShellScriptPropertiesTest {
     }
 
     @Property(seed = "1")
-    void whatNeedsARealShellIsRejected(@ForAll @Chars({'$', '`', '|', '*', '?', '<', '>', '(', '~', '\\', '#', '\'', '&',
-        '{', '['}) char special, @ForAll @Chars({'a', ' ', '/', '2'}) @StringLength(max = 4) String before) {
+    void whatNeedsARealShellIsRejected(
+            @ForAll @Chars({'$', '`', '|', '*', '?', '<', '>', '(', '~', '\\', '#', '\'', '&',
+                '{', '['}) char special,
+            @ForAll @Chars({'a', ' ', '/', '2'}) @StringLength(max = 4) String before) {
         assertThat(ShellScript.parse("ls " + before + special + "x")).isEmpty();
     }
 
     @Property(seed = "1")
     void anyScriptIsRejectedOrHasOnlyCallsWithWords(
-            @ForAll @Chars({'a', ' ', ';', '&', '\'', '"', '\n', '2', '>', '1'}) @StringLength(max = 12) String script) {
+            @ForAll @Chars({'a', ' ', ';', '&', '\'', '"', '\n', '2', '>',
+                '1'}) @StringLength(max = 12) String script) {
         assertThat(ShellScript.parse(script).orElse(List.of())).noneMatch(call -> call.words().isEmpty());
     }
 

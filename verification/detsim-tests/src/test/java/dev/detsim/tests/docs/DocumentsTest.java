@@ -37,12 +37,12 @@ class DocumentsTest {
 
     /** These tests are in other modules, so the pages' code is compared with their sources. */
     @ParameterizedTest
-    @ValueSource(strings = {"use-real-servers", "spring-boot"})
+    @ValueSource(strings = {"use-real-servers", "spring-boot", "run-a-large-system"})
     void theCodeOfAPageIsThatOfATest(String page) {
         String tests =
                 Repository.sources().stream()
                         .filter(file -> file.toString()
-                                .matches(".*/(services|example-orders|example-spring|detsim-kafka)/.*"))
+                                .matches(".*/(services|example-orders|example-spring|detsim-kafka|systems)/.*"))
                         .map(Repository::text).collect(Collectors.joining()).replaceAll("\\s", "");
 
         assertThat(Pattern.compile("(?s)```java\n(.*?)```").matcher(Repository.text("docs/how-to/" + page + ".md"))

@@ -45,7 +45,8 @@ class DeadProcessesTest {
 
     /** Ways to use {@link #BYTES} of memory. */
     enum Use {
-        WEAKLY_REFERENCED_HEAP, THREAD_LOCAL_IN_A_POOL, MANAGEMENT_BEAN, LARGE_BLOCK, SMALL_BLOCKS, MAPPING, PRIVATE_MAPPING, UNMAPPED;
+        WEAKLY_REFERENCED_HEAP, THREAD_LOCAL_IN_A_POOL, MANAGEMENT_BEAN, LARGE_BLOCK, SMALL_BLOCKS, MAPPING,
+        PRIVATE_MAPPING, UNMAPPED;
 
         void take() throws Exception {
             switch (this) {
@@ -142,7 +143,8 @@ class DeadProcessesTest {
             for (long size : new long[] {4096, 8192, 128 << 20}) {
                 try (Arena arena = Arena.ofConfined()) {
                     var memory = file.map(MapMode.READ_WRITE, 0, size, arena);
-                    seen.answer(memory.get(ValueLayout.JAVA_LONG, 0) + " " + memory.get(ValueLayout.JAVA_LONG, size - 8));
+                    seen.answer(
+                            memory.get(ValueLayout.JAVA_LONG, 0) + " " + memory.get(ValueLayout.JAVA_LONG, size - 8));
                     memory.set(ValueLayout.JAVA_LONG, 0, size);
                 }
             }

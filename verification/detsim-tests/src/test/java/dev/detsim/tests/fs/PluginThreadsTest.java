@@ -76,7 +76,8 @@ class PluginThreadsTest {
                 String entry = type.getName().replace('.', '/') + ".class";
                 try (InputStream in = requireNonNull(type.getResourceAsStream("/" + entry))) {
                     out.putNextEntry(new ZipEntry(entry.replace("Test$Host", "Copy$Disk")));
-                    out.write(new String(in.readAllBytes(), ISO_8859_1).replace("Test$Host", "Copy$Disk").getBytes(ISO_8859_1));
+                    out.write(new String(in.readAllBytes(), ISO_8859_1).replace("Test$Host", "Copy$Disk")
+                            .getBytes(ISO_8859_1));
                 }
             }
         }
@@ -137,21 +138,22 @@ class PluginThreadsTest {
 
     @Test
     void theJvmLoadsAClassWhileAnotherThreadReadsTheJar() {
-        assertThat(sweep(20, sim -> sim.node("a").disk(DiskSpeed.SPINNING).main(() -> Thread.sleep(60_000)).start().call(() -> {
-            var loader = new URLClassLoader(install(), null);
-            String resource = PLUGIN.replace('.', '/') + "Slow.class";
-            return together(() -> {
-                for (int i = 0; i < 50; i++) {
-                    try (InputStream in = requireNonNull(loader.getResourceAsStream(resource))) {
-                        assertThat(in.read()).isEqualTo(0xca);
-                    }
-                }
-                return "read";
-            }, () -> {
-                LockSupport.parkNanos(50_000);
-                return Class.forName(PLUGIN + "Counter", false, loader);
-            });
-        }))).allMatch(RunResult::passed);
+        assertThat(sweep(20,
+                sim -> sim.node("a").disk(DiskSpeed.SPINNING).main(() -> Thread.sleep(60_000)).start().call(() -> {
+                    var loader = new URLClassLoader(install(), null);
+                    String resource = PLUGIN.replace('.', '/') + "Slow.class";
+                    return together(() -> {
+                        for (int i = 0; i < 50; i++) {
+                            try (InputStream in = requireNonNull(loader.getResourceAsStream(resource))) {
+                                assertThat(in.read()).isEqualTo(0xca);
+                            }
+                        }
+                        return "read";
+                    }, () -> {
+                        LockSupport.parkNanos(50_000);
+                        return Class.forName(PLUGIN + "Counter", false, loader);
+                    });
+                }))).allMatch(RunResult::passed);
     }
 
     @ParameterizedTest

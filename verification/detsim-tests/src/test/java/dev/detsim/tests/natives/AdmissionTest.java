@@ -42,6 +42,13 @@ class AdmissionTest {
                 .failure()).isEmpty();
     }
 
+    /** The programs that use Netty follow this advice. */
+    @Test
+    void theOptionIsNotAdvisedForALibraryThatOpensSockets() {
+        assertThat(run(sim -> System.loadLibrary("shaded_netty_transport_native_epoll_x86_64")).failure().orElseThrow())
+                .hasMessageContaining("use Netty's NIO transport").hasMessageNotContaining(PROPERTY);
+    }
+
     @Test
     void whoIsNamedLoadsItsLibraryAndCallsIt() {
         System.setProperty(PROPERTY, OWN);

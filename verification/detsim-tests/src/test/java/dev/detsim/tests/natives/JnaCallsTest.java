@@ -127,7 +127,8 @@ class JnaCallsTest {
     @Test
     void whatIsNotSimulatedIsNamed() {
         assertThat(Simulator.seed(0).result(_ -> Native.load("c", Others.class).getpriority(0, 0)).failure()
-                .orElseThrow()).isInstanceOf(UnsatisfiedLinkError.class).hasMessageContainingAll("[getpriority]", OPTION);
+                .orElseThrow()).isInstanceOf(UnsatisfiedLinkError.class)
+                .hasMessageContainingAll("[getpriority]", OPTION);
         assertThat(Simulator.seed(0).result(_ -> Native.load("z", Others.class)).failure().orElseThrow())
                 .isInstanceOf(UnsatisfiedLinkError.class).hasMessageContainingAll("[libz.so]", OPTION);
     }
