@@ -1,6 +1,7 @@
 package java.lang;
 
 import dev.detsim.hooks.Nullable;
+import java.lang.ref.WeakReference;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
@@ -43,7 +44,9 @@ public final class DetsimObjectKinds {
     private static int size;
 
     private static final class Entry {
-        final Class<?> type;
+        /** Null for a class whose loader a process has created. That one is held weakly, so that it can be unloaded. */
+        final @Nullable Class<?> type;
+        final @Nullable WeakReference<Class<?>> ofProcess;
         final int kind;
         /** Also true for the iterators and views of concurrent collections, whose kind does not show it. */
         final boolean isConcurrentOrSynchronized;
@@ -51,7 +54,10 @@ public final class DetsimObjectKinds {
         final long @Nullable [] delegates;
 
         Entry(Class<?> type, int kind, long @Nullable [] delegates) {
-            this.type = type;
+            ClassLoader loader = type.getClassLoader();
+            boolean isOfProcess = loader != null && DetsimLoaders.isMadeInWorld(loader);
+            this.type = isOfProcess ? null : type;
+            ofProcess = isOfProcess ? new WeakReference<>(type) : null;
             this.kind = kind;
             this.delegates = delegates;
             isConcurrentOrSynchronized = isConcurrentOrSynchronized(type);
@@ -94,7 +100,7 @@ public final class DetsimObjectKinds {
             if (entry == null) {
                 return classify(type);
             }
-            if (entry.type == type) {
+            if (entry.type == type || (entry.ofProcess != null && entry.ofProcess.get() == type)) {
                 return entry;
             }
         }
@@ -107,19 +113,19 @@ public final class DetsimObjectKinds {
             int kind = classifier.applyAsInt(type);
             Entry entry = new Entry(type, kind, kind == PLAIN ? delegates(type) : null);
             DetsimHashes.identify(type);
-            add(entry);
+            add(type, entry);
             return entry;
         } finally {
             DetsimMode.exitReal();
         }
     }
 
-    private static synchronized void add(Entry entry) {
+    private static synchronized void add(Class<?> type, Entry entry) {
         if (++size > LENGTH / 2) {
             table = new Entry[LENGTH];
             size = 1;
         }
-        int i = DetsimHashes.bits(entry.type);
+        int i = DetsimHashes.bits(type);
         while (table[i & LENGTH - 1] != null) {
             i++;
         }

@@ -21,6 +21,7 @@ import java.util.function.Predicate;
  */
 public record JdkNeeds(RewriteTable table, Map<String, byte[]> hooks) {
     private static final List<String> JDK = List.of("java/", "javax/", "jdk/", "sun/", "com/sun/", "apple/");
+    private static final String JNA = "com/sun/jna/";
 
     /** Whether the JDK must have the target: it is neither of any class nor of a library, which may be missing. */
     public static boolean isOfJdk(Row row) {
@@ -29,7 +30,7 @@ public record JdkNeeds(RewriteTable table, Map<String, byte[]> hooks) {
 
     /** The same for a class, or the beginning of its name. */
     public static boolean isOfJdk(String className) {
-        return JDK.stream().anyMatch(className::startsWith);
+        return JDK.stream().anyMatch(className::startsWith) && !className.startsWith(JNA);
     }
 
     /** All that a JDK lacks, each with who needs it. */

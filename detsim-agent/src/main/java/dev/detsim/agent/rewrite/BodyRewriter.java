@@ -113,12 +113,17 @@ final class BodyRewriter extends MethodVisitor {
         super.visitMaxs(Math.max(maxStack + extraStack, entry.stack()), maxLocals);
     }
 
-    /** The handler's frame keeps no local, so that it holds wherever the exception came from. */
+    /**
+     * The handler's frame keeps no local, so that it holds wherever the exception came from. Only a synchronized method keeps its
+     * receiver, which the handler of {@link OrderHooks} needs.
+     */
     private void leaveByException() {
         Label end = new Label();
         super.visitLabel(end);
         if (method.hasFrames()) {
-            super.visitFrame(Opcodes.F_FULL, 0, new Object[0], 1, new Object[] {"java/lang/Throwable"});
+            boolean keepsReceiver = (method.access() & Opcodes.ACC_SYNCHRONIZED) != 0 && !method.isStatic();
+            Object[] locals = keepsReceiver ? new Object[] {method.owner()} : new Object[0];
+            super.visitFrame(Opcodes.F_FULL, locals.length, locals, 1, new Object[] {"java/lang/Throwable"});
         }
         leave();
         super.visitInsn(Opcodes.ATHROW);

@@ -28,11 +28,12 @@ final class LoaderSource implements ClassSource {
         if (l == null || ignored.test(className)) {
             return null;
         }
-        if (DetsimLoaderCall.sharedAncestor(l) != l) {
-            return NodeClassFiles.tryRead(l, className);
+        if (l == SYSTEM) {
+            return ClassFileReader.read(l, className);
         }
         // An application's own loader may fail for reasons of its own. It then has no class file to show.
-        return l == SYSTEM ? ClassFileReader.read(l, className) : ClassFileReader.tryRead(l, className);
+        return DetsimLoaderCall.sharedAncestor(l) == l ? ClassFileReader.tryRead(l, className)
+                : NodeClassFiles.tryRead(l, className);
     }
 
     /** The loader of the class path is asked for the many classes that are used, but not loaded: it need not read them. */

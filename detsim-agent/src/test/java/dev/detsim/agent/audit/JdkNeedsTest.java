@@ -85,12 +85,13 @@ class JdkNeedsTest {
                         + " so the JDK members that it needs cannot be determined");
     }
 
-    /** Otherwise a name could be missing from what is checked. The hooks of Logback and Testcontainers look up members of those libraries only. */
+    /** Otherwise a name could be missing from what is checked. The hooks of Logback, Testcontainers and JNA look up members of those libraries only. */
     @Test
     void hooksFindMembersNowhereElse() {
         Set<String> lookups = Set.of("getDeclaredField", "getDeclaredMethod");
         Set<String> allowed =
-                Set.of("java/lang/DetsimMembers", "java/lang/DetsimLogback", "java/lang/DetsimContainerHooks");
+                Set.of("java/lang/DetsimMembers", "java/lang/DetsimLogback", "java/lang/DetsimContainerHooks",
+                        "java/lang/DetsimJnaHooks");
         assertThat(ProductFiles.hooks()).allSatisfy((name, classFile) -> assertThat(callsOfClass(classFile))
                 .filteredOn(call -> !allowed.contains(name)).doesNotContainAnyElementsOf(lookups));
         assertThat(callsOfClass(Objects.requireNonNull(ProductFiles.hooks().get("java/lang/DetsimMembers"))))

@@ -21,11 +21,10 @@ class ShellScriptPropertiesTest {
     }
 
     @Property(seed = "1")
-    void whatNeedsARealShellIsRejected(
-            @ForAll @Chars({'$', '`', '|', '*', '?', '<', '>', '(', '~', '\\', '#', '\'', '&',
-                '{', '['}) char special,
-            @ForAll @Chars({'a', ' ', '/', '2'}) @StringLength(max = 4) String before) {
-        assertThat(ShellScript.parse("ls " + before + special + "x")).isEmpty();
+    void whatNeedsARealShellIsRejected(@ForAll @Chars({'a', ' ', '/', '2'}) @StringLength(max = 4) String before) {
+        for (char special : "$`|*?<>(~\\#'&{[".toCharArray()) {
+            assertThat(ShellScript.parse("ls " + before + special + "x")).isEmpty();
+        }
     }
 
     @Property(seed = "1")

@@ -18,7 +18,7 @@ import org.apache.lucene.search.IndexSearcher;
 import org.apache.lucene.search.ScoreDoc;
 import org.apache.lucene.search.TermQuery;
 import org.apache.lucene.store.Directory;
-import org.apache.lucene.store.NIOFSDirectory;
+import org.apache.lucene.store.FSDirectory;
 
 /** A Lucene index that two threads write, merge and search. */
 public final class LuceneProgram implements Program {
@@ -26,7 +26,7 @@ public final class LuceneProgram implements Program {
 
     @Override
     public String run(long seed) throws Exception {
-        try (Disk disk = Disk.empty(); Directory directory = new NIOFSDirectory(disk.path())) {
+        try (Disk disk = Disk.empty(); Directory directory = FSDirectory.open(disk.path())) {
             try (IndexWriter writer = new IndexWriter(directory, new IndexWriterConfig(new StandardAnalyzer()))) {
                 Crew.all(2, member -> write(writer, member, new Random(seed * 2 + member)));
                 writer.forceMerge(1);

@@ -38,7 +38,7 @@ class KafkaClusterTest {
             admin.createTopics(List.of(new NewTopic(PARTITION.topic(), 1, (short) 3))).all().get();
         }
         sim.faults(Faults.swarm(), brokers);
-        new SetWorkload(_ -> new Client()).operations(30).run(sim);
+        new SetWorkload(index -> new Client()).operations(30).run(sim);
     }
 
     static void serve(String host) throws Exception {

@@ -31,10 +31,11 @@ class DeterminismRulesTest {
     private static final Set<String> COMPARING =
             Set.of("equals", "hashCode", "contains", "containsKey", "indexOf", "lastIndexOf", "remove");
 
-    /** A carrier without a world waits a while for the next. */
+    /** A carrier without a world waits a while for the next. {@code HeapWatch} runs outside the world, beside the watchdog. */
     @Test
-    void onlyIdleCarriersReadTheRealClock() {
-        noClasses().that(resideInAnyPackage(SIMULATOR).and(not(named("dev.detsim.core.vm.PooledCarrier"))))
+    void onlyIdleCarriersAndTheHeapWatchReadTheRealClock() {
+        noClasses().that(resideInAnyPackage(SIMULATOR).and(not(named("dev.detsim.core.vm.PooledCarrier")))
+                .and(not(named("dev.detsim.core.world.diagnostics.HeapWatch"))))
                 .should().callMethod(System.class, "nanoTime")
                 .orShould().callMethod(System.class, "currentTimeMillis")
                 .orShould().callMethod(Instant.class, "now")
@@ -63,13 +64,14 @@ class DeterminismRulesTest {
 
     /**
      * One line says that the agent was attached late, before any world; {@code SharedOutput} stands before the real streams.
-     * {@code StreamFunctions} prints for C code, to the streams of its process. {@code Simulator} prints the result of a plan, between runs.
+     * {@code StreamFunctions} prints for C code, and {@code ChildProcess} for a helper program, to the streams of their process.
+     * {@code Simulator} prints the result of a plan, between runs.
      */
     @Test
     void nothingPrints() {
         noClasses().that(resideInAnyPackage(SIMULATOR).and(not(named("dev.detsim.core.run.Agents")))
                 .and(not(named("dev.detsim.core.world.output.SharedOutput")))
-                .and(not(named("dev.detsim.Simulator")))
+                .and(not(named("dev.detsim.Simulator"))).and(not(named("dev.detsim.core.command.ChildProcess")))
                 .and(not(named("dev.detsim.natives.StreamFunctions")))).should()
                 .accessField(System.class, "out")
                 .orShould().accessField(System.class, "err").check(Product.CLASSES);

@@ -5,6 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.detsim.junit.Simulation;
 import dev.detsim.tests.twin.Seen;
 import dev.detsim.tests.twin.TwinTest;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.TypeKind;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
+import java.lang.invoke.MethodType;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
@@ -35,10 +40,27 @@ class AlignmentTest {
         unsafe("freeMemory", block);
     }
 
-    /** Some libraries use the JDK's internal class directly. */
+    /** Some libraries call the JDK's internal class directly. This module cannot compile such a call, so it generates one. */
     private static Object unsafe(String method, Object... arguments) throws ReflectiveOperationException {
-        Class<?> type = Class.forName("jdk.internal.misc.Unsafe");
-        return type.getMethod(method, Arrays.stream(arguments).map(_ -> long.class).toArray(Class<?>[]::new))
-                .invoke(type.getMethod("getUnsafe").invoke(null), arguments);
+        Class<?> unsafe = Class.forName("jdk.internal.misc.Unsafe");
+        Class<?>[] parameters = Arrays.stream(arguments).map(_ -> long.class).toArray(Class<?>[]::new);
+        Class<?> result = unsafe.getMethod(method, parameters).getReturnType();
+        MethodTypeDesc type = MethodType.methodType(result, parameters).describeConstable().orElseThrow();
+        ClassDesc owner = ClassDesc.of(unsafe.getName());
+        byte[] caller = ClassFile.of().build(ClassDesc.of("Caller"), builder -> builder.withMethodBody(method, type,
+                ClassFile.ACC_PUBLIC | ClassFile.ACC_STATIC, code -> {
+                    code.invokestatic(owner, "getUnsafe", MethodTypeDesc.of(owner));
+                    for (int i = 0; i < arguments.length; i++) {
+                        code.lload(code.parameterSlot(i));
+                    }
+                    code.invokevirtual(owner, method, type).return_(TypeKind.from(result));
+                }));
+        return new Loader().define(caller).getMethod(method, parameters).invoke(null, arguments);
+    }
+
+    private static final class Loader extends ClassLoader {
+        Class<?> define(byte[] classFile) {
+            return defineClass("Caller", classFile, 0, classFile.length);
+        }
     }
 }

@@ -21,12 +21,12 @@ import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.SoftReference;
 import java.lang.ref.WeakReference;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileChannel.MapMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
@@ -48,13 +48,14 @@ class DeadProcessesTest {
         WEAKLY_REFERENCED_HEAP, THREAD_LOCAL_IN_A_POOL, MANAGEMENT_BEAN, LARGE_BLOCK, SMALL_BLOCKS, MAPPING,
         PRIVATE_MAPPING, UNMAPPED;
 
+        @SuppressWarnings("MustBeClosedChecker") // The process ends with its arenas open.
         void take() throws Exception {
             switch (this) {
                 case WEAKLY_REFERENCED_HEAP -> new WeakHashMap<>().put(new byte[BYTES], "value");
                 case THREAD_LOCAL_IN_A_POOL -> Executors.newFixedThreadPool(1)
                         .submit(() -> new ThreadLocal<>().set(new byte[BYTES])).get();
                 case MANAGEMENT_BEAN -> ManagementFactory.getPlatformMBeanServer().registerMBean(
-                        new StandardMBean(Arrays.asList(new byte[BYTES])::size, IntSupplier.class, true),
+                        new StandardMBean(ByteBuffer.allocate(BYTES)::capacity, IntSupplier.class, true),
                         new ObjectName("shop:type=Cache"));
                 case LARGE_BLOCK -> Arena.ofShared().allocate(BYTES).fill((byte) 1);
                 case SMALL_BLOCKS -> {
@@ -176,7 +177,7 @@ class DeadProcessesTest {
                 var kept = new ArrayList<byte[]>();
                 for (int i = 0; i < 200; i++) {
                     kept.add(new byte[1 << 20]);
-                    Thread.yield();
+                    Thread.sleep(1);
                 }
                 assertThat(kept).hasSize(200);
             }).passed());

@@ -8,21 +8,28 @@ import dev.detsim.DiskSpeed;
 import dev.detsim.RunResult;
 import dev.detsim.SimBody;
 import dev.detsim.Simulator;
+import dev.detsim.tests.twin.Seen;
+import dev.detsim.tests.twin.TwinTest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ref.WeakReference;
+import java.net.JarURLConnection;
+import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.stream.LongStream;
+import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +42,7 @@ class PluginThreadsTest {
     private static final String PLUGIN = PluginThreadsTest.class.getPackageName() + ".PluginThreadsCopy$Disk";
 
     /** Loses updates. */
-    public static final class HostCounter implements Callable<Integer> {
+    public static final class HostCounter implements Callable<Integer>, Iterator<Integer> {
         private static volatile int count;
 
         @Override
@@ -43,6 +50,17 @@ class PluginThreadsTest {
             int next = count + 1;
             count = next;
             return next;
+        }
+
+        @Override
+        public boolean hasNext() {
+            return true;
+        }
+
+        @Override
+        public Integer next() {
+            // The agent classifies the receiver of a call through a JDK interface.
+            return List.<Iterator<?>>of(this).getFirst().hasNext() ? call() : 0;
         }
     }
 
@@ -85,7 +103,7 @@ class PluginThreadsTest {
     }
 
     private static Callable<?> create(ClassLoader loader, String name) throws ReflectiveOperationException {
-        return (Callable<?>) Class.forName(PLUGIN + name, false, loader).getConstructor().newInstance();
+        return Class.forName(PLUGIN + name, false, loader).asSubclass(Callable.class).getConstructor().newInstance();
     }
 
     private static List<Object> together(Callable<?> first, Callable<?> second) throws Exception {
@@ -156,6 +174,31 @@ class PluginThreadsTest {
                 }))).allMatch(RunResult::passed);
     }
 
+    /** These calls hold the monitor of the jar, so each is one step. */
+    @TwinTest(seeds = 1)
+    void aJarIsReadThroughItsUrl(Seen seen) throws IOException {
+        Path jar = Files.createTempFile("plugin", ".jar");
+        var manifest = new Manifest();
+        manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
+        try (var out = new JarOutputStream(Files.newOutputStream(jar), manifest)) {
+            byte[] content = {1, 2, 3};
+            var checksum = new CRC32();
+            checksum.update(content);
+            var entry = new ZipEntry("data");
+            entry.setMethod(ZipEntry.STORED);
+            entry.setSize(content.length);
+            entry.setCrc(checksum.getValue());
+            out.putNextEntry(entry);
+            out.write(content);
+        }
+        var connection = (JarURLConnection) URI.create("jar:" + jar.toUri() + "!/data").toURL().openConnection();
+        connection.setUseCaches(false);
+        try (InputStream in = connection.getInputStream()) {
+            seen.answer(connection.getManifest().equals(manifest) + " " + in.skip(2) + " " + in.read());
+        }
+        Files.delete(jar);
+    }
+
     @ParameterizedTest
     @EnumSource
     void theJvmLoadsAClassWhileAnotherThreadIsInTheLoader(Locking locking) {
@@ -204,7 +247,8 @@ class PluginThreadsTest {
         var loader = new AtomicReference<ClassLoader>();
         Simulator.seed(0).run(_ -> {
             loader.set(new URLClassLoader(install()));
-            create(requireNonNull(loader.get()), "Counter").call();
+            Callable<?> counter = create(requireNonNull(loader.get()), "Counter");
+            assertThat(((Iterator<?>) counter).next()).isEqualTo(1);
         });
         var weak = new WeakReference<>(loader.getAndSet(getClass().getClassLoader()));
         // The carrier of the world knows it until it has another one, which may not be the next.

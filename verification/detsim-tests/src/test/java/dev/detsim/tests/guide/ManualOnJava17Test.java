@@ -22,7 +22,7 @@ class ManualOnJava17Test {
     /** Libraries that this module lacks. The modules that have these tests compile them for Java 17. */
     private static final Pattern OTHER_MODULES = Pattern
             .compile(
-                    "import (org\\.(apache|springframework|testcontainers)|com\\.github|dev\\.detsim\\.postgres)|Payments\\.class");
+                    "import (org\\.(apache|springframework|testcontainers)|com\\.github|io\\.quarkus|dev\\.detsim\\.postgres)|Payments\\.class");
 
     private static Stream<String> blocks(Path page) {
         return JAVA_BLOCK.matcher(Repository.text(page)).results().map(block -> block.group(1));
@@ -69,7 +69,7 @@ class ManualOnJava17Test {
 
             if (pom.contains("spring-boot-starter-parent")) { // Spring Boot 3 compiles for Java 17 by default.
                 assertThat(pom).doesNotContainPattern("<java.version>(?!17<)");
-            } else {
+            } else if (!pom.contains("<maven.compiler.release>17<")) {
                 assertThat(Repository.text(source.resolveSibling("ExampleOnJava17Test.java")))
                         .contains(source.getFileName().toString());
             }
