@@ -1,5 +1,7 @@
 package java.lang;
 
+import java.lang.ref.WeakReference;
+
 /**
  * A set of classes, for hooks, which may use no collection. It is read without a lock. A class that gets lost in a race
  * is looked up and added again. The set forgets everything when it is half full: otherwise classes would never be
@@ -7,14 +9,15 @@ package java.lang;
  */
 final class DetsimClassSet {
     private static final int LENGTH = 1 << 13;
-    private Class<?>[] table = new Class<?>[LENGTH];
+    /** Has a weak reference for a class whose loader a process has created, and else the class. */
+    private Object[] table = new Object[LENGTH];
     private int size;
 
     boolean has(Class<?> c) {
-        Class<?>[] known = table;
+        Object[] known = table;
         for (int i = DetsimHashes.bits(c);; i++) {
-            Class<?> other = known[i & LENGTH - 1];
-            if (other == c) {
+            Object other = known[i & LENGTH - 1];
+            if (other == c || other instanceof WeakReference<?> weak && weak.get() == c) {
                 return true;
             }
             if (other == null) {
@@ -26,13 +29,13 @@ final class DetsimClassSet {
     /** To be called in real mode. */
     synchronized void add(Class<?> c) {
         if (++size > LENGTH / 2) {
-            table = new Class<?>[LENGTH];
+            table = new Object[LENGTH];
             size = 1;
         }
         int i = DetsimHashes.bits(c);
         while (table[i & LENGTH - 1] != null) {
             i++;
         }
-        table[i & LENGTH - 1] = c;
+        table[i & LENGTH - 1] = DetsimLoaders.hasLoaderOfProcess(c) ? new WeakReference<>(c) : c;
     }
 }

@@ -290,8 +290,7 @@ public final class DetsimHashes {
             if (!isEarly(c, stored(c))) {
                 renew(c, hashOf(c));
             }
-            ClassLoader loader = c.getClassLoader0();
-            if (loader == null || !DetsimLoaders.isMadeInWorld(loader)) { // The table must not keep a process's loader alive.
+            if (!DetsimLoaders.hasLoaderOfProcess(c)) {
                 SETTLED[slot(c)] = c;
             }
         }

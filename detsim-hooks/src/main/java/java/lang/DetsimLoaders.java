@@ -39,6 +39,12 @@ final class DetsimLoaders {
                 : !DetsimAppenders.isShared(loaderOrClassPath);
     }
 
+    /** Returns whether a process has created the loader of a class. A table of the JVM must not keep such a class alive. */
+    static boolean hasLoaderOfProcess(Class<?> type) {
+        ClassLoader loader = type.getClassLoader0();
+        return loader != null && loader.assertionLock instanceof OfProcess;
+    }
+
     /** Whether the class is one that a process has made for itself. */
     static boolean isOfProcess(Class<?> type) {
         ClassLoader loader = type.getClassLoader();

@@ -20,6 +20,7 @@ public final class DetsimMemoryHooks {
     private static final long ADDRESS_OF_BUFFER = U.objectFieldOffset(Buffer.class, "address");
     private static final long PAGE = 4096;
     private static final long MALLOC_ALIGNMENT = 16;
+    private static final long MAX_EVENT_BYTES = 16;
 
     private DetsimMemoryHooks() {
     }
@@ -90,6 +91,20 @@ public final class DetsimMemoryHooks {
     public static void free(Unsafe unsafe, long address) {
         Block block = remove(address);
         unsafe.freeMemory(block == null ? address : block.start);
+    }
+
+    /** {@code EPoll.allocatePollArray} for a selector, which a killed process never closes. */
+    public static long allocateEvents(int count) {
+        return allocate(U, Math.max(PAGE, count * MAX_EVENT_BYTES));
+    }
+
+    /** {@code EPoll.freePollArray}. A selector can be closed after its world has freed the block, which its alignment identifies. */
+    public static void freeEvents(long address) {
+        if (address % PAGE != MALLOC_ALIGNMENT) {
+            U.freeMemory(address);
+        } else if (DetsimMode.inWorld() && remove(address) instanceof Block block) {
+            U.freeMemory(block.start);
+        }
     }
 
     private static @Nullable Block remove(long address) {

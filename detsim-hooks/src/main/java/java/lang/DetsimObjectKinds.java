@@ -54,8 +54,7 @@ public final class DetsimObjectKinds {
         final long @Nullable [] delegates;
 
         Entry(Class<?> type, int kind, long @Nullable [] delegates) {
-            ClassLoader loader = type.getClassLoader();
-            boolean isOfProcess = loader != null && DetsimLoaders.isMadeInWorld(loader);
+            boolean isOfProcess = DetsimLoaders.hasLoaderOfProcess(type);
             this.type = isOfProcess ? null : type;
             ofProcess = isOfProcess ? new WeakReference<>(type) : null;
             this.kind = kind;

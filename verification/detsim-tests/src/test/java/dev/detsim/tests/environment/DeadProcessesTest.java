@@ -24,6 +24,7 @@ import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileChannel.MapMode;
+import java.nio.channels.Selector;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ class DeadProcessesTest {
     /** Ways to use {@link #BYTES} of memory. */
     enum Use {
         WEAKLY_REFERENCED_HEAP, THREAD_LOCAL_IN_A_POOL, MANAGEMENT_BEAN, LARGE_BLOCK, SMALL_BLOCKS, MAPPING,
-        PRIVATE_MAPPING, UNMAPPED;
+        PRIVATE_MAPPING, UNMAPPED, SELECTORS;
 
         @SuppressWarnings("MustBeClosedChecker") // The process ends with its arenas open.
         void take() throws Exception {
@@ -61,6 +62,11 @@ class DeadProcessesTest {
                 case SMALL_BLOCKS -> {
                     for (int i = 0; i < BYTES / 4096; i++) {
                         Arena.global().allocate(4096).fill((byte) 1);
+                    }
+                }
+                case SELECTORS -> {
+                    for (int i = 0; i < 2000; i++) {
+                        Selector.open();
                     }
                 }
                 case MAPPING -> fill(MapMode.READ_WRITE, Arena.ofShared());

@@ -20,6 +20,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -59,8 +60,8 @@ class PluginThreadsTest {
 
         @Override
         public Integer next() {
-            // The agent classifies the receiver of a call through a JDK interface.
-            return List.<Iterator<?>>of(this).getFirst().hasNext() ? call() : 0;
+            // The agent has tables for the classes of objects that are hashed, or called through a JDK interface.
+            return new HashSet<Iterator<?>>(List.of(this)).iterator().next().hasNext() ? call() : 0;
         }
     }
 
