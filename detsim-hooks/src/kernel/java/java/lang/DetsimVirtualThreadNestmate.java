@@ -133,6 +133,14 @@ final class DetsimVirtualThreadNestmate extends DetsimVirtualThreads {
     }
 
     @Override
+    public void announce(DetsimContinuation c) {
+        if (!c.world.plain()) {
+            VM.beginUnmount(c.vehicle);
+            VM.endMount(c.vehicle);
+        }
+    }
+
+    @Override
     boolean pin(DetsimContinuation c) {
         boolean runs = c.vehicle.state == VirtualThread.RUNNING;
         if (runs) {

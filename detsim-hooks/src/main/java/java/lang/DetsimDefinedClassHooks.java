@@ -51,6 +51,7 @@ public final class DetsimDefinedClassHooks {
 
     private static Class<?> once(ClassLoader loader, String name, byte[] bytes, int from, int length, boolean isMade,
             Supplier<Class<?>> definition) {
+        DetsimLoaderCall.beforeDefining(loader);
         if (name == null || loader == null) {
             return definition.get();
         }

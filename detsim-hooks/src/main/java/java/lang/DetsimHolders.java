@@ -36,7 +36,8 @@ final class DetsimHolders {
 
     private static Entry find(Class<?> type) {
         Entry[] entries = tableFor(type).table;
-        return entries[slot(entries, type)];
+        Entry entry = entries[slot(entries, type)];
+        return entry != null && entry.type == type ? entry : null; // Another thread may just have filled the free slot.
     }
 
     private static int slot(Entry[] entries, Class<?> type) {

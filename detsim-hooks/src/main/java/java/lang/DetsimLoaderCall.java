@@ -65,6 +65,14 @@ public final class DetsimLoaderCall {
         }
     }
 
+    /** Prepares for the agent's calls of a loader that defines a class. The thread may block in them, because it leaves real mode. */
+    static void beforeDefining(@Nullable ClassLoader loader) {
+        DetsimContinuation thread = loader != null && DetsimLoaders.isMadeInWorld(loader) ? mounted() : null;
+        if (thread != null) {
+            DetsimVirtualThreads.get().announce(thread);
+        }
+    }
+
     /** Returns the nearest of a loader and its ancestors that no process has made; null stands for the JVM's own. */
     public static @Nullable ClassLoader sharedAncestor(ClassLoader loader) {
         ClassLoader ancestor = loader;

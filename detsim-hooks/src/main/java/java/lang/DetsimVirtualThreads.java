@@ -64,6 +64,12 @@ public abstract class DetsimVirtualThreads {
     public abstract void handOver(DetsimContinuation thread);
 
     /**
+     * Tells the VM that the calling thread is the mounted one. While a transformer runs, the VM marks the thread that it takes for mounted,
+     * and hides new classes from the agent. If that thread changed before the transformer returned, the mark would stay for good.
+     */
+    public abstract void announce(DetsimContinuation thread);
+
+    /**
      * Marks the mounted thread as one that cannot leave its carrier. The VM then blocks the carrier at a monitor that another
      * thread holds. Otherwise it would first try to take the thread off, and fail, and from then on find the data of agents
      * with another thread than before. False if it need not be marked, as it is about to park.

@@ -34,6 +34,8 @@ final class Rewriting implements ClassFileTransformer {
     private final Set<String> seen = ConcurrentHashMap.newKeySet();
     /** Classes that got methods when they were loaded, and must have them whenever they are redefined; no others may. */
     private final Set<String> grown = ConcurrentHashMap.newKeySet();
+    /** The definitions of application classes that have passed this transformer, but not yet the {@link SecondAgent}. */
+    private final Set<String> passed = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Thread redefining;
 
     Rewriting(JdkCache cache, Relevance relevance, ClassRewriter rewriter, ClassRewriter ownLoggers,
@@ -69,9 +71,37 @@ final class Rewriting implements ClassFileTransformer {
     @Override
     public byte @Nullable [] transform(@Nullable Module module, @Nullable ClassLoader loader, @Nullable String name,
             @Nullable Class<?> redefined, @Nullable ProtectionDomain domain, byte[] classFile) {
+        byte[] rewritten = rewrite(module, loader, name, redefined, domain, classFile);
+        if (redefined == null && isOfApplication(module, loader, name)) {
+            passed.add(definitionOf(name));
+        }
+        return rewritten;
+    }
+
+    private static boolean isOfApplication(@Nullable Module module, @Nullable ClassLoader loader,
+            @Nullable String name) {
+        return module != null && loader != null && loader != ClassLoader.getPlatformClassLoader()
+                && !CachedModules.contains(module)
+                && (name == null || !Exclusions.contains(name) && !name.endsWith(DetsimClasses.HOLDER));
+    }
+
+    private static String definitionOf(@Nullable String name) {
+        return Long.toString(DetsimLockHooks.uniqueId(Thread.currentThread())).concat(String.valueOf(name));
+    }
+
+    /** Rewrites a class that is being loaded if the JVM has hidden it from this transformer, and else returns null. */
+    byte @Nullable [] rewriteIfMissed(Module module, @Nullable ClassLoader loader, @Nullable String name,
+            @Nullable ProtectionDomain domain, byte[] classFile) {
+        boolean isMissed = isOfApplication(module, loader, name) ? !passed.remove(definitionOf(name))
+                : name != null && hasMissed(module, name, classFile);
+        return isMissed ? rewrite(module, loader, name, null, domain, classFile) : null;
+    }
+
+    private byte @Nullable [] rewrite(@Nullable Module module, @Nullable ClassLoader loader, @Nullable String name,
+            @Nullable Class<?> redefined, @Nullable ProtectionDomain domain, byte[] classFile) {
         if (name == null) { // A class loader need not name the class that it defines.
             try {
-                return transform(module, loader, ClassOutline.of(classFile).name(), redefined, domain, classFile);
+                return rewrite(module, loader, ClassOutline.of(classFile).name(), redefined, domain, classFile);
             } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
                 return null; // The JVM rejects the class file too.
             } catch (Throwable e) {
@@ -100,7 +130,7 @@ final class Rewriting implements ClassFileTransformer {
     }
 
     /** Whether a class that is being loaded has not been rewritten yet. Two threads may load it at once, one of them in here. */
-    boolean hasMissed(Module module, String name, byte[] classFile) {
+    private boolean hasMissed(Module module, String name, byte[] classFile) {
         return cache.knows(name) && CachedModules.contains(module)
                 && (!seen.contains(name) || cache.isOriginal(name, classFile));
     }

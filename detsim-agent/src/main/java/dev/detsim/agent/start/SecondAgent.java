@@ -39,7 +39,7 @@ public final class SecondAgent implements ClassFileTransformer {
     @Override
     public byte @Nullable [] transform(@Nullable Module module, @Nullable ClassLoader loader, @Nullable String name,
             @Nullable Class<?> redefined, @Nullable ProtectionDomain domain, byte[] classFile) {
-        return name != null && module != null && redefined == null && rewriting.hasMissed(module, name, classFile)
-                ? rewriting.transform(module, loader, name, null, domain, classFile) : null;
+        return module != null && redefined == null ? rewriting.rewriteIfMissed(module, loader, name, domain, classFile)
+                : null;
     }
 }

@@ -88,6 +88,7 @@ public final class Baton {
         DetsimVirtualThreads.get().handOver(t);
         give(spares.isEmpty() ? newCarrier() : spares.pop());
         awaitReturn(me);
+        DetsimVirtualThreads.get().announce(t);
         me.current = t;
         me.inside = threads.world();
         DetsimNativeCalls.resume(me);

@@ -3,6 +3,7 @@ package dev.detsim.tests.fs;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.detsim.DiskSpeed;
 import dev.detsim.RunResult;
@@ -125,6 +126,44 @@ class PluginThreadsTest {
             assertThat(together(() -> count(counter), () -> count(counter))).contains(40);
         })).anyMatch(RunResult::passed).anyMatch(run -> run.failure().orElse(null) instanceof AssertionError lost
                 && String.valueOf(lost.getMessage()).contains("[40]"));
+    }
+
+    /** The JVM hides a class from an agent whose transformer is running, and keeps that fact with the thread that it takes for mounted. */
+    @Test
+    void aLoaderThatWaitsWhileTheAgentCallsItHidesNoClassFromTheAgent() {
+        Simulator.seed(0).run(_ -> {
+            Object monitor = new Object();
+            for (int i = 0; i < 4; i++) {
+                synchronized (monitor) {
+                    monitor.wait(1); // The JVM takes this thread for mounted again.
+                }
+                var loader = new URLClassLoader(install()) {
+                    @Override
+                    public URL findResource(String name) {
+                        LockSupport.parkNanos(1_000_000);
+                        return super.findResource(name);
+                    }
+                };
+                assertIsRewritten(create(loader, "Counter").getClass());
+            }
+        });
+    }
+
+    @Test
+    void aClassThatALoaderNeedsWhileTheAgentCallsItIsRewritten() {
+        Simulator.seed(0).run(_ -> create(new URLClassLoader(install()) {
+            @Override
+            public URL findResource(String name) {
+                Lookups.count++;
+                return super.findResource(name);
+            }
+        }, "Counter"));
+        assertThat(Lookups.count).as("the value outside the simulation").isZero();
+    }
+
+    private static void assertIsRewritten(Class<?> type) {
+        assertThatCode(() -> Class.forName(type.getName() + "$$Statics", false, type.getClassLoader()))
+                .doesNotThrowAnyException();
     }
 
     private static Object count(Callable<?> counter) throws Exception {
