@@ -29,6 +29,7 @@
     <module>detsim-runner</module>
     <module>detsim-junit</module>
     <module>integrations/detsim-bom</module>
+    <module>integrations/detsim-servers-common</module>
     <module>integrations/detsim-testcontainers</module>
     <module>integrations/junit-fallback/1</module>
     <module>integrations/junit-fallback/2</module>
@@ -106,6 +107,7 @@
       <dependency><groupId>dev.detsim</groupId><artifactId>detsim-check</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.detsim</groupId><artifactId>detsim-runner</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.detsim</groupId><artifactId>detsim-junit</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.detsim</groupId><artifactId>detsim-servers-common</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.detsim</groupId><artifactId>detsim-testcontainers</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.detsim</groupId><artifactId>detsim-tests</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.detsim</groupId><artifactId>raft-sample</artifactId><version>${project.version}</version></dependency>

@@ -12,7 +12,7 @@
   <artifactId>with-c-compiler</artifactId>
   <packaging>pom</packaging>
   <name>with-c-compiler</name>
-  <description>Adds detsim-postgres to the build if there is a C compiler. Such a profile in the root would switch off its default profile.</description>
+  <description>Adds detsim-postgres and detsim-servers to the build if there is a C compiler. Such a profile in the root would switch off its default profile.</description>
   <properties>
     <license.directory>${project.basedir}/../..</license.directory>
     <maven.install.skip>true</maven.install.skip>
@@ -31,7 +31,7 @@
             <configuration>
               <source>
                 if (project.getModules().isEmpty()) {
-                  log.warn("detsim-postgres is left out: it needs Linux and a C compiler. Install one as /usr/bin/cc, or pass -Dcc=PATH");
+                  log.warn("detsim-postgres and detsim-servers are left out: they need Linux and a C compiler. Install one as /usr/bin/cc, or pass -Dcc=PATH");
                 }
               </source>
             </configuration>
@@ -50,6 +50,7 @@
       </activation>
       <modules>
         <module>../detsim-postgres</module>
+        <module>../detsim-servers</module>
       </modules>
     </profile>
     <profile>
@@ -60,6 +61,7 @@
       </activation>
       <modules>
         <module>../detsim-postgres</module>
+        <module>../detsim-servers</module>
       </modules>
     </profile>
   </profiles>

@@ -21,6 +21,24 @@ public interface Integration {
      */
     <T> T call(Callable<T> call) throws Exception;
 
+    /** Adds a value to the trace hash, so that a replay notices if the real software has behaved differently. */
+    void addToHash(long value);
+
+    /** Returns {@link System#nanoTime} of the caller's node, even to a class that the agent does not rewrite. */
+    long nanoTime();
+
+    /** Prints to the standard output of the caller's process, even for a class that the agent does not rewrite. */
+    void print(String text);
+
+    /** Adds a warning to the sweep's summary. Equal sentences are printed once. */
+    void warn(String sentence);
+
+    /** Fails the run because something is not simulated, and returns the error to throw. A plain JUnit test then runs without simulation. */
+    EscapeError refuse(String what, String instead);
+
+    /** Declares that a node's files are not on its simulated disk. The sweep then warns if the node gets a power failure or a disk fault. */
+    void usesRealFiles(Node node);
+
     /**
      * Returns whether this run records events. Only the replay of a failure does, so a module can skip the work of describing them
      * otherwise. That work belongs into {@link #call}, where it cannot change the run.

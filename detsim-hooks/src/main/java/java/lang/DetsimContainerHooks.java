@@ -21,7 +21,7 @@ public final class DetsimContainerHooks {
             bridge = bridge(container);
         } catch (ClassNotFoundException e) {
             throw DetsimWorld.current().refuse("the container [" + call(container, "getDockerImageName")
-                    + "] without detsim-postgres or detsim-kafka");
+                    + "] without detsim-postgres, detsim-kafka or detsim-servers");
         }
         invoke(bridge.getMethod("start", Object.class), bridge, container);
     }

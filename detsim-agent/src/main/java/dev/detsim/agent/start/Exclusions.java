@@ -11,7 +11,7 @@ final class Exclusions {
             new TreeSet<>(List.of("java/lang/Detsim", "dev/detsim/api/", "dev/detsim/core/", "dev/detsim/net/",
                     "dev/detsim/fs/", "dev/detsim/natives/", "dev/detsim/runner/", "dev/detsim/junit/",
                     "dev/detsim/agent/", "dev/detsim/postgres/", "dev/detsim/workload/", "net/bytebuddy/",
-                    "org/jacoco/",
+                    "dev/detsim/servers/", "org/jacoco/",
                     "org/apache/maven/surefire/",
                     "worker/org/gradle/",
                     "org/gradle/", "com/intellij/", "org/openjdk/jmh/"));

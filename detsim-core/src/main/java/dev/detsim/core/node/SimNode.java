@@ -19,6 +19,7 @@ import dev.detsim.core.process.StartUp;
 import dev.detsim.core.time.Clock;
 import dev.detsim.core.time.NodeClock;
 import dev.detsim.core.time.Span;
+import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.vm.Threads;
 import dev.detsim.core.world.diagnostics.RunLog;
 import dev.detsim.core.world.lifecycle.Processes;
@@ -47,6 +48,7 @@ public final class SimNode implements Node {
     private final InstalledDrivers drivers;
     private final RunLog log;
     private Optional<StatementFaults> statements = Optional.empty();
+    private boolean hasRealFiles;
 
     SimNode(Machine machine, Supervisor supervisor, Clock time, Threads threads, Processes processes,
             InstalledDrivers drivers, RunLog log) {
@@ -226,7 +228,19 @@ public final class SimNode implements Node {
         return requireNonNull(calls, "disk error is [null]: expected, for example, DiskError.FORCE");
     }
 
+    /** Notes that its program does not use the simulated disk. */
+    public void usesRealFiles() {
+        hasRealFiles = true;
+    }
+
+    private void warnOfRealFiles(String consequence) {
+        if (hasRealFiles) {
+            log.count(CounterNames.CONTAINER_NOTICE + "the files of a native server are real, so " + consequence, 1);
+        }
+    }
+
     private DiskDriver disks() {
+        warnOfRealFiles("the faults and settings of its node's disk have no effect");
         if (drivers.disks() == null) {
             throw new IllegalStateException("the simulation has no disks: add dev.detsim:detsim-fs to the class path");
         }
@@ -295,6 +309,7 @@ public final class SimNode implements Node {
 
     @Override
     public void powerOff() {
+        warnOfRealFiles("a power failure loses no more of its data than a kill");
         supervisor.powerOff();
     }
 

@@ -31,7 +31,7 @@ public final class CounterNames {
     public static final String LEAKED_THREAD = "left thread ";
     /** The number of test classes after which Jupiter still had a resource to close. */
     public static final String SHARED_RESOURCES = "classes with shared resources";
-    /** Prefix of a sentence that says how a node differs from the container that it stands for. */
+    /** Prefix of a sentence that says how a node differs from the container or real server that it stands for. */
     public static final String CONTAINER_NOTICE = "container notice: ";
     /** The number of nodes that were started in place of containers. */
     public static final String CONTAINERS = "containers";

@@ -33,8 +33,7 @@ enum WayOut {
     MULTICAST("send a separate datagram to each node's address", "java.nio.channels.DatagramChannel",
             "java.net.StandardSocketOptions"),
     /** Testcontainers without a module for its server. */
-    NO_SERVER("add dev.detsim:detsim-postgres or dev.detsim:detsim-kafka to the class path, and replace any other"
-            + " container with a node or a fake", "the container"),
+    NO_SERVER("add dev.detsim:detsim-postgres, detsim-kafka or detsim-servers to the class path", "the container"),
     /** Testcontainers' other uses of Docker. */
     DOCKER("use the server through its client library once its container has started, and inject faults into"
             + " SimulatedContainers.node(container)", "the Docker "),

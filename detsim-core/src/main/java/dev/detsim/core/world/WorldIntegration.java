@@ -2,6 +2,7 @@ package dev.detsim.core.world;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.detsim.EscapeError;
 import dev.detsim.Integration;
 import dev.detsim.Node;
 import dev.detsim.core.driver.Host;
@@ -11,6 +12,7 @@ import dev.detsim.core.node.SimNodes;
 import dev.detsim.core.node.StatementFaults;
 import dev.detsim.core.plan.ErrorReply;
 import dev.detsim.core.plan.PlanText;
+import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.vm.SimThread;
@@ -68,6 +70,43 @@ final class WorldIntegration implements Integration {
             calls.decrementAndGet();
             DetsimMode.exitReal();
         }
+    }
+
+    private World world() {
+        threads.checkInside("Integration");
+        return requireNonNull(World.of(DetsimWorld.current()));
+    }
+
+    @Override
+    public void addToHash(long value) {
+        world().log.fold(Kind.PROCESS, value);
+    }
+
+    @Override
+    public long nanoTime() {
+        threads.checkInside("Integration");
+        return DetsimTimeHooks.nanoTime();
+    }
+
+    @Override
+    public void print(String text) {
+        threads.checkInside("Integration");
+        DetsimOutputHooks.out(System.out).print(text);
+    }
+
+    @Override
+    public void warn(String sentence) {
+        world().log.count(CounterNames.CONTAINER_NOTICE + sentence, 1);
+    }
+
+    @Override
+    public EscapeError refuse(String what, String instead) {
+        return requireNonNull(world().containers).refuse(what, instead);
+    }
+
+    @Override
+    public void usesRealFiles(Node node) {
+        nodes.checked(Collections.singletonList(node)).getFirst().usesRealFiles();
     }
 
     /** Runs a checker. It reaches no scheduling point, so the watchdog treats it like a call. */

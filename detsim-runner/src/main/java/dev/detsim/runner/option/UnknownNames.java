@@ -20,10 +20,10 @@ import java.util.stream.Stream;
 final class UnknownNames {
     /** Read by the agent and by integrations, as properties of the JVM. */
     private static final Set<String> PROPERTIES =
-            Set.of("detsim.share", "detsim.memory", "detsim.natives", "detsim.postgres");
+            Set.of("detsim.share", "detsim.memory", "detsim.natives", "detsim.postgres", "detsim.servers");
     /** Read by the agent and by start scripts, in the environment. */
     private static final Set<String> VARIABLES = Set.of("DETSIM_AGENT_CACHE", "DETSIM_AGENT_DEBUG",
-            "DETSIM_AGENT_STATICS", "DETSIM_AGENT_POINTS", "DETSIM_JAVA_HOME", "DETSIM_POSTGRES");
+            "DETSIM_AGENT_STATICS", "DETSIM_AGENT_POINTS", "DETSIM_JAVA_HOME", "DETSIM_POSTGRES", "DETSIM_SERVERS");
     private static final Pattern LIKE_A_KNOB = Pattern.compile("(?i)[^a-z]*detsim([._-].*)?");
     private static final String UNKNOWN = "[%s] is not a detsim option and is ignored: %s";
     private static final String NO_PROPERTY =

@@ -9,7 +9,7 @@ import org.gradle.api.artifacts.Configuration;
 import org.gradle.api.artifacts.Dependency;
 import org.gradle.api.file.FileCollection;
 
-/** The modules that start nodes in place of a project's PostgreSQL and Kafka containers. */
+/** The modules that start nodes in place of a project's containers. */
 final class ServerModules {
     private ServerModules() {
     }
@@ -42,6 +42,11 @@ final class ServerModules {
                         System.getProperty("os.arch").replace("aarch64", "arm64v8"),
                         Libraries.VERSIONS.getString("zonky")));
             }
+        }
+        // A GenericContainer can have a Redis image, so no module of Testcontainers shows the need.
+        if (uses(modules, "testcontainers") && !modules.contains("dev.detsim:detsim-servers")
+                && System.getProperty("os.name").equals("Linux") && System.getProperty("os.arch").equals("amd64")) {
+            missing.add("dev.detsim:detsim-servers:" + version);
         }
         return missing;
     }

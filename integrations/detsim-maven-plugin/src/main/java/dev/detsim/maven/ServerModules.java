@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.ResourceBundle;
 import org.apache.maven.artifact.Artifact;
 
-/** The modules that start nodes in place of a project's PostgreSQL and Kafka containers. */
+/** The modules that start nodes in place of a project's containers. */
 final class ServerModules {
     private static final ResourceBundle VERSIONS = ResourceBundle.getBundle("dev.detsim.maven.versions");
 
@@ -28,6 +28,11 @@ final class ServerModules {
                         .formatted(architecture.replace("aarch64", "arm64v8"), VERSIONS.getString("zonky")));
             }
         }
+        // A GenericContainer can have a Redis image, so no module of Testcontainers shows the need.
+        if (uses(modules, "testcontainers") && !modules.contains("dev.detsim:detsim-servers")
+                && system.equals("Linux") && architecture.equals("amd64")) {
+            missing.add("dev.detsim:detsim-servers:" + version);
+        }
         return missing;
     }
 
@@ -39,7 +44,7 @@ final class ServerModules {
     /** Returns what to do if Maven cannot resolve one of those coordinates. */
     static String remedy(String coordinates) {
         return coordinates.contains(":detsim-kafka:") ? "Install detsim with mvn -Pinstall,kafka"
-                : coordinates.contains(":detsim-postgres:") ? "Install a C compiler, and then detsim with mvn -Pinstall"
+                : coordinates.startsWith("dev.detsim:") ? "Install a C compiler, and then detsim with mvn -Pinstall"
                         : "Install PostgreSQL 15 to 18 on this machine";
     }
 }

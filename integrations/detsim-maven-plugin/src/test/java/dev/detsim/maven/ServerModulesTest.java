@@ -22,6 +22,16 @@ class ServerModulesTest {
     }
 
     @Test
+    void addsNativeServersForAnyContainerOnLinuxWithX86() {
+        List<Artifact> project =
+                List.of(new DefaultArtifact("org.testcontainers", "testcontainers", "1", "test", "jar", "", null));
+        assertThat(ServerModules.missing(project, "Linux", "amd64")).singleElement().asString()
+                .startsWith("dev.detsim:detsim-servers:");
+        assertThat(ServerModules.missing(project, "Linux", "aarch64")).isEmpty();
+        assertThat(ServerModules.missing(project, "Windows 11", "amd64")).isEmpty();
+    }
+
+    @Test
     void addsNothingThatIsPresentOrCannotRun() {
         assertThat(missing("Linux", "org.postgresql:postgresql", "org.testcontainers:mysql")).isEmpty();
         assertThat(missing("Linux", "org.testcontainers:kafka", "dev.detsim:detsim-kafka")).isEmpty();

@@ -2,7 +2,7 @@ package dev.detsim.postgres;
 
 import dev.detsim.Integration;
 import dev.detsim.Sim;
-import dev.detsim.postgres.server.ServerException;
+import dev.detsim.servers.common.ServerException;
 import java.util.concurrent.Callable;
 
 /** Makes calls outside the simulation. Their errors become unchecked, so that no code can mistake one for an error of a simulated socket. */

@@ -1,6 +1,5 @@
 package dev.detsim.postgres;
 
-import dev.detsim.postgres.events.Event;
 import dev.detsim.postgres.events.SessionLog;
 import dev.detsim.postgres.server.Backend;
 import dev.detsim.postgres.server.Backend.Flag;
@@ -8,6 +7,7 @@ import dev.detsim.postgres.server.Backend.Go;
 import dev.detsim.postgres.server.Backend.KeepAlive;
 import dev.detsim.postgres.server.Backend.Step;
 import dev.detsim.postgres.server.Preemption;
+import dev.detsim.servers.common.Event;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -159,11 +159,7 @@ final class Session {
 
     private void show(List<Event> events) {
         for (Event event : events) {
-            if (event.isHighlighted()) {
-                node.real.world().highlight(event.type(), event.text());
-            } else {
-                node.real.world().emit(event.type(), event.text());
-            }
+            event.addTo(node.real.world());
         }
     }
 

@@ -72,6 +72,9 @@ final class Moments {
         // Plans call each message to a node a reply.
         Place place = new Place(effect.startsWith("request ") ? "reply" : effect.split(" ", 2)[0], call.method(), 1);
         reached.computeIfAbsent(node, _ -> new LinkedHashMap<>()).merge(place, 1, Integer::sum);
+        if (call.by().getClassName().equals("dev.detsim.servers.relay.Relay")) {
+            return new Moment(place, "the server's next step"); // The relay's selector means nothing to users.
+        }
         return new Moment(place, Location.isShown(call.by()) ? effect + " at " + Location.original(call.by()) : effect);
     }
 

@@ -1,6 +1,8 @@
 package dev.detsim.postgres.events;
 
 import dev.detsim.postgres.events.Messages.Message;
+import dev.detsim.servers.common.Event;
+import dev.detsim.servers.common.Overlaps;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -190,7 +192,7 @@ public final class SessionLog {
             finish(last.statement);
         }
         if (isOutsideTransaction && transaction != null) {
-            overlaps.end(transaction).ifPresent(text -> events.add(new Event("overlap", text, true)));
+            transaction.end().ifPresent(text -> events.add(new Event("overlap", text, true)));
             transaction = pending.isEmpty() ? null : overlaps.begin(session);
         }
     }

@@ -1,5 +1,7 @@
 package dev.detsim.postgres.server;
 
+import dev.detsim.servers.common.Programs;
+import dev.detsim.servers.common.ServerException;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.net.URL;
@@ -35,7 +37,7 @@ record Archive(URL url) implements Installations.Source {
         }
         var unpacking = new ProcessBuilder("tar", "-xf", tar.toString(), "-C", home.toString())
                 .redirectErrorStream(true).start();
-        String output = Installation.output(unpacking);
+        String output = Programs.output(unpacking);
         Files.delete(tar);
         if (unpacking.exitValue() != 0) {
             throw new ServerException(

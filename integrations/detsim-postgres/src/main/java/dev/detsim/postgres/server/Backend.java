@@ -2,6 +2,7 @@ package dev.detsim.postgres.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.detsim.servers.common.ServerException;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;

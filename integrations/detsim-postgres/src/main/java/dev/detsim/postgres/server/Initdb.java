@@ -3,6 +3,7 @@ package dev.detsim.postgres.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.APPEND;
 
+import dev.detsim.servers.common.ServerException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.detsim.postgres.server;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import dev.detsim.servers.common.Programs;
+import dev.detsim.servers.common.ServerException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
@@ -18,8 +18,7 @@ record Installation(Path bin, int major, String version) implements Installation
         if (!bin.resolve("postgres").toFile().canExecute() || !bin.resolve("initdb").toFile().canExecute()) {
             throw new ServerException("lacks the programs postgres and initdb");
         }
-        String output = output(
-                new ProcessBuilder(bin.resolve("postgres").toString(), "--version").redirectErrorStream(true).start());
+        String output = Programs.version(bin.resolve("postgres"));
         var version = VERSION.matcher(output);
         if (!version.find()) {
             throw new ServerException("has a server that does not run: " + output.strip());
@@ -29,15 +28,6 @@ record Installation(Path bin, int major, String version) implements Installation
             throw new ServerException("has version " + version.group(1));
         }
         return new Installation(bin.toAbsolutePath(), major, version.group(1));
-    }
-
-    /** Waits for a process, and returns what it has printed. */
-    static String output(Process process) throws IOException, InterruptedException {
-        try (var in = process.getInputStream()) {
-            String output = new String(in.readAllBytes(), UTF_8);
-            process.waitFor();
-            return output;
-        }
     }
 
     String program(String name) {

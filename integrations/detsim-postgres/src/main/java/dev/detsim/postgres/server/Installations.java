@@ -1,12 +1,12 @@
 package dev.detsim.postgres.server;
 
-import java.io.File;
+import dev.detsim.servers.common.Programs;
+import dev.detsim.servers.common.ServerException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -33,17 +33,14 @@ record Installations(String option, List<Path> path, List<Path> usual, Optional<
     }
 
     static Installations ofThisMachine() {
-        Map<String, String> environment = System.getenv();
         var usual = new ArrayList<Path>();
-        Optional.ofNullable(environment.get("CONDA_PREFIX")).ifPresent(prefix -> usual.add(Path.of(prefix, "bin")));
+        Programs.ofConda().ifPresent(usual::add);
         for (int major = 30; major >= 10; major--) {
             usual.add(Path.of("/usr/lib/postgresql/" + major + "/bin"));
             usual.add(Path.of("/usr/pgsql-" + major + "/bin"));
         }
         usual.addAll(List.of(Path.of("/usr/local/pgsql/bin"), Path.of("/usr/bin")));
-        return new Installations(System.getProperty(PROPERTY, environment.getOrDefault("DETSIM_POSTGRES", "")).strip(),
-                Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator)).map(Path::of).toList(), usual,
-                Archive.onClassPath());
+        return new Installations(Programs.option(PROPERTY), Programs.searchPath(), usual, Archive.onClassPath());
     }
 
     Source find() throws IOException, InterruptedException {
@@ -84,7 +81,7 @@ record Installations(String option, List<Path> path, List<Path> usual, Optional<
         for (Path directory : path) {
             Path program = directory.resolve("pg_config");
             if (Files.isExecutable(program)) {
-                return Installation.output(new ProcessBuilder(program.toString(), "--bindir").start()).lines()
+                return Programs.output(new ProcessBuilder(program.toString(), "--bindir").start()).lines()
                         .findFirst().map(Path::of);
             }
         }

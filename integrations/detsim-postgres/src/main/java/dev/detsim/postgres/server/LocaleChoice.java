@@ -1,5 +1,6 @@
 package dev.detsim.postgres.server;
 
+import dev.detsim.servers.common.ServerException;
 import java.util.List;
 import java.util.regex.Pattern;
 

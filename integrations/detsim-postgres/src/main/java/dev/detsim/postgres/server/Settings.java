@@ -2,6 +2,7 @@ package dev.detsim.postgres.server;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.detsim.servers.common.ServerException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

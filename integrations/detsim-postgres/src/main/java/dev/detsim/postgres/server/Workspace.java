@@ -2,14 +2,15 @@ package dev.detsim.postgres.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.detsim.servers.common.Programs;
+import dev.detsim.servers.common.Scratch;
+import dev.detsim.servers.common.ServerException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** The private directory of this JVM, with the library, the script, the templates and the data directory of each server. */
@@ -19,21 +20,15 @@ public final class Workspace {
     private static final int LONGEST_ROOT = 80;
     /** PostgreSQL refuses to run as root, so it then runs as this user, which is usually called nobody. */
     private static final int UNPRIVILEGED = 65534;
-    /** Deletes the directory once the JVM has ended, in whatever way. It retries while servers are still stopping. */
-    private static final String JANITOR =
-            "read -r _; for _ in 1 2 3 4 5 6 7 8 9 10; do rm -rf \"$0\" && break; sleep 1; done >/dev/null 2>&1";
     private static @Nullable Workspace instance;
 
-    private final Path root;
+    private final Scratch scratch = new Scratch("detsim-pg");
+    private final Path root = scratch.root();
     private final boolean isRoot;
     private final String token = UUID.randomUUID().toString();
-    private final AtomicInteger directories = new AtomicInteger();
-    private final Process janitor;
     private final Installation installation;
 
     private Workspace(Installations.Source source) throws IOException, InterruptedException {
-        root = Files.createTempDirectory("detsim-pg").toAbsolutePath();
-        janitor = startJanitor(root);
         try {
             if (root.toString().getBytes(UTF_8).length > LONGEST_ROOT || root.toString().matches(".*[ :].*")) {
                 throw new ServerException(
@@ -42,15 +37,14 @@ public final class Workspace {
             }
             isRoot = Files.getAttribute(root, "unix:uid").equals(0);
             installation = source.install(root);
-            copy(libraryName(), library());
-            copy("server.sh", script());
+            scratch.copy(Workspace.class, libraryName(), "lockstep.so");
+            scratch.copy(Workspace.class, "server.sh", "server.sh");
             if (isRoot) {
                 await(new ProcessBuilder("chown", "-R", UNPRIVILEGED + ":" + UNPRIVILEGED, root.toString())
                         .redirectErrorStream(true).start());
             }
         } catch (IOException | InterruptedException | RuntimeException e) {
-            janitor.getOutputStream().close();
-            janitor.waitFor();
+            scratch.delete();
             throw e;
         }
     }
@@ -80,25 +74,9 @@ public final class Workspace {
         return "lockstep-" + System.getProperty("os.arch") + ".so";
     }
 
-    private static Process startJanitor(Path root) throws IOException {
-        try {
-            return new ProcessBuilder("setsid", "sh", "-c", JANITOR, root.toString()).start();
-        } catch (IOException e) {
-            Files.delete(root);
-            throw new ServerException(
-                    "cannot run [setsid], which detsim-postgres needs: install the package util-linux", e);
-        }
-    }
-
-    private static void copy(String resource, Path to) throws IOException {
-        try (InputStream in = Workspace.class.getResourceAsStream(resource)) {
-            Files.copy(in, to);
-        }
-    }
-
     /** Waits for a program that prepares a data directory, and throws if it has failed. */
     void await(Process process) throws IOException, InterruptedException {
-        String output = Installation.output(process);
+        String output = Programs.output(process);
         if (process.exitValue() != 0) {
             throw new ServerException("cannot create a database with the PostgreSQL in [" + installation.bin() + "]. "
                     + (isRoot ? "Under root, it runs as user " + UNPRIVILEGED
@@ -133,7 +111,7 @@ public final class Workspace {
     }
 
     Path newDirectory() {
-        return root.resolve(Integer.toString(directories.incrementAndGet()));
+        return scratch.newDirectory();
     }
 
     Path script() {

@@ -3,6 +3,8 @@ package dev.detsim.postgres.events;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.servers.common.Event;
+import dev.detsim.servers.common.Overlaps;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.detsim.servers.common.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,9 +18,8 @@ class GuardTest {
     void theLibraryRefusesADataDirectoryWithoutTheTokenOfThisJvm() throws Exception {
         var workspace = Workspace.get();
         Path foreign = workspace.newDirectory();
-        Installation
-                .output(workspace.start(List.of("cp", "-R", Initdb.template(Cluster.DEFAULT).directory().toString(),
-                        foreign.toString())));
+        Programs.output(workspace.start(List.of("cp", "-R", Initdb.template(Cluster.DEFAULT).directory().toString(),
+                foreign.toString())));
 
         Files.writeString(foreign.resolve("detsim-token"), "another token");
         assertRefused(foreign);
@@ -49,7 +49,7 @@ class GuardTest {
     void theLibraryRefusesOtherPrograms() throws Exception {
         var process = Workspace.get().start(List.of("env", "LD_PRELOAD=" + Workspace.get().library(), "true"));
 
-        assertThat(Installation.output(process)).contains("not a supported PostgreSQL server");
+        assertThat(Programs.output(process)).contains("not a supported PostgreSQL server");
         assertThat(process.exitValue()).isOne();
     }
 }

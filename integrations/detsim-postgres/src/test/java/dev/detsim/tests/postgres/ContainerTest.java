@@ -32,7 +32,8 @@ class ContainerTest {
     @Test
     void aPlainTestWithAnotherContainerUsesDocker(@TempDir Path home) throws Exception {
         var run = ContainerJvm.run(home, List.of(), ContainerSamples.OtherImage.class);
-        assertThat(run.output()).contains("runs without simulation: the container [redis:7] is not simulated");
+        assertThat(run.output())
+                .contains("runs without simulation: the container [redis:7] without detsim-servers is not simulated");
         assertThat(run.dockerRequests()).isNotEmpty();
     }
 

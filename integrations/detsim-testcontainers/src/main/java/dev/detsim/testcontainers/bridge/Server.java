@@ -7,7 +7,11 @@ import org.testcontainers.utility.DockerImageName;
 /** The servers that have a module. Images that merely contain one, such as PostGIS, behave differently and are not listed. */
 enum Server {
     POSTGRES("postgres", "dev.detsim.postgres.ContainerImage", "postgres"),
-    KAFKA("kafka", "dev.detsim.kafka.ContainerImage", "apache/kafka|apache/kafka-native|confluentinc/cp-kafka");
+    KAFKA("kafka", "dev.detsim.kafka.ContainerImage", "apache/kafka|apache/kafka-native|confluentinc/cp-kafka"),
+    REDIS("redis", "dev.detsim.servers.RedisImage", "redis"),
+    VALKEY("valkey", "dev.detsim.servers.RedisImage", "valkey/valkey"),
+    MYSQL("mysql", "dev.detsim.servers.MySqlImage", "mysql"),
+    MARIADB("mariadb", "dev.detsim.servers.MySqlImage", "mariadb");
 
     private final String word;
     private final String implementation;
@@ -19,11 +23,14 @@ enum Server {
         this.repositories = repositories;
     }
 
-    /** A registry other than Docker Hub may be a mirror, which puts any path before the repository. */
     static Optional<Server> of(DockerImageName image) {
+        return Stream.of(values()).filter(server -> isOneOf(image, server.repositories)).findFirst();
+    }
+
+    /** Matches an image with a pattern. A registry other than Docker Hub may be a mirror, which puts any path before the repository. */
+    static boolean isOneOf(DockerImageName image, String repositories) {
         String prefix = image.getRegistry().matches("(.*\\.)?docker\\.io|") ? "(library/)?" : "(.*/)?";
-        return Stream.of(values())
-                .filter(server -> image.getRepository().matches(prefix + "(" + server.repositories + ")")).findFirst();
+        return image.getRepository().matches(prefix + "(" + repositories + ")");
     }
 
     /** Returns the name of the server's first node. */
@@ -33,7 +40,7 @@ enum Server {
 
     /** Returns the artifact ID of the server's module. */
     String module() {
-        return "detsim-" + word;
+        return "detsim-" + implementation.split("\\.")[2];
     }
 
     /** Returns the module's implementation, or empty if the module is not on the class path. */

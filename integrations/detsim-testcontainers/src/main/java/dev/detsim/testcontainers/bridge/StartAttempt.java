@@ -3,6 +3,7 @@ package dev.detsim.testcontainers.bridge;
 import dev.detsim.EscapeError;
 import dev.detsim.core.world.Containers;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.testcontainers.containers.ContainerLaunchException;
 import org.testcontainers.containers.GenericContainer;
@@ -75,13 +76,11 @@ final class StartAttempt {
 
     private Image.Started createAndStart() throws Exception {
         var imageName = DockerImageName.parse(container.getDockerImageName());
-        Server server = Server.of(imageName).orElseThrow(() -> all.refuse(what,
-                "replace it with a node or a fake. Only the official images of PostgreSQL and Kafka become nodes"));
+        Optional<MappedImage> mapped = MappedImage.of(imageName, container);
         Image image;
         Recipe recipe;
         try {
-            image = server.image().orElseThrow(() -> all.refuse(what + " without " + server.module(),
-                    "add dev.detsim:" + server.module() + " to the class path"));
+            image = mapped.isPresent() ? mapped.get() : imageOf(serverOf(imageName));
             recipe = Recipes.of(container, imageName);
         } catch (ReflectiveOperationException unsupportedVersion) {
             throw new ServerUnavailable(unsupportedVersion);
@@ -89,10 +88,20 @@ final class StartAttempt {
         if (container.isShouldBeReused() && Boolean.FALSE.equals(internals.call("canBeReused"))) {
             throw new IllegalStateException("This container does not support reuse");
         }
-        String name = all.newName(server.word());
+        String name = all.newName(mapped.map(MappedImage::word).orElseGet(() -> serverOf(imageName).word()));
         internals.setState(name, null);
         internals.call("containerIsCreated", name);
         return startServer(image, name, recipe);
+    }
+
+    private Server serverOf(DockerImageName image) {
+        return Server.of(image).orElseThrow(() -> all.refuse(what,
+                "map its image to a node with SimulatedContainers.map, or replace it with a fake"));
+    }
+
+    private Image imageOf(Server server) throws ReflectiveOperationException {
+        return server.image().orElseThrow(() -> all.refuse(what + " without " + server.module(),
+                "add dev.detsim:" + server.module() + " to the class path"));
     }
 
     /** With Docker, the container of a server that fails still starts, and only the wait for the server fails. */

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** The integrations that have an API. This module does not depend on them, so a partial build, or one without a C compiler, may lack them. */
 final class OptionalModules {
-    private static final List<String> NAMES = List.of("postgres", "kafka", "testcontainers");
+    private static final List<String> NAMES = List.of("postgres", "kafka", "servers", "testcontainers");
 
     private OptionalModules() {
     }
@@ -39,7 +39,8 @@ final class OptionalModules {
     private static Stream<Class<?>> classes(String name) {
         try (var files = Files.list(output(name).resolve("dev/detsim/" + name))) {
             var loader = new URLClassLoader(
-                    new URL[] {output(name).toUri().toURL(), output("testcontainers").toUri().toURL()},
+                    new URL[] {output(name).toUri().toURL(), output("testcontainers").toUri().toURL(),
+                        output("servers-common").toUri().toURL()},
                     OptionalModules.class.getClassLoader());
             var classes = new ArrayList<Class<?>>();
             for (String file : files.map(path -> path.getFileName().toString()).filter(each -> each.endsWith(".class"))

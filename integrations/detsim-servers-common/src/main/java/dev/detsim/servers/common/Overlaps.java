@@ -1,4 +1,4 @@
-package dev.detsim.postgres.events;
+package dev.detsim.servers.common;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -23,11 +23,11 @@ public final class Overlaps {
     private long clock;
 
     /** A finished statement. */
-    private record Line(long time, String session, Statement statement, String text) {
+    private record Line(long time, String session, SqlStatement statement, String text) {
     }
 
     /** The statements of one transaction. */
-    final class Transaction {
+    public final class Transaction {
         private final String session;
         private final long began = ++clock;
         private final List<Line> lines = new ArrayList<>();
@@ -38,11 +38,17 @@ public final class Overlaps {
             this.session = session;
         }
 
-        void add(Statement statement) {
+        /** Adds a finished statement. */
+        public void add(SqlStatement statement) {
             lastOutcome = statement.outcome();
             if (lines.size() < KEPT_STATEMENTS || lastOutcome.equals("COMMIT")) {
                 lines.add(new Line(++clock, session, statement, statement.toString()));
             }
+        }
+
+        /** Ends the transaction. If it completes the pattern, returns the interleaved statements. */
+        public Optional<String> end() {
+            return Overlaps.this.end(this);
         }
 
         private Stream<Line> writes() {
@@ -62,12 +68,12 @@ public final class Overlaps {
     public Overlaps() {
     }
 
-    Transaction begin(String session) {
+    /** Begins a transaction of the session with this name. */
+    public Transaction begin(String session) {
         return new Transaction(session);
     }
 
-    /** Ends a transaction. If it completes the pattern, returns the interleaved statements. */
-    Optional<String> end(Transaction last) {
+    private Optional<String> end(Transaction last) {
         if (last.lastOutcome.matches("(?s)ROLLBACK|ERROR.*") || last.writes().findAny().isEmpty()) {
             return Optional.empty();
         }

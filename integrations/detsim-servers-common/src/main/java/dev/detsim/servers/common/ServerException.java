@@ -1,4 +1,4 @@
-package dev.detsim.postgres.server;
+package dev.detsim.servers.common;
 
 import java.io.IOException;
 
@@ -6,7 +6,8 @@ import java.io.IOException;
 public final class ServerException extends IOException {
     private static final long serialVersionUID = 1;
 
-    ServerException(String message) {
+    /** Creates an exception without a cause. */
+    public ServerException(String message) {
         super(message);
     }
 

@@ -1,0 +1,69 @@
+package dev.detsim.servers.common;
+
+import dev.detsim.Delays;
+import dev.detsim.Sim;
+import dev.detsim.Simulator;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The directories that this JVM has prepared, and of which each server gets a copy. A preparation runs in a simulation of its own with a fixed
+ * seed, so that its timestamps, IDs and random values are the same in the JVM that replays a failure.
+ *
+ * @param <K> everything that a directory's content depends on
+ */
+public final class TemplateCache<K> {
+    private final String what;
+    private final Map<K, FutureTask<Path>> known = new HashMap<>(); // never iterated
+
+    /** Code that fills a directory. */
+    @FunctionalInterface
+    public interface Preparation {
+        /** Returns the directory, which must outlive the simulation. */
+        Path run(Sim sim) throws Exception;
+    }
+
+    /** Creates a cache. Errors name a preparation as {@code what}, such as "the migration". */
+    public TemplateCache(String what) {
+        this.what = what;
+    }
+
+    /** Returns the directory for a key, and prepares it at the first call. Call it outside the simulation. */
+    public Path get(K key, Preparation preparation) throws ServerException, InterruptedException {
+        try {
+            return task(key, preparation).get();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof ServerException cause) {
+                throw cause;
+            }
+            throw new ServerException("cannot run " + what + ": " + e.getCause(), e);
+        }
+    }
+
+    private synchronized FutureTask<Path> task(K key, Preparation preparation) {
+        FutureTask<Path> task = known.get(key);
+        if (task == null) {
+            task = new FutureTask<>(() -> simulate(preparation));
+            known.put(key, task);
+            var thread = new Thread(task, "detsim-template"); // a simulation cannot start on the thread of another one
+            thread.setDaemon(true);
+            thread.start();
+        }
+        return task;
+    }
+
+    private Path simulate(Preparation preparation) throws ServerException {
+        var result = new AtomicReference<@Nullable Path>();
+        var failure = Simulator.seed(0).delays(Delays.NONE).result(sim -> result.set(preparation.run(sim))).failure();
+        Path template = result.get();
+        if (failure.isPresent() || template == null) {
+            throw new ServerException(what + " failed: " + failure.orElseThrow(), failure.orElseThrow());
+        }
+        return template;
+    }
+}

@@ -1,0 +1,73 @@
+/* Clocks, sleeps, and the other calls that only take time. */
+#include "tracer.h"
+
+#include <sys/times.h>
+#include <time.h>
+
+#define MAX_FSYNC_NANOS (500 * MICROSECOND)
+/* A yield takes twice as long as the one before it, so that a polling loop soon reaches the event that it waits for. */
+#define FIRST_YIELD_NANOS (4 * MICROSECOND)
+#define MAX_YIELD_DOUBLINGS 7
+/* times(2) counts in these units. Programs spin on it to find that out, so a call takes a tenth of one. */
+#define CLOCK_TICK (10 * MILLISECOND)
+
+/* Reads a timespec (unit 1) or a timeval (unit MICROSECOND). A null address means no limit. */
+int64_t get_time(Thread *t, long address, int64_t unit) {
+    struct timespec time = GET(t, address, struct timespec);
+    if (!address || time.tv_sec >= NEVER / SECOND - 1) return NEVER;
+    return time.tv_sec < 0 ? 0 : time.tv_sec * SECOND + time.tv_nsec * unit;
+}
+
+long put_time(Thread *t, long address, int64_t nanos, int64_t unit) {
+    if (nanos < 0) nanos = 0;
+    return PUT(t, address, (struct timespec){nanos / SECOND, nanos % SECOND / unit});
+}
+
+int64_t after(int64_t nanos) {
+    return nanos > NEVER - PAGE->now ? NEVER : PAGE->now + nanos;
+}
+
+static int64_t offset_of(int clock) {
+    bool is_wall = clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_REALTIME_ALARM || clock == CLOCK_TAI;
+    return is_wall ? PAGE->wall_offset : 0;
+}
+
+/* Converts a time of any clock to the monotonic clock. */
+int64_t on_clock(int clock, int64_t time) {
+    return time == NEVER ? NEVER : time - offset_of(clock);
+}
+
+long on_timeout(long result, long replacement) {
+    return result == -ETIMEDOUT ? replacement : result;
+}
+
+static long sleep_for(Thread *t, long duration, long remainder) {
+    long result = park(t, after(get_time(t, duration, 1)));
+    if (result == -EINTR) put_time(t, remainder, t->wait.deadline - PAGE->now, 1);
+    return on_timeout(result, 0);
+}
+
+long time_call(Thread *t) {
+    long *arg = t->arg;
+    int64_t wall = PAGE->now + PAGE->wall_offset;
+    switch (t->call) {
+    case SYS_clock_gettime: return put_time(t, arg[1], PAGE->now + offset_of(arg[0]), 1);
+    case SYS_clock_getres: return put_time(t, arg[1], 1, 1);
+    case SYS_gettimeofday: return put_time(t, arg[0], wall, MICROSECOND) ?: PUT(t, arg[1], 0L);
+    case SYS_time: return PUT(t, arg[0], wall / SECOND) ?: wall / SECOND;
+    case SYS_nanosleep: return sleep_for(t, arg[0], arg[1]);
+    case SYS_clock_nanosleep:
+        return arg[1] & TIMER_ABSTIME ? on_timeout(park(t, on_clock(arg[0], get_time(t, arg[2], 1))), 0) : sleep_for(t, arg[2], arg[3]);
+    case SYS_times:
+        PAGE->now += CLOCK_TICK / 10;
+        return PUT(t, arg[0], (struct tms){0}) ?: PAGE->now / CLOCK_TICK;
+    case SYS_sched_yield:
+        PAGE->now += FIRST_YIELD_NANOS << t->yields;
+        t->yields = MIN(t->yields + 1, MAX_YIELD_DOUBLINGS);
+        return 0;
+    case SYS_fsync: case SYS_fdatasync: case SYS_msync: case SYS_sync_file_range: case SYS_syncfs: case SYS_sync:
+        t->wait.ignores_signals = true; /* The files outlive each simulated crash, so they need not reach the real disk. */
+        return on_timeout(park(t, after(next_random() % MAX_FSYNC_NANOS)), 0);
+    default: return UNHANDLED;
+    }
+}

@@ -1,0 +1,106 @@
+package dev.detsim.servers.events;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.BitSet;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** The payload of a packet in the MySQL protocol, with the encodings of its values. */
+record MySqlPacket(ByteBuffer in) {
+    static final int OK = 0;
+    static final int NULL = 0xfb;
+    static final int EOF = 0xfe;
+    static final int ERROR = 0xff;
+    /** The bit of a parameter's type that marks an unsigned number. */
+    static final int UNSIGNED = 0x8000;
+    private static final int MAX_LENGTH = 0xffffff;
+
+    /** Removes and returns the next packet, or returns null if it is not complete yet. */
+    static @Nullable MySqlPacket poll(ByteQueue queue) {
+        int length =
+                queue.size() < Integer.BYTES ? 0 : queue.view().order(ByteOrder.LITTLE_ENDIAN).getInt() & MAX_LENGTH;
+        if (length == MAX_LENGTH) {
+            throw new UnsupportedOperationException("a message has 16 MB or more");
+        }
+        if (queue.size() < Integer.BYTES + length) {
+            return null;
+        }
+        queue.take(Integer.BYTES);
+        return new MySqlPacket(queue.take(length).order(ByteOrder.LITTLE_ENDIAN));
+    }
+
+    int peek() {
+        return in.get(in.position()) & 0xff;
+    }
+
+    MySqlPacket skip(int length) {
+        in.position(in.position() + length);
+        return this;
+    }
+
+    /** Reads an unsigned number with this many bytes. */
+    long fixed(int length) {
+        long value = 0;
+        for (int i = 0; i < length; i++) {
+            value |= (in.get() & 0xffL) << Byte.SIZE * i;
+        }
+        return value;
+    }
+
+    /** Reads a length-encoded number. */
+    long number() {
+        long first = fixed(1);
+        return first <= NULL ? first : fixed(first == 0xfc ? 2 : first == 0xfd ? 3 : 8);
+    }
+
+    /** Reads a value of a row in the text protocol. */
+    String string() {
+        boolean isNull = peek() == NULL;
+        long length = number();
+        return isNull ? "NULL" : Values.read(in, (int) length);
+    }
+
+    String rest() {
+        return Values.text(in, in.remaining());
+    }
+
+    /** Reads the bitmap that marks the nulls among this many values. */
+    BitSet nulls(int count) {
+        int length = (count + Byte.SIZE - 1) / Byte.SIZE;
+        BitSet nulls = BitSet.valueOf(in.slice(in.position(), length));
+        skip(length);
+        return nulls;
+    }
+
+    /** Reads a value in the binary protocol. The cases are the protocol's {@code MYSQL_TYPE} constants. */
+    String value(int type) {
+        return switch (type & 0xff) {
+            case 1 -> integer(1, type);
+            case 2, 13 -> integer(2, type);
+            case 3, 9 -> integer(4, type);
+            case 8 -> integer(8, type);
+            case 4 -> Float.toString(in.getFloat());
+            case 5 -> Double.toString(in.getDouble());
+            case 7, 10, 12 -> timestamp((int) fixed(1));
+            case 0, 246 -> string();
+            default -> "'" + string() + "'";
+        };
+    }
+
+    private String integer(int length, int type) {
+        int unused = Long.SIZE - Byte.SIZE * length;
+        return (type & UNSIGNED) != 0 ? Long.toUnsignedString(fixed(length))
+                : Long.toString(fixed(length) << unused >> unused);
+    }
+
+    private String timestamp(int length) {
+        int end = in.position() + length;
+        String date =
+                length < 4 ? "0000-00-00" : String.format(Locale.ROOT, "%04d-%02d-%02d", fixed(2), fixed(1), fixed(1));
+        String time = length < 7 ? "" : String.format(Locale.ROOT, " %02d:%02d:%02d", fixed(1), fixed(1), fixed(1));
+        String fraction = length < 11 ? "" : String.format(Locale.ROOT, ".%06d", fixed(4));
+        in.position(end);
+        return "'" + date + time + fraction + "'";
+    }
+}

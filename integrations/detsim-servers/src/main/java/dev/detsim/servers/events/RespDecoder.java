@@ -1,0 +1,84 @@
+package dev.detsim.servers.events;
+
+import dev.detsim.servers.common.Event;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Pairs the commands of a Redis client with their replies. */
+final class RespDecoder implements SessionDecoder {
+    /** Heartbeats and connection set-up. They are shown only if they fail. */
+    private static final Pattern ROUTINE =
+            Pattern.compile("(PING|INFO|HELLO|AUTH|REPLCONF|READONLY|ROLE) .*|CLIENT SET.*"
+                    + "|CLUSTER (NODES|SLOTS|SHARDS)|SENTINEL (?!FAILOVER|SET|MONITOR|REMOVE).*|\\w+ __SENTINEL__:HELLO");
+
+    private final Observer observer;
+    private final ByteQueue requests = new ByteQueue();
+    private final ByteQueue replies = new ByteQueue();
+    private final Deque<Command> pending = new ArrayDeque<>();
+    private boolean isSubscribed;
+
+    private record Command(RespValue value) {
+        @Override
+        public String toString() {
+            return value.word(0).matches("AUTH|HELLO") ? value.word(0) : value.words(); // hides the password
+        }
+    }
+
+    RespDecoder(Observer observer) {
+        this.observer = observer;
+    }
+
+    @Override
+    public void fromClient(byte[] bytes) {
+        requests.add(bytes);
+        for (RespValue value = RespValue.poll(requests); value != null; value = RespValue.poll(requests)) {
+            if (start(value).matches("(P?SYNC|MONITOR) .*|CLIENT REPLY")) {
+                throw new UnsupportedOperationException("it is a stream after " + value.word(0));
+            }
+            pending.add(new Command(value));
+            observer.message(pending.getLast().toString());
+        }
+    }
+
+    @Override
+    public void fromServer(byte[] bytes) {
+        replies.add(bytes);
+        for (RespValue value = RespValue.poll(replies); value != null; value = RespValue.poll(replies)) {
+            observer.message(value.toString());
+            onReply(value);
+        }
+    }
+
+    /** A subscription has one reply for each channel. Only the first counts as its answer. */
+    private void onReply(RespValue reply) {
+        Command command = pending.peekFirst();
+        boolean isSubscription = reply.word(0).matches("[PS]?(UN)?SUBSCRIBE");
+        boolean confirms = isSubscription && command != null && start(reply).startsWith(start(command.value));
+        boolean isPushed =
+                reply.type() == '>' || isSubscribed && (isSubscription || reply.word(0).matches("[PS]?MESSAGE"));
+        if (isSubscription && (confirms || isPushed) && reply.type() == '*') {
+            isSubscribed = !reply.word(2).equals("0");
+        }
+        if (command != null && (confirms || !isPushed)) {
+            pending.removeFirst();
+            // Clients expect an error for SETINFO from a server before version 7.2.
+            boolean hasFailed = reply.type() == '-' && !command.value.word(1).equals("SETINFO");
+            if (hasFailed || !ROUTINE.matcher(start(command.value)).matches()) {
+                observer.event(new Event("command", command + " -> " + reply));
+            }
+        } else if (!isSubscription && !ROUTINE.matcher(start(reply)).matches()) {
+            observer.event(new Event("message", "receives " + reply));
+        }
+    }
+
+    private static String start(RespValue value) {
+        return value.word(0) + " " + value.word(1);
+    }
+
+    @Override
+    public Optional<?> unanswered() {
+        return Optional.ofNullable(pending.peekFirst());
+    }
+}

@@ -1,0 +1,108 @@
+/* Threads, child processes, signals and timers. */
+#include "probe.h"
+
+#include <sys/random.h>
+#include <sys/timerfd.h>
+#include <x86intrin.h>
+
+static volatile int flag, counter, ends[2];
+
+static void *set_flag(void *unused) {
+    usleep(100);
+    flag = 1;
+    return unused;
+}
+
+void spins(void) {
+    pthread_t other;
+    pthread_create(&other, NULL, set_flag, NULL);
+    while (!flag) continue;
+    SHOW(pthread_join(other, NULL));
+}
+
+static void *increment(void *unused) {
+    int before = counter;
+    sched_yield();
+    counter = before + 1;
+    return unused;
+}
+
+void races(void) {
+    pthread_t other;
+    pthread_create(&other, NULL, increment, NULL);
+    increment(NULL);
+    pthread_join(other, NULL);
+    printf("%d", counter);
+}
+
+static void *wait_forever(void *unused) {
+    pause();
+    return unused;
+}
+
+void children(void) {
+    int pair[2], status;
+    long total = 0;
+    SHOW(pipe(pair));
+    pid_t child = fork();
+    if (!child) _exit(write(pair[1], bytes, sizeof bytes) == sizeof bytes ? 7 : 1);
+    close(pair[1]);
+    for (long length; (length = read(pair[0], bytes, sizeof bytes)) > 0;) total += length;
+    SHOW(total);
+    SHOW(waitpid(child, &status, 0) == child ? status : -1);
+    if (!(child = fork())) wait_forever(NULL);
+    SHOW(waitpid(child, &status, WNOHANG));
+    SHOW(kill(child, SIGTERM));
+    siginfo_t info;
+    SHOW(waitid(P_PID, child, &info, WEXITED) ?: info.si_status);
+    SHOW(wait(NULL));
+    SHOW(system("exit 3"));
+    pthread_t other;
+    pthread_create(&other, NULL, wait_forever, NULL);
+    usleep(100);
+    SHOW(pthread_cancel(other) ?: pthread_join(other, NULL));
+}
+
+static void on_alarm(int signal) {
+    counter += flag ? write(ends[1], &signal, 1) : 1;
+}
+
+void signals(void) {
+    sigset_t only_alarm, none;
+    sigemptyset(&none);
+    sigemptyset(&only_alarm);
+    sigaddset(&only_alarm, SIGALRM);
+    SHOW(pipe((int *) ends));
+    sigaction(SIGALRM, &(struct sigaction){.sa_handler = on_alarm}, NULL);
+    ualarm(1000, 1000);
+    long interrupted = read(ends[0], bytes, 1) < 0 && errno == EINTR && sleep(1000) > 900;
+    sigaction(SIGALRM, &(struct sigaction){.sa_handler = on_alarm, .sa_flags = SA_RESTART}, NULL);
+    SHOW(interrupted);
+    flag = 1;
+    SHOW(read(ends[0], bytes, 1));
+    sigprocmask(SIG_BLOCK, &only_alarm, NULL);
+    counter = 0;
+    SHOW(ppoll(NULL, 0, NULL, &none));
+    SHOW(sigsuspend(&none));
+    SHOW(counter);
+    SHOW(sigwaitinfo(&only_alarm, NULL));
+    int timer = timerfd_create(CLOCK_MONOTONIC, 0);
+    SHOW(timerfd_settime(timer, 0, &(struct itimerspec){.it_value.tv_nsec = 1000000}, NULL));
+    SHOW(read(timer, bytes, 8));
+    fd_set set = {0};
+    struct timeval limit = {0, 100};
+    FD_SET(timer, &set);
+    SHOW(select(timer + 1, &set, NULL, NULL, &limit));
+    SHOW(FD_ISSET(timer, &set) + limit.tv_usec);
+}
+
+/* Everything here differs between two real runs. */
+void observes(void) {
+    long random[2];
+    struct stat file;
+    SHOW(getrandom(random, 8, 0) + read(open("/dev/urandom", O_RDONLY), random + 1, 8));
+    fstat(creat("new", 0600), &file);
+    sleep(60);
+    printf("%lx %lx %llu %d %p %p %s %lu %ld time=%ld\n", random[0], random[1], __rdtsc(), getpid(), (void *) &file, malloc(1),
+           getcwd(bytes, 999), file.st_ino, file.st_mtime, time(NULL));
+}

@@ -1,0 +1,155 @@
+package dev.detsim.tests.servers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.detsim.DiskError;
+import dev.detsim.Exit;
+import dev.detsim.Node;
+import dev.detsim.RunResult;
+import dev.detsim.Sim;
+import dev.detsim.Simulator;
+import dev.detsim.api.Detsim;
+import dev.detsim.servers.NativeServer;
+import dev.detsim.servers.common.Programs;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The verbs of a node reach its native process, and nothing real outlives a run. */
+@Machine.Traces
+class LifecycleTest {
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+
+    private static Node startCounter(Sim sim) {
+        return NativeServer
+                .command("sh", "-c", "trap 'wc -l <ticks; exit' TERM; while :; do echo >>ticks; sleep 10; done")
+                .installOn(sim, sim.node("counter")).start();
+    }
+
+    @Test
+    void filesSurviveAKillAndAPausedServerStandsStill() {
+        RunResult run = Simulator.seed(0).run(sim -> {
+            Node node = startCounter(sim);
+            Thread.sleep(15_000);
+            node.pause();
+            Thread.sleep(100_000);
+            node.resume();
+            Thread.sleep(5_000);
+            node.restart();
+            Thread.sleep(5_000);
+            node.stop(MINUTE);
+            assertThat(node.awaitExit(MINUTE)).isEqualTo(new Exit(0, "4\n"));
+        });
+        assertThat(run.counters().keySet()).noneMatch(name -> name.contains("are real"));
+    }
+
+    @Test
+    void theSweepIsToldWhatItDoesNotCover() {
+        RunResult run = Simulator.seed(0).run(sim -> {
+            Node node = startCounter(sim);
+            node.fail(DiskError.FORCE, 1);
+            node.powerOff();
+        });
+        assertThat(run.counters().toString()).contains("a power failure loses no more", "disk have no effect",
+                "does not cover the server sh@");
+    }
+
+    @Test
+    void aServerThatFailsByItselfFailsTheRun() {
+        assertThatThrownBy(() -> Machine.simulated(0, "sh", "-c", "echo corrupt; kill -ABRT $$"))
+                .hasMessageContainingAll("status [134]", "corrupt");
+        Simulator.seed(0).run(sim -> {
+            assertThatThrownBy(() -> NativeServer.command("true").start(sim, "daemon", 80))
+                    .hasMessageContaining("foreground");
+            assertThatThrownBy(() -> NativeServer.command("sleep", "999").start(sim, "deaf", 80))
+                    .hasMessageContaining("did not listen on the port [80]");
+            assertThatThrownBy(() -> NativeServer.command("true").setUp("cat", "absent").start(sim, "unprepared", 80))
+                    .hasMessageContainingAll("set-up failed", "No such file");
+        });
+    }
+
+    @Test
+    void eachNodeGetsItsOwnCopyOfTheSetUp() {
+        var server = NativeServer.command("sh", "-c", "echo $WORD >>data; cat data").file("a/b", "first\n")
+                .variable("WORD", "second").setUp("cp", "a/b", "data");
+        Simulator.seed(0).run(sim -> {
+            for (Node node : sim.nodes("server", 2)) {
+                assertThat(server.installOn(sim, node).start().awaitExit(MINUTE).lastWords())
+                        .isEqualTo("first\nsecond\n");
+            }
+        });
+    }
+
+    @Test
+    void aRunLeavesNoProcessOrFile() {
+        var processes = new ArrayList<ProcessHandle>();
+        var directories = new ArrayList<Path>();
+        Simulator.seed(0).run(sim -> {
+            startCounter(sim);
+            Thread.sleep(5_000);
+            sim.integration().call(() -> {
+                var tracer = ProcessHandle.current().children()
+                        .filter(child -> child.info().command().orElse("").endsWith("/tracer")).findFirst()
+                        .orElseThrow();
+                processes.addAll(Stream.concat(Stream.of(tracer), tracer.descendants()).toList());
+                return directories.add(Path.of("/proc/" + tracer.pid() + "/cwd").toRealPath());
+            });
+        });
+        assertThat(processes).hasSize(3).noneMatch(ProcessHandle::isAlive);
+        assertThat(directories).hasSize(1).noneMatch(Files::exists);
+    }
+
+    @Tag("slow")
+    @Test
+    void nothingOutlivesAKilledJvm(@TempDir Path temporary) throws Exception {
+        Process jvm = startJvm(temporary);
+        assertThat(jvm.inputReader().lines().anyMatch("running"::equals)).isTrue();
+        List<ProcessHandle> processes = jvm.descendants().toList();
+        assertThat(processes).hasSize(4);
+
+        jvm.destroyForcibly();
+
+        for (ProcessHandle process : processes) {
+            process.onExit().get(2, TimeUnit.MINUTES);
+        }
+        assertThat(temporary).isEmptyDirectory();
+    }
+
+    @Tag("slow")
+    @Test
+    void aSystemThatForbidsTracingGetsTheRemedy() throws Exception {
+        Process jvm = startJvm(Path.of(System.getProperty("java.io.tmpdir")), Machine.probe(), "without_ptrace");
+        jvm.getOutputStream().close();
+        assertThat(Programs.output(jvm)).contains("EscapeError", "[ptrace] fails", "--cap-add=SYS_PTRACE");
+    }
+
+    private static Process startJvm(Path temporary, String... wrapper) throws IOException {
+        var command = new ArrayList<>(List.of(wrapper));
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        command.addAll(List.of("-Djava.io.tmpdir=" + temporary, "-cp", System.getProperty("java.class.path"),
+                LifecycleTest.class.getName()));
+        return new ProcessBuilder(command).redirectErrorStream(true).start();
+    }
+
+    public static void main(String[] args) {
+        Simulator.seed(0).run(sim -> {
+            startCounter(sim);
+            Thread.sleep(5_000);
+            Detsim.escape("wait for the signal", () -> {
+                System.out.println("running");
+                return System.in.read();
+            });
+        });
+    }
+}
