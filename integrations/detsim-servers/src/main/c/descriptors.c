@@ -24,6 +24,13 @@ static long find_lock(Thread *t) {
     return result ?: put(t, t->arg[2], &lock, sizeof lock);
 }
 
+static long set_owner(Thread *t) {
+    Thread *owner = thread_with_id(t->arg[2]);
+    if (!owner && (int) t->arg[2]) return -ESRCH;
+    has_io_signals = true;
+    return EXECUTE(t, SYS_fcntl, t->arg[0], F_SETOWN, owner ? owner->process->pid : 0);
+}
+
 static long control_file(Thread *t) {
     long *arg = t->arg;
     switch ((int) arg[1]) {
@@ -31,6 +38,7 @@ static long control_file(Thread *t) {
     case F_SETPIPE_SZ: case F_ADD_SEALS: case F_GET_SEALS:
         return KERNEL;
     case F_SETFL: return arg[2] & O_DIRECT ? EXECUTE(t, SYS_fcntl, arg[0], F_SETFL, arg[2] & ~O_DIRECT) : KERNEL;
+    case F_SETOWN: return set_owner(t);
     case F_GETLK: case F_OFD_GETLK: return find_lock(t);
     case F_SETLKW: return retry_if_locked(t, EXECUTE(t, SYS_fcntl, arg[0], F_SETLK, arg[2]));
     case F_OFD_SETLKW: return retry_if_locked(t, EXECUTE(t, SYS_fcntl, arg[0], F_OFD_SETLK, arg[2]));
@@ -38,9 +46,14 @@ static long control_file(Thread *t) {
     }
 }
 
-/* The program has no terminal or device, and its file system has no requests of its own. */
+/* The program has no terminal, block device or network card, and its file system has no requests of its own. */
 static long control_device(unsigned request) {
-    return request == FIONBIO || request == FIONREAD || request == FIOCLEX || request == FIONCLEX ? KERNEL : -ENOTTY;
+    enum { TERMINAL = 'T', NETWORK_CARD = 0x89, BLOCK_DEVICE = 0x12, FILE_SYSTEM = 'f', CLONING = 0x94, ENTROPY_POOL = 'R' };
+    if (request == FIONBIO || request == FIONREAD || request == FIOCLEX || request == FIONCLEX || request == FIOASYNC) return KERNEL;
+    switch (_IOC_TYPE(request)) {
+    case TERMINAL: case NETWORK_CARD: case BLOCK_DEVICE: case FILE_SYSTEM: case CLONING: case ENTROPY_POOL: return -ENOTTY;
+    default: unsupported("the system call [ioctl] with the request [%#x]", request);
+    }
 }
 
 /* Only the modes that all common file systems have. A signal could cut the call short, so it must not meet a probe. */

@@ -1,9 +1,16 @@
 /* The instructions that the kernel traps for the tracer: rdtsc, rdtscp and, on some processors, cpuid. */
 #include "tracer.h"
 
-#include <cpuid.h>
+#include <asm/prctl.h>
+#include <sys/prctl.h>
 
 struct leaf { struct leaf *next; unsigned number, part, a, b, c, d; };
+
+/* Traps them in the tracer too, which reads no clock. Otherwise each switch to the program would write control registers. */
+void trap_own_instructions(void) {
+    prctl(PR_SET_TSC, PR_TSC_SIGSEGV);
+    syscall(SYS_arch_prctl, ARCH_SET_CPUID, 0);
+}
 
 /* Hides the core's number, hardware random numbers, and transactional memory, whose aborts depend on interrupts. */
 static void hide_features(struct leaf *leaf) {
@@ -27,7 +34,9 @@ static struct leaf *leaf_of(unsigned number, unsigned part) {
     }
     struct leaf *leaf = APPEND(known);
     *leaf = (struct leaf){.number = number, .part = part};
-    __cpuid_count(number, part, leaf->a, leaf->b, leaf->c, leaf->d);
+    syscall(SYS_arch_prctl, ARCH_SET_CPUID, 1);
+    __asm__ volatile("cpuid" : "=a"(leaf->a), "=b"(leaf->b), "=c"(leaf->c), "=d"(leaf->d) : "a"(number), "c"(part) : "memory");
+    syscall(SYS_arch_prctl, ARCH_SET_CPUID, 0);
     hide_features(leaf);
     return leaf;
 }

@@ -37,11 +37,14 @@ static long set_ids(Thread *t, int count) {
 }
 
 static long control_process(Thread *t) {
+    enum { NAME_MEMORY = 0x53564d41, GET_AUXILIARY_VECTOR = 0x41555856 }; /* Older headers lack these. */
     switch ((int) t->arg[0]) {
     case PR_SET_NAME: case PR_GET_NAME: case PR_GET_DUMPABLE: case PR_SET_THP_DISABLE: case PR_GET_THP_DISABLE: case PR_SET_NO_NEW_PRIVS:
+    case PR_SET_PDEATHSIG:
         return KERNEL;
     case PR_SET_DUMPABLE: case PR_SET_TIMERSLACK: return 0; /* There are no core dumps, and no real timers. */
-    default: return -EINVAL; /* as from a kernel without that option */
+    case PR_CAPBSET_READ: case NAME_MEMORY: case GET_AUXILIARY_VECTOR: return -EINVAL; /* as from an older kernel */
+    default: unsupported("the system call [prctl] with the option [%d]", (int) t->arg[0]);
     }
 }
 

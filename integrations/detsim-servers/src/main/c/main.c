@@ -44,7 +44,7 @@ static void serve(void) {
             receive_link_frame(&frame, bytes);
         } else if (!processes->is_dead) {
             kill(processes->pid, frame.a);
-            has_new_signals = true;
+            signal_count++;
         }
     }
 }
@@ -64,6 +64,7 @@ int main(int count, char **arguments) {
     create_page();
     open_links();
     launch(arguments + 5);
+    trap_own_instructions();
     serve();
     kill_all();
     return 0;

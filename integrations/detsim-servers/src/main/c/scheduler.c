@@ -53,7 +53,6 @@ static void finish_call(Thread *t, long result) {
     unwatch(t);
     t->is_in_call = false;
     t->wait = (struct wait){.deadline = t->wait.deadline};
-    if (t->call != SYS_sched_yield) t->yields = 0;
     PAGE->now += CALL_NANOS;
 }
 
@@ -74,12 +73,14 @@ static void run(Thread *t) {
 }
 
 static void wake_threads(void) {
+    flush_links();
+    while (poll_watched(link_events)) drain_links();
+    static long seen_signals;
+    bool has_new_signals = seen_signals != signal_count || has_io_signals;
+    seen_signals = signal_count;
     EACH(t, threads) {
         if (t->is_parked && (t->wait.deadline <= PAGE->now || (has_new_signals && is_signaled(t)))) t->is_parked = false;
     }
-    has_new_signals = false;
-    flush_links();
-    while (poll_watched(link_events)) drain_links();
 }
 
 /* Runs until all threads wait, or the program's clock is too far ahead. Returns the time at which the next step is due. */

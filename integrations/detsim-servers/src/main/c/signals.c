@@ -3,7 +3,10 @@
 
 #define BIT(signal) (1ULL << ((signal) - 1))
 
-bool has_new_signals;
+/* Counts the signals that the tracer has sent or caused. */
+long signal_count;
+/* Whether any I/O can raise SIGIO, without the tracer noticing. */
+bool has_io_signals;
 
 static bool has_queued_signal(Thread *t, unsigned flags) {
     siginfo_t info;
@@ -13,7 +16,11 @@ static bool has_queued_signal(Thread *t, unsigned flags) {
 /* Returns the pending signals. `effective` gets those that would run a handler, or end the process. */
 static uint64_t pending_signals(Thread *t, uint64_t *effective) {
     *effective = 0;
-    if (!has_queued_signal(t, 0) && !has_queued_signal(t, PTRACE_PEEKSIGINFO_SHARED)) return 0;
+    if (t->seen_signals == signal_count && !has_io_signals && !t->wait.awaited_signals) return 0;
+    if (!has_queued_signal(t, 0) && !has_queued_signal(t, PTRACE_PEEKSIGINFO_SHARED)) {
+        t->seen_signals = signal_count;
+        return 0;
+    }
     char text[1 << 14];
     sprintf(text, "/proc/%d/status", t->tid);
     int file = checked(open(text, O_RDONLY), "reading /proc");
@@ -76,7 +83,7 @@ void hide_sender(Thread *t) {
 static long send_signal(Process *process, pid_t tid, int signal) {
     if (signal >= SIGSTOP && signal <= SIGTTOU) unsupported("the signal [%s]", strsignal(signal));
     if (signal == SIGKILL) kill_process(process);
-    has_new_signals = true;
+    signal_count++;
     if (process->is_dead) return 0;
     return (tid ? syscall(SYS_tgkill, process->pid, tid, signal) : kill(process->pid, signal)) ? -errno : 0;
 }

@@ -10,6 +10,8 @@
 #define MAX_BUSY_SECONDS 60
 #define STEPS_PER_TICK 16
 #define MAX_STEPS 4096
+/* A counter in memory can leave even the flags unchanged for two iterations. */
+#define MIN_REPEATS 4
 /* The timer is turned off after this many ticks without a running thread. */
 #define MAX_IDLE_TICKS 4
 /* The bytes below the stack pointer that a function may use. */
@@ -23,7 +25,7 @@ static volatile int ticks, idle_ticks;
 struct state {
     struct user_regs_struct regs;
     struct user_fpregs_struct vectors;
-    char stack[RED_ZONE + 256];
+    char stack[RED_ZONE + 2048];
 };
 
 static bool has_jvm_gone(void) {
@@ -72,14 +74,18 @@ static bool can_step(Thread *t, const struct user_regs_struct *regs) {
 }
 
 static int find_loop(Thread *t) {
+    static struct state confirmed;
     struct state lowest = {.regs.rip = -1}, now = {0};
-    for (int steps = MIN(STEPS_PER_TICK * ticks, MAX_STEPS); steps > 0; steps--) {
+    int budget = MIN(STEPS_PER_TICK * ticks, MAX_STEPS), repeats = 0;
+    for (int steps = 0; steps < budget * (1 + repeats); steps++) {
         ptrace(PTRACE_GETREGS, t->tid, 0, &now.regs);
         if (!can_step(t, &now.regs)) break;
         if (now.regs.rip <= lowest.regs.rip) {
             ptrace(PTRACE_GETFPREGS, t->tid, 0, &now.vectors);
             get(t, now.regs.rsp - RED_ZONE, now.stack, sizeof now.stack);
-            if (!memcmp(&lowest, &now, sizeof now)) return SPINS;
+            repeats = memcmp(&lowest, &now, sizeof now) ? 0 : repeats + 1;
+            if (repeats == MIN_REPEATS) confirmed = now;
+            if (!memcmp(&confirmed, &now, sizeof now)) return SPINS;
             lowest = now;
         }
         int stop = resume(t, PTRACE_SINGLESTEP, 0);

@@ -5,9 +5,7 @@
 #include <time.h>
 
 #define MAX_FSYNC_NANOS (500 * MICROSECOND)
-/* A yield takes twice as long as the one before it, so that a polling loop soon reaches the event that it waits for. */
-#define FIRST_YIELD_NANOS (4 * MICROSECOND)
-#define MAX_YIELD_DOUBLINGS 7
+#define YIELD_NANOS (10 * MICROSECOND)
 /* times(2) counts in these units. Programs spin on it to find that out, so a call takes a tenth of one. */
 #define CLOCK_TICK (10 * MILLISECOND)
 
@@ -62,8 +60,7 @@ long time_call(Thread *t) {
         PAGE->now += CLOCK_TICK / 10;
         return PUT(t, arg[0], (struct tms){0}) ?: PAGE->now / CLOCK_TICK;
     case SYS_sched_yield:
-        PAGE->now += FIRST_YIELD_NANOS << t->yields;
-        t->yields = MIN(t->yields + 1, MAX_YIELD_DOUBLINGS);
+        PAGE->now += YIELD_NANOS;
         return 0;
     case SYS_fsync: case SYS_fdatasync: case SYS_msync: case SYS_sync_file_range: case SYS_syncfs: case SYS_sync:
         t->wait.ignores_signals = true; /* The files outlive each simulated crash, so they need not reach the real disk. */

@@ -48,7 +48,7 @@ static void fire(Timer *timer) {
     Thread *target = timer->event.sigev_notify == SIGEV_THREAD_ID ? thread_with_id(timer->event._sigev_un._tid) : NULL;
     if (target) syscall(SYS_rt_tgsigqueueinfo, timer->process->pid, target->tid, info.si_signo, &info);
     if (timer->event.sigev_notify == SIGEV_SIGNAL) syscall(SYS_rt_sigqueueinfo, timer->process->pid, info.si_signo, &info);
-    has_new_signals = true;
+    signal_count++;
 }
 
 /* Returns the time at which the next timer is due. */

@@ -80,10 +80,11 @@ typedef struct Thread {
     struct Thread *next, *vfork_parent;
     Process *process;
     pid_t tid;
-    int id, yields, watched_count;
+    int id, watched_count;
     bool is_dead, is_parked, is_in_call;
     struct user_regs_struct regs;
     long call, arg[6], clear_tid;
+    long seen_signals; /* the signal_count at which it last had no pending signal */
     struct wait wait;
     struct pollfd *watched;
 } Thread;
@@ -149,6 +150,7 @@ int probe(Thread *);
 /* exec.c, instructions.c */
 void create_page(void);
 long exec_call(Thread *);
+void trap_own_instructions(void);
 bool emulate_instruction(Thread *);
 
 /* processes.c */
@@ -156,7 +158,8 @@ Thread *thread_with_id(int);
 long process_call(Thread *);
 
 /* signals.c */
-extern bool has_new_signals;
+extern long signal_count;
+extern bool has_io_signals;
 bool is_interrupted(Thread *);
 bool is_signaled(Thread *);
 long restartable(Thread *, long result);

@@ -37,7 +37,8 @@ static void note_end(Thread *t, int status) {
     unwatch(t);
     release_vfork_parent(t);
     if (t->tid != t->process->pid) return;
-    t->process->is_dead = has_new_signals = true;
+    t->process->is_dead = true;
+    signal_count++; /* SIGCHLD */
     t->process->status = status;
     close(t->process->pidfd);
     EACH(other, threads) {

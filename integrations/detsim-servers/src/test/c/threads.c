@@ -1,6 +1,7 @@
 /* Threads, child processes, signals and timers. */
 #include "probe.h"
 
+#include <sys/ioctl.h>
 #include <sys/random.h>
 #include <sys/timerfd.h>
 #include <x86intrin.h>
@@ -18,6 +19,14 @@ void spins(void) {
     pthread_create(&other, NULL, set_flag, NULL);
     while (!flag) continue;
     SHOW(pthread_join(other, NULL));
+}
+
+/* The loop changes only memory. A switch in it would depend on real time. */
+void counts(void) {
+    pthread_t other;
+    pthread_create(&other, NULL, set_flag, NULL);
+    __asm__ volatile("1: incl %0; cmpl $50000000, %0; jne 1b" : "+m"(counter));
+    printf("%d", flag);
 }
 
 static void *increment(void *unused) {
@@ -94,6 +103,11 @@ void signals(void) {
     FD_SET(timer, &set);
     SHOW(select(timer + 1, &set, NULL, NULL, &limit));
     SHOW(FD_ISSET(timer, &set) + limit.tv_usec);
+    int pair[2];
+    signal(SIGIO, on_alarm);
+    SHOW(pipe(pair) ?: ioctl(pair[0], FIOASYNC, &(int){1}) ?: fcntl(pair[0], F_SETOWN, getpid()));
+    counter = 0;
+    SHOW(write(pair[1], "a", 1) == 1 ? counter : 0);
 }
 
 /* Everything here differs between two real runs. */

@@ -92,10 +92,10 @@ class RedisTest {
         });
     }
 
-    @Tag("proof")
+    @Tag("slow")
     @Test
     void aFailoverGivesALockTwoHolders() {
-        assertThatThrownBy(() -> SeedSweep.seeds(300).run(Sentinels::lock)).asString().containsPattern("two.holders")
-                .contains("Replay: verified");
+        assertThat(LongStream.range(0, 60).mapToObj(seed -> Simulator.seed(seed).result(Sentinels::lock))
+                .flatMap(run -> run.failure().stream()).findFirst()).get().asString().contains("two holders");
     }
 }

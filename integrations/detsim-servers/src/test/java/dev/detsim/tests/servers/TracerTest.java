@@ -52,6 +52,11 @@ class TracerTest {
     }
 
     @Test
+    void aLoopThatCountsInMemoryIsNotTakenForASpin() throws Exception {
+        assertThat(Machine.simulated(0, Machine.probe(), "counts")).isEqualTo("0");
+    }
+
+    @Test
     void theSeedDecidesTheOrderOfThreads() throws Exception {
         String probe = Machine.probe();
         assertThat(LongStream.range(0, 20).mapToObj(seed -> Machine.simulated(seed, probe, "races"))).containsOnly("1",
