@@ -60,6 +60,12 @@ enum Runner {
         return TestExecution.of(own(project), goal, this == SUREFIRE ? goal : FAILSAFE_PHASES);
     }
 
+    /** Returns whether the project's Failsafe has the parameter {@code skipTests}, which the version that replaces it lacks. */
+    boolean losesSkipTests(MavenProject project) {
+        var own = own(project);
+        return this == FAILSAFE && own != null && String.valueOf(own.getVersion()).matches("2\\..*|3\\.[0-5]\\..*");
+    }
+
     private @Nullable Plugin own(MavenProject project) {
         return project.getPlugin("org.apache.maven.plugins:" + plugin);
     }

@@ -124,11 +124,24 @@ abstract class WorldsMojo extends AbstractMojo {
         return false;
     }
 
+    private List<TestExecution> executions(MavenProject tested) throws MojoExecutionException {
+        var runs = new ArrayList<TestExecution>();
+        for (var run : runner.executions(tested)) {
+            if (runner.losesSkipTests(tested)
+                    && Boolean.parseBoolean(text(Dom.value(run.configuration(), "skipTests").orElse("${skipTests}")))) {
+                getLog().info("Tests are skipped.");
+            } else {
+                runs.add(run);
+            }
+        }
+        return runs;
+    }
+
     private void test(BuildSummary summary) throws MojoExecutionException, MojoFailureException {
         var tested = project.getExecutionProject();
         session.setCurrentProject(tested);
         try {
-            var runs = runner.executions(tested);
+            var runs = executions(tested);
             if (runs.isEmpty()) {
                 return;
             }

@@ -108,6 +108,12 @@ class ProjectsTest {
     }
 
     @Test
+    void skipTestsSkipsWhatTheProjectsOwnFailsafeWouldSkip() throws IOException, InterruptedException {
+        assertThat(builds.maven(builds.project("upgrades"), GOAL + "integration-test", "-DskipTests"))
+                .contains("Tests are skipped.", "BUILD SUCCESS").doesNotContain("NameIT");
+    }
+
+    @Test
     void anOldJUnitGetsTheNearestVersionAndOnlyItsOwnFailureIsBlamedOnThat() throws IOException, InterruptedException {
         var project = builds.project("upgrades");
         assertThat(builds.maven(project, GOAL + "integration-test", "-Ddetsim.seeds=2", "-Ddetsim.races=off")).contains(
