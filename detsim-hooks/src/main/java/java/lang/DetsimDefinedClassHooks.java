@@ -119,6 +119,26 @@ public final class DetsimDefinedClassHooks {
         return new Object[0];
     }
 
+    /** Guard of {@link #member}. Tests also call that method for unique data, so only code generators get the constant. */
+    public static boolean isNamingMember() {
+        if (!DetsimMode.inWorld()) {
+            return false;
+        }
+        DetsimMode.enterReal();
+        try {
+            for (StackTraceElement frame : new Throwable().getStackTrace()) {
+                String caller = frame.getClassName();
+                if (!caller.startsWith("java.") && !caller.endsWith(".RandomString")) {
+                    return caller
+                            .matches(".*\\.bytebuddy\\..*|(org\\.(mockito|easymock|spockframework)|io\\.mockk)\\..*");
+                }
+            }
+            return false;
+        } finally {
+            DetsimMode.exitReal();
+        }
+    }
+
     /** {@code RandomString.make} of Byte Buddy. */
     public static String member() {
         return MEMBER;

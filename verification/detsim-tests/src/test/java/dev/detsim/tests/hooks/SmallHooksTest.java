@@ -10,11 +10,15 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Proxy;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
 import java.rmi.server.UID;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import net.bytebuddy.ByteBuddy;
+import net.bytebuddy.implementation.InvocationHandlerAdapter;
+import net.bytebuddy.matcher.ElementMatchers;
 import net.bytebuddy.utility.RandomString;
 import org.junit.jupiter.api.Test;
 
@@ -57,8 +61,21 @@ class SmallHooksTest {
     void byteBuddyNamesMembersAlikeUnderAllSeeds() {
         List<String> names = new ArrayList<>();
         for (int seed = 0; seed < 2; seed++) {
-            Simulator.seed(seed).run(_ -> names.add(RandomString.make()));
+            Simulator.seed(seed)
+                    .run(_ -> names.add(new String(new ByteBuddy().subclass(Object.class).name("example.Generated")
+                            .method(ElementMatchers.isToString())
+                            .intercept(InvocationHandlerAdapter.of((_, _, _) -> "", "handler")).make().getBytes(),
+                            StandardCharsets.ISO_8859_1)));
         }
-        assertThat(names.getFirst()).hasSameSizeAs(RandomString.make()).isEqualTo(names.getLast());
+        assertThat(names.getFirst()).contains("cachedValue$").isEqualTo(names.getLast());
+    }
+
+    @Test
+    void aTestGetsDistinctRandomStringsFromByteBuddy() {
+        List<String> strings = new ArrayList<>();
+        for (int run = 0; run < 2; run++) {
+            Simulator.seed(0).run(_ -> strings.addAll(List.of(RandomString.make(), RandomString.make())));
+        }
+        assertThat(strings.subList(0, 2)).doesNotHaveDuplicates().isEqualTo(strings.subList(2, 4));
     }
 }
