@@ -1,6 +1,7 @@
 /* The fixed facts of the simulated machine: two cores, 4 GB of memory, and one user without privileges. machine.txt has its files. */
 #include "tracer.h"
 
+#include <linux/capability.h>
 #include <sys/prctl.h>
 #include <sys/sysinfo.h>
 #include <sys/utsname.h>
@@ -36,6 +37,12 @@ static long set_ids(Thread *t, int count) {
     return 0;
 }
 
+static long put_no_capabilities(Thread *t) {
+    struct __user_cap_data_struct none[2] = {{0}};
+    if (GET(t, t->arg[0], int) == _LINUX_CAPABILITY_VERSION_3) return put(t, t->arg[1], none, sizeof none);
+    return PUT(t, t->arg[0], _LINUX_CAPABILITY_VERSION_3) ?: t->arg[1] ? -EINVAL : 0;
+}
+
 static long control_process(Thread *t) {
     enum { NAME_MEMORY = 0x53564d41, GET_AUXILIARY_VECTOR = 0x41555856 }; /* Older headers lack these. */
     switch ((int) t->arg[0]) {
@@ -66,7 +73,8 @@ long machine_call(Thread *t) {
     case SYS_setreuid: case SYS_setregid: return set_ids(t, 2);
     case SYS_setresuid: case SYS_setresgid: return set_ids(t, 3);
     case SYS_getgroups: return 0;
-    case SYS_setgroups: case SYS_capget: case SYS_capset: return -EPERM;
+    case SYS_capget: return put_no_capabilities(t);
+    case SYS_setgroups: case SYS_capset: return -EPERM;
     case SYS_getcpu: return PUT(t, arg[0], 0) ?: PUT(t, arg[1], 0);
     case SYS_sched_getaffinity: return PUT(t, arg[2], CORE_MASK) ?: (long) sizeof CORE_MASK;
     case SYS_sched_getparam: return PUT(t, arg[1], 0);

@@ -18,9 +18,11 @@ import dev.detsim.core.trace.Payload;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Threads;
 import dev.detsim.core.world.diagnostics.EventLog;
+import dev.detsim.core.world.diagnostics.RunLog;
 import dev.detsim.core.world.diagnostics.Stalls;
 import dev.detsim.core.world.injection.Effects;
 import dev.detsim.core.world.injection.Handovers;
+import dev.detsim.core.world.output.SharedOutput;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Collections;
@@ -35,6 +37,8 @@ import java.util.function.Supplier;
 final class WorldIntegration implements Integration {
     private final Threads threads;
     private final EventLog events;
+    private final RunLog log;
+    private final Escapes escapes;
     private final SimNodes nodes;
     private final Effects effects;
     private final Optional<Handovers> handovers;
@@ -45,9 +49,11 @@ final class WorldIntegration implements Integration {
     private List<String> suspects = List.of();
 
     WorldIntegration(Threads threads, EventLog events, SimNodes nodes, Effects effects, InstalledDrivers drivers,
-            Optional<Handovers> handovers,
+            Optional<Handovers> handovers, RunLog log, Escapes escapes,
             Function<String, StatementFaults> newStatementFaults) {
         this.handovers = handovers;
+        this.log = log;
+        this.escapes = escapes;
         this.threads = threads;
         this.events = events;
         this.nodes = nodes;
@@ -72,14 +78,10 @@ final class WorldIntegration implements Integration {
         }
     }
 
-    private World world() {
-        threads.checkInside("Integration");
-        return requireNonNull(World.of(DetsimWorld.current()));
-    }
-
     @Override
     public void addToHash(long value) {
-        world().log.fold(Kind.PROCESS, value);
+        threads.checkInside("Integration");
+        log.fold(Kind.PROCESS, value);
     }
 
     @Override
@@ -91,17 +93,19 @@ final class WorldIntegration implements Integration {
     @Override
     public void print(String text) {
         threads.checkInside("Integration");
-        DetsimOutputHooks.out(System.out).print(text);
+        SharedOutput.ofProcess().print(text);
     }
 
     @Override
     public void warn(String sentence) {
-        world().log.count(CounterNames.CONTAINER_NOTICE + sentence, 1);
+        threads.checkInside("Integration");
+        log.count(CounterNames.CONTAINER_NOTICE + sentence, 1);
     }
 
     @Override
     public EscapeError refuse(String what, String instead) {
-        return requireNonNull(world().containers).refuse(what, instead);
+        threads.checkInside("Integration");
+        return escapes.refuse(what, instead);
     }
 
     @Override

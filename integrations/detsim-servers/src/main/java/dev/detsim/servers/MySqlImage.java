@@ -83,6 +83,8 @@ final class MySqlImage extends ProductImage {
                 .findFirst().ifPresent(line -> {
                     throw new UnsupportedFeature("setting", line);
                 });
+        // Testcontainers' own option file has this setting, which MySQL 9 no longer knows. Clients cannot notice it.
+        lines.replaceAll(line -> line.replaceFirst("^\\s*(innodb.log.file.size)", "loose-$1"));
         return lines;
     }
 

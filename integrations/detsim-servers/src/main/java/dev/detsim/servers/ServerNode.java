@@ -21,7 +21,7 @@ final class ServerNode implements Relay.Server {
     /** Statuses above this one stand for a signal. */
     private static final int SIGNALED = 128;
     private static final int TERMINATED = SIGNALED + 15;
-    private static final int SHOWN_OUTPUT = 2000;
+    private static final int SHOWN_OUTPUT = 1000;
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
     private final Sim sim;

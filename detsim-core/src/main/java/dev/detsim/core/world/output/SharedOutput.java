@@ -40,6 +40,11 @@ public final class SharedOutput extends OutputStream {
         }
     }
 
+    /** Returns what {@code System.out} is for the calling simulated process. */
+    public static PrintStream ofProcess() {
+        return DetsimOutputHooks.out(System.out);
+    }
+
     /** Standard error as it was before the first of the worlds that run. */
     public static PrintStream realErr() {
         return err == null ? System.err : err.real;

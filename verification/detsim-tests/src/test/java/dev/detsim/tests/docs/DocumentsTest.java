@@ -37,7 +37,7 @@ class DocumentsTest {
 
     /** These tests are in other modules, so the pages' code is compared with their sources. */
     @ParameterizedTest
-    @ValueSource(strings = {"use-real-servers", "spring-boot", "run-a-large-system"})
+    @ValueSource(strings = {"use-real-servers", "use-native-servers", "spring-boot", "run-a-large-system"})
     void theCodeOfAPageIsThatOfATest(String page) {
         String tests =
                 Repository.sources().stream()

@@ -22,7 +22,7 @@ class ManualOnJava17Test {
     /** Libraries that this module lacks. The modules that have these tests compile them for Java 17. */
     private static final Pattern OTHER_MODULES = Pattern
             .compile(
-                    "import (org\\.(apache|springframework|testcontainers)|com\\.github|io\\.quarkus|dev\\.detsim\\.postgres)|Payments\\.class");
+                    "import (org\\.(apache|springframework|testcontainers)|com\\.github|io\\.quarkus|dev\\.detsim\\.(postgres|servers))|Payments\\.class");
 
     private static Stream<String> blocks(Path page) {
         return JAVA_BLOCK.matcher(Repository.text(page)).results().map(block -> block.group(1));
@@ -37,7 +37,7 @@ class ManualOnJava17Test {
     @ParameterizedTest
     @ValueSource(strings = {"test-concurrent-code", "test-a-cluster", "use-workloads", "test-crash-recovery",
         "check-invariants",
-        "spring-boot", "use-testcontainers", "use-real-servers"})
+        "spring-boot", "use-testcontainers", "use-real-servers", "use-native-servers"})
     void aGuideStartsWithAWholeTest(String guide) {
         assertThat(blocks(Repository.ROOT.resolve("docs/how-to/" + guide + ".md"))).first().asString()
                 .startsWith("import ")
