@@ -119,6 +119,11 @@ public final class DetsimDefinedClassHooks {
         return new Object[0];
     }
 
+    /** Result of {@code ClassEmitter.getNextHook} of CGLIB. Emitters of several kinds can each add one numbered method to a class. */
+    public static int hookNumber(int real, Object emitter) {
+        return DetsimMode.inWorld() ? emitter.getClass().getName().hashCode() >>> 1 : real;
+    }
+
     /** Guard of {@link #member}. Tests also call that method for unique data, so only code generators get the constant. */
     public static boolean isNamingMember() {
         if (!DetsimMode.inWorld()) {
