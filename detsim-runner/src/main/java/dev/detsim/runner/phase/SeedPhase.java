@@ -99,6 +99,8 @@ public final class SeedPhase implements Phase {
             if (!trial.isSingleSeed() && !trial.isFlakySearch() && runs.record().refusal().isEmpty()) {
                 printSummary(trial, result,
                         trial.searches().schedules().isEmpty() && !ConditionsPhase.lacksSearch(runs.record()));
+            } else if (!trial.isFlakySearch() && runs.record().refusal().isEmpty()) {
+                Summary.serverWarnings(result).forEach(trial::print);
             }
             return result.cancelled() ? runs.coverage(StopReason.CANCELED, "canceled after %d of %d seeds%s"
                     .formatted(result.tally().seeds(), planned, result.passed() ? ", none of which failed" : ""))

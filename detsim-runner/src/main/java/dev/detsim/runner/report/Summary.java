@@ -90,6 +90,11 @@ public final class Summary {
                 Figures.megabytes(heap.early()), HeapUse.WARM, Figures.megabytes(heap.late()));
     }
 
+    /** Returns the warnings about servers, for a sweep of one seed, which gets no summary. */
+    public static Stream<String> serverWarnings(SweepResult result) {
+        return SweepWarnings.aboutServers(result.tally()).map(SweepWarnings.PREFIX::concat);
+    }
+
     /** The summary of a single run, without a line break at its end. */
     public static String ofSeed(RunResult result) {
         return Stream.concat(Stream.of(lineOfSeed(result)), GapNotice.lines().stream())

@@ -23,11 +23,17 @@ final class SweepWarnings {
         var others = Stream.of(IneffectiveFaults.forgiven(tally), neverFired(tally),
                 NeverHeld.line(tally), noEffects(tally),
                 escapes(tally), outsideWakeups(tally)).flatMap(Optional::stream);
-        var containers = suffixes(tally, CounterNames.CONTAINER_NOTICE, _ -> true).stream();
+        var containers = aboutServers(tally);
         var overflows = suffixes(tally, CounterNames.STACK_OVERFLOW, _ -> true).stream().map(OverflowNotice::line);
         return Stream.concat(
                 Stream.of(impossible, others, containers, overflows).flatMap(lines -> lines).map(PREFIX::concat),
                 GapNotice.lines().stream());
+    }
+
+    /** Returns how nodes differ from their containers or real servers, also in the runs of a fault search. */
+    static Stream<String> aboutServers(Tally tally) {
+        return tally.everCounted().stream().filter(name -> name.startsWith(CounterNames.CONTAINER_NOTICE)).sorted()
+                .map(name -> name.substring(CounterNames.CONTAINER_NOTICE.length()));
     }
 
     private static Optional<String> neverFired(Tally tally) {

@@ -40,7 +40,7 @@ class ContainerTest {
     @Test
     void aSimulationFailsWithTheRemedyAndNeverContactsDocker(@TempDir Path home) throws Exception {
         var run = ContainerJvm.run(home, List.of("-Ddetsim.explain=0"), ContainerSamples.OtherUses.class);
-        assertThat(run.output()).contains("0 tests passed, 7 failed", "replace it with a node or a fake",
+        assertThat(run.output()).contains("0 tests passed, 7 failed", "map its image to a node",
                 "add dev.detsim:detsim-kafka to the class path", "with the file [/docker-entrypoint-initdb.d/1.sh]",
                 "with the fixed port [5432:5432/tcp]", "use the server through its client library",
                 "the Docker command [logContainerCmd]", "the Docker networks of the container [postgres]");

@@ -10,6 +10,7 @@ import dev.detsim.RunResult;
 import dev.detsim.Sim;
 import dev.detsim.Simulator;
 import dev.detsim.api.Detsim;
+import dev.detsim.runner.SeedSweep;
 import dev.detsim.servers.NativeServer;
 import dev.detsim.servers.common.Programs;
 import java.io.IOException;
@@ -112,7 +113,7 @@ class LifecycleTest {
     @Tag("slow")
     @Test
     void nothingOutlivesAKilledJvm(@TempDir Path temporary) throws Exception {
-        Process jvm = startJvm(temporary);
+        Process jvm = startJvm(LifecycleTest.class, temporary);
         assertThat(jvm.inputReader().lines().anyMatch("running"::equals)).isTrue();
         List<ProcessHandle> processes = jvm.descendants().toList();
         assertThat(processes).hasSize(4);
@@ -128,17 +129,35 @@ class LifecycleTest {
     @Tag("slow")
     @Test
     void aSystemThatForbidsTracingGetsTheRemedy() throws Exception {
-        Process jvm = startJvm(Path.of(System.getProperty("java.io.tmpdir")), Machine.probe(), "without_ptrace");
+        Process jvm = startJvm(LifecycleTest.class, Path.of(System.getProperty("java.io.tmpdir")), Machine.probe(),
+                "without_ptrace");
         jvm.getOutputStream().close();
         assertThat(Programs.output(jvm)).contains("EscapeError", "[ptrace] fails", "--cap-add=SYS_PTRACE");
     }
 
-    private static Process startJvm(Path temporary, String... wrapper) throws IOException {
+    /** A fault search usually has one seed, and one seed gets no summary. */
+    @Tag("slow")
+    @Test
+    void aSweepOfOneSeedWarnsToo() throws Exception {
+        assertThat(Programs.output(startJvm(OneSeed.class, Path.of(System.getProperty("java.io.tmpdir")))))
+                .containsOnlyOnce("warning: the files of a native server are real, so a power failure");
+    }
+
+    static final class OneSeed {
+        private OneSeed() {
+        }
+
+        public static void main(String[] args) {
+            SeedSweep.seeds(1).races("off").run(sim -> startCounter(sim).powerOff());
+        }
+    }
+
+    private static Process startJvm(Class<?> main, Path temporary, String... wrapper) throws IOException {
         var command = new ArrayList<>(List.of(wrapper));
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
         command.addAll(List.of("-Djava.io.tmpdir=" + temporary, "-cp", System.getProperty("java.class.path"),
-                LifecycleTest.class.getName()));
+                main.getName()));
         return new ProcessBuilder(command).redirectErrorStream(true).start();
     }
 
