@@ -17,6 +17,7 @@
     <!-- Used here only. -->
     <activemq.version>6.3.3</activemq.version>
     <awaitility.version>4.4.0</awaitility.version>
+    <cglib.version>3.3.0</cglib.version>
     <clojure.version>1.12.7</clojure.version>
     <conscrypt.version>2.5.2</conscrypt.version>
     <derby.version>10.17.1.0</derby.version>
@@ -144,6 +145,7 @@
     <dependency><groupId>dev.detsim</groupId><artifactId>detsim-junit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot</artifactId><version>${spring-boot.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>cglib</groupId><artifactId>cglib</artifactId><version>${cglib.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.mockito</groupId><artifactId>mockito-core</artifactId><version>${mockito.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.jacoco</groupId><artifactId>org.jacoco.agent</artifactId><classifier>runtime</classifier><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>

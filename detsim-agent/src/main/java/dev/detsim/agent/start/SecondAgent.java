@@ -9,8 +9,7 @@ import sun.instrument.InstrumentationImpl;
 
 /**
  * A second transformer, for classes that the JVM does not show to the first: those that a thread needs for the first
- * time within the first transformer. It is also asked after the first one. It does only what that has often done
- * before, and so needs no new class itself.
+ * time within the first transformer. It is also asked after the first one. It rewrites those JDK and application classes.
  */
 public final class SecondAgent implements ClassFileTransformer {
     private static volatile @Nullable Instrumentation own;

@@ -33,6 +33,7 @@ import java.util.jar.Manifest;
 import java.util.stream.LongStream;
 import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
+import net.bytebuddy.agent.ByteBuddyAgent;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -137,16 +138,35 @@ class PluginThreadsTest {
                 synchronized (monitor) {
                     monitor.wait(1); // The JVM takes this thread for mounted again.
                 }
-                var loader = new URLClassLoader(install()) {
-                    @Override
-                    public URL findResource(String name) {
-                        LockSupport.parkNanos(1_000_000);
-                        return super.findResource(name);
-                    }
-                };
-                assertIsRewritten(create(loader, "Counter").getClass());
+                assertIsRewritten(create(waitingLoader(), "Counter").getClass());
             }
         });
+    }
+
+    @Test
+    void aLoaderThatWaitsDuringARetransformationHidesNoClassFromTheAgent() {
+        var instrumentation = ByteBuddyAgent.install();
+        Simulator.seed(0).run(_ -> {
+            Object monitor = new Object();
+            for (int i = 0; i < 4; i++) {
+                Class<?> type = create(waitingLoader(), "Counter").getClass();
+                assertIsRewritten(type);
+                synchronized (monitor) {
+                    monitor.wait(1);
+                }
+                instrumentation.retransformClasses(type);
+            }
+        });
+    }
+
+    private static URLClassLoader waitingLoader() throws Exception {
+        return new URLClassLoader(install()) {
+            @Override
+            public URL findResource(String name) {
+                LockSupport.parkNanos(1_000_000);
+                return super.findResource(name);
+            }
+        };
     }
 
     @Test
