@@ -98,7 +98,8 @@ public final class DetsimAccessPoints {
     }
 
     /** The calling thread if it is in a world where this site's plain memory has points, else null. */
-    private static DetsimContinuation inPlainWorld(int site) {
+    @ForceInline
+    static DetsimContinuation inPlainWorld(int site) {
         return Thread.currentCarrierThread() instanceof DetsimCarrier c && c.inside != null
                 && c.inside.hasPlainPointsAt(site) ? c.current : null;
     }
@@ -118,8 +119,18 @@ public final class DetsimAccessPoints {
     private static void enter(Object target, int site) {
         DetsimContinuation thread = inPlainWorld(site);
         if (thread != null) {
+            countPlainCall(thread, target, site);
+        }
+    }
+
+    /** Counts a call on a plain object, for a thread that {@link #inPlainWorld} has returned. */
+    @ForceInline
+    static void countPlainCall(DetsimContinuation thread, Object target, int site) {
+        if (thread.called != target) {
             thread.called = target;
-            count(site);
+        }
+        if (thread.isDue(site)) {
+            askForPlain();
         }
     }
 

@@ -141,8 +141,16 @@ public final class DetsimCallPoints {
 
     @DontInline
     private static void countInPlainWorld(Object target, int site) {
-        DetsimContinuation thread = DetsimCarrier.running();
-        if (thread != null && thread.world.hasPlainPointsAt(site)) {
+        DetsimContinuation thread = DetsimAccessPoints.inPlainWorld(site);
+        if (thread == null || target == null) {
+            return;
+        }
+        if (target.getClass() == thread.plainClass) {
+            DetsimAccessPoints.countPlainCall(thread, target, site);
+        } else if (DetsimObjectKinds.isAlwaysPlain(target.getClass())) {
+            thread.plainClass = target.getClass();
+            DetsimAccessPoints.countPlainCall(thread, target, site);
+        } else {
             ownCall(target, site);
         }
     }

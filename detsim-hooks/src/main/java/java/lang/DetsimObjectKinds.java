@@ -71,6 +71,12 @@ public final class DetsimObjectKinds {
         return target == null ? NONE : kind(target, entry(target.getClass()), MAX_DEPTH);
     }
 
+    /** Returns whether all instances of a class are {@link #PLAIN}. */
+    static boolean isAlwaysPlain(Class<?> type) {
+        Entry entry = entry(type);
+        return entry.kind == PLAIN && entry.delegates == null;
+    }
+
     /** Returns whether a collection is thread-safe. */
     static boolean isThreadSafe(Object target) {
         Entry entry = entry(target.getClass());

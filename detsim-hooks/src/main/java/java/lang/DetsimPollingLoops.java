@@ -1,5 +1,6 @@
 package java.lang;
 
+import dev.detsim.hooks.Nullable;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 
@@ -8,6 +9,13 @@ import jdk.internal.vm.annotation.ForceInline;
  * scheduling point. Each hook takes a number that identifies its loop.
  */
 public final class DetsimPollingLoops {
+    /** The number of running threads, in all worlds, whose work {@link DetsimIterationCost} is counting. */
+    static int sampling;
+
+    /** The prices of a call or a loop body, and of an exception with its stack trace, in nanoseconds. */
+    private static final int BLOCK_NANOS = 1;
+    private static final int EXCEPTION_NANOS = 2_000;
+
     private DetsimPollingLoops() {
     }
 
@@ -27,22 +35,73 @@ public final class DetsimPollingLoops {
         }
     }
 
+    /** Like {@link #repeats}, in a shared library. Only the first run may execute such a loop, so it counts only if it reads the clock. */
+    public static void repeatsShared(int loop) {
+        DetsimContinuation thread = observed();
+        if (thread != null) {
+            thread.iterationCost.sharedLoop = loop;
+        }
+    }
+
+    /** Like {@link #leaves}, in a shared library. */
+    public static void leavesShared(int loop) {
+        DetsimContinuation thread = observed();
+        if (thread != null && thread.iterationCost.leavesShared(loop)) {
+            thread.hasLeftLoop = true;
+        }
+    }
+
+    /** Called at the start of a method or of the body of any loop. */
+    @ForceInline
+    public static void works() {
+        if (sampling != 0) {
+            addWork(BLOCK_NANOS);
+        }
+    }
+
+    /** Called at the start of a {@code catch} block. Constructors of exceptions cannot count, because compiled code skips some of them. */
+    @ForceInline
+    public static void catches() {
+        if (sampling != 0) {
+            addWork(EXCEPTION_NANOS);
+        }
+    }
+
+    @DontInline
+    private static void addWork(int nanos) {
+        DetsimContinuation thread = observed();
+        if (thread != null) {
+            thread.iterationCost.work += nanos;
+        }
+    }
+
+    @ForceInline
+    private static @Nullable DetsimContinuation observed() {
+        return Thread.currentCarrierThread() instanceof DetsimCarrier c && c.inside != null && c.current != null
+                && !c.current.isInSharedInitializer() ? c.current : null;
+    }
+
     @DontInline
     private static void count(int loop) {
-        if (Thread.currentCarrierThread() instanceof DetsimCarrier c && c.inside != null && c.current != null
-                && !c.current.isInSharedInitializer()) {
-            c.current.loop = c.current.loop == 0 ? loop : c.current.loop;
-            c.current.loopIterations++;
+        DetsimContinuation thread = observed();
+        if (thread != null) {
+            thread.loop = thread.loop == 0 ? loop : thread.loop;
+            thread.loopIterations++;
+            thread.iterationCost.repeats(loop);
         }
     }
 
     @DontInline
     private static void end(int loop) {
-        if (Thread.currentCarrierThread() instanceof DetsimCarrier c && c.inside != null && c.current != null
-                && c.current.loop == loop && !c.current.isInSharedInitializer()) {
-            c.current.loop = 0;
-            c.current.loopIterations = 0;
-            c.current.hasLeftLoop = true;
+        DetsimContinuation thread = observed();
+        if (thread == null) {
+            return;
+        }
+        thread.iterationCost.leaves(loop);
+        if (thread.loop == loop) {
+            thread.loop = 0;
+            thread.loopIterations = 0;
+            thread.hasLeftLoop = true;
         }
     }
 }

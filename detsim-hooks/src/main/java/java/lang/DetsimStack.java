@@ -154,6 +154,7 @@ public final class DetsimStack {
         } catch (StackOverflowError e) {
             isPinned = true;
             thread.countsVisits = true;
+            thread.countsHotVisits = true;
             thread.world.overflow = e;
             return false;
         }
@@ -197,6 +198,7 @@ public final class DetsimStack {
         } else if (ceiling == 0) {
             ceiling = Math.max(base + size, depth + RESERVE);
             thread.countsVisits = true;
+            thread.countsHotVisits = true;
         }
     }
 }

@@ -1,48 +1,82 @@
 package dev.detsim.agent.rewrite;
 
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
-import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.IincInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
+import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LookupSwitchInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TableSwitchInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /**
  * Decides from the exit conditions of a loop whether it polls: whether only another thread or the clock can end it. A loop does not poll if
- * any exit depends on something that the loop changes, such as a counter or an iterator. The analysis sees one method only. If in doubt, it
+ * any exit depends on something that the loop changes, such as a counter or an iterator. The analysis sees one method and its direct callees. If in doubt, it
  * answers no, which costs CPU time but cannot make a timeout expire.
  */
 final class LoopExits {
     private final Loop loop;
-    private final ToIntFunction<FieldInsnNode> modifiers;
+    private final PollingLoops.Members members;
     /** The variables whose values are being traced. To meet one again means that it depends on its own previous value. */
     private final Set<Integer> traced = new HashSet<>();
     private final Set<MethodInsnNode> queries = new HashSet<>();
+    /** The fields that the exit conditions read. */
+    private final List<FieldInsnNode> flags = new ArrayList<>();
     private boolean observes;
     private boolean endsItself;
 
-    private LoopExits(Loop loop, ToIntFunction<FieldInsnNode> modifiers) {
+    private LoopExits(Loop loop, PollingLoops.Members members) {
         this.loop = loop;
-        this.modifiers = modifiers;
+        this.members = members;
     }
 
-    /** {@code modifiers} returns those of the field that an instruction accesses. */
-    static boolean polls(Loop loop, ToIntFunction<FieldInsnNode> modifiers) {
-        var exits = new LoopExits(loop, modifiers);
+    static boolean polls(Loop loop, PollingLoops.Members members) {
+        var exits = new LoopExits(loop, members);
         for (var jump : loop.jumps()) {
             if (jump.getOpcode() != Opcodes.GOTO && !exits.endsItself) {
                 exits.examine(jump);
             }
         }
         return !exits.endsItself && !exits.leavesBySwitch() && (exits.observes || exits.spins() || exits.hasNoExit())
-                && !exits.usesQueriedObject();
+                && !exits.usesQueriedObject() && exits.flags.stream().noneMatch(exits::isSetByCallee);
+    }
+
+    /** The loop {@code while (!job.finished) job.step()} ends itself if {@code step} sets the flag when, say, its counter reaches a limit. */
+    private boolean isSetByCallee(FieldInsnNode flag) {
+        return loop.body().stream().anyMatch(instruction -> instruction instanceof MethodInsnNode call
+                && members.methodBeside(flag, call) instanceof MethodNode callee && setsWhenDone(callee, flag));
+    }
+
+    private boolean setsWhenDone(MethodNode callee, FieldInsnNode flag) {
+        var exits = new LoopExits(new Loop(List.of(callee.instructions.toArray())), members);
+        var handlers = callee.tryCatchBlocks.stream().map(block -> block.handler).toList();
+        JumpInsnNode condition = null;
+        for (var instruction : callee.instructions) {
+            if (instruction instanceof JumpInsnNode jump && jump.getOpcode() != Opcodes.GOTO && jump.getOpcode() != Opcodes.JSR) {
+                condition = jump;
+            } else if (instruction instanceof LabelNode label && handlers.contains(label)) {
+                condition = null;
+            } else if (condition != null && sets(instruction, flag)) {
+                exits.trace(condition, condition.getOpcode() == Opcodes.IFEQ || condition.getOpcode() == Opcodes.IFNULL);
+            }
+        }
+        // A test of the flag itself, as in "if (running) running = false", says nothing about progress.
+        return exits.endsItself && exits.flags.stream().noneMatch(tested -> tested.name.equals(flag.name));
+    }
+
+    /** Returns whether an instruction writes a field, or loads it to call {@code set} with a constant. */
+    private static boolean sets(AbstractInsnNode instruction, FieldInsnNode flag) {
+        return instruction instanceof FieldInsnNode field && field.name.equals(flag.name)
+                && (field.getOpcode() == Opcodes.PUTFIELD || field.getOpcode() == Opcodes.PUTSTATIC
+                        || (field.getNext().getNext() instanceof MethodInsnNode call && call.name.equals("set")));
     }
 
     /** Parsers and state machines leave their loops from a case of a switch. */
@@ -96,8 +130,9 @@ final class LoopExits {
                 case IincInsnNode _ -> endsItself = true;
                 case VarInsnNode variable when !isStore(variable) -> traceVariable(variable.var, awaitsSuccess);
                 case FieldInsnNode field -> {
+                    flags.add(field);
                     endsItself |= isWritten(field);
-                    observes |= (modifiers.applyAsInt(field) & Opcodes.ACC_VOLATILE) != 0;
+                    observes |= (members.modifiers(field) & Opcodes.ACC_VOLATILE) != 0;
                 }
                 case MethodInsnNode call when !call.name.contains("$") -> {
                     endsItself |= !awaitsSuccess && !isQuery(call);

@@ -2,7 +2,7 @@ package dev.detsim.agent.rewrite;
 
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
@@ -16,21 +16,42 @@ import org.objectweb.asm.tree.MethodNode;
 
 /** Inserts the hooks that count the iterations of {@linkplain LoopExits polling loops}, so that virtual time can pass faster in them. */
 public final class PollingLoops {
-    private static final String HOOKS = "java/lang/DetsimPollingLoops";
+    static final String HOOKS = "java/lang/DetsimPollingLoops";
 
     private final InsnList code;
+    private final String hookSuffix;
 
-    private PollingLoops(InsnList code) {
+    private PollingLoops(InsnList code, String hookSuffix) {
         this.code = code;
+        this.hookSuffix = hookSuffix;
+    }
+
+    /** What the analysis needs to know about the members that a loop uses. */
+    public interface Members {
+        /** Returns the modifiers of the field that an instruction accesses. */
+        int modifiers(FieldInsnNode field);
+
+        /** Returns the method that a call names if it belongs to the class of this field, and else null. */
+        @Nullable
+        MethodNode methodBeside(FieldInsnNode field, MethodInsnNode call);
     }
 
     /** Inserts the hooks into a method of the class {@code owner}, and returns whether there are any. */
-    public static boolean insert(String owner, MethodNode method, ToIntFunction<FieldInsnNode> modifiers) {
+    public static boolean insert(String owner, MethodNode method, Members members) {
+        return insert(owner, method, members, "");
+    }
+
+    /** Does the same for a class of a shared library, which has no scheduling points. */
+    public static boolean insertShared(String owner, MethodNode method, Members members) {
+        return insert(owner, method, members, "Shared");
+    }
+
+    private static boolean insert(String owner, MethodNode method, Members members, String hookSuffix) {
         // A stack map frame can refer to a NEW by the label before it, so nothing may come between the two.
         List<Loop> loops = Loop.allOf(method.instructions).stream()
                 .filter(loop -> firstInstruction(loop.head()).getOpcode() != Opcodes.NEW)
-                .filter(loop -> LoopExits.polls(loop, modifiers)).toList();
-        var inserter = new PollingLoops(method.instructions);
+                .filter(loop -> LoopExits.polls(loop, members)).toList();
+        var inserter = new PollingLoops(method.instructions, hookSuffix);
         var exits = loops.stream().map(loop -> loop.jumps().stream().filter(loop::isLeftBy).toList()).toList();
         for (int i = 0; i < loops.size(); i++) {
             inserter.countIterations(loops.get(i), id(owner, method, i));
@@ -82,7 +103,7 @@ public final class PollingLoops {
                 hook("leaves", id)));
     }
 
-    private static AbstractInsnNode firstInstruction(AbstractInsnNode from) {
+    static AbstractInsnNode firstInstruction(AbstractInsnNode from) {
         var node = from;
         while (node.getOpcode() < 0) {
             node = node.getNext();
@@ -90,10 +111,10 @@ public final class PollingLoops {
         return node;
     }
 
-    private static InsnList hook(String name, int id) {
+    private InsnList hook(String name, int id) {
         var call = new InsnList();
         call.add(new LdcInsnNode(id));
-        call.add(new MethodInsnNode(Opcodes.INVOKESTATIC, HOOKS, name, "(I)V", false));
+        call.add(new MethodInsnNode(Opcodes.INVOKESTATIC, HOOKS, name + hookSuffix, "(I)V", false));
         return call;
     }
 }

@@ -5,6 +5,7 @@ import dev.detsim.agent.rewrite.ClassSites;
 import dev.detsim.agent.rewrite.Fallbacks;
 import dev.detsim.agent.rewrite.Gap;
 import dev.detsim.agent.rewrite.MethodReferences;
+import dev.detsim.agent.rewrite.PollingLoops;
 import dev.detsim.agent.rewrite.RaceHooks;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,7 @@ import org.objectweb.asm.tree.MethodNode;
 /** Decides which scheduling points each method of a class gets, has them inserted, and notes those that are left out. */
 final class ClassPoints {
     /** Instructions from which a method gets no points at plain memory by default: HotSpot compiles none above 8,000 bytes. */
-    private static final int LONG = 2_500;
+    static final int LONG = 2_500;
     private final Site site;
     private final Request request;
     private final List<MethodNode> withPoints = new ArrayList<>();
@@ -52,13 +53,13 @@ final class ClassPoints {
                 && site.node().methods.stream().anyMatch(LibraryMethods::synchronizes)) {
             gaps.add(Gap.GENERATED.in(site.node().name));
         }
-        return insertOrderHooks();
+        return insertWithoutPoints();
     }
 
     /** Inserts the points into a class that was loaded before the agent. Returns whether it has changed. */
     boolean insertLate() {
         if (request.level() == AccessLevel.NONE) {
-            return insertOrderHooks();
+            return insertWithoutPoints();
         }
         EarlyCode early = new EarlyCode(site);
         boolean changed = insertAll();
@@ -66,6 +67,16 @@ final class ClassPoints {
             gaps.add(Gap.EARLY_IN_PART.in(site.node().name));
         }
         return changed;
+    }
+
+    private boolean insertWithoutPoints() {
+        boolean changed = false;
+        if (site.model().keptShared && request.level() == AccessLevel.NONE && request.fallbacks().allowPoints()) {
+            for (MethodNode method : site.node().methods) {
+                changed |= method.instructions.size() <= LONG && PollingLoops.insertShared(site.node().name, method, site);
+            }
+        }
+        return insertOrderHooks() || changed;
     }
 
     /** The monitors and volatile fields of a class without points still order threads, which the race detector must see. */

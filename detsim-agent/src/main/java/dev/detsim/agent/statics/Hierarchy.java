@@ -2,6 +2,7 @@ package dev.detsim.agent.statics;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
@@ -52,16 +53,21 @@ final class Hierarchy {
     /** The method that is meant by a call, if it is surely that: declared by the class itself, and overridden by none. */
     @Nullable
     MethodNode method(ClassModel owner, FieldKey key) {
+        return declared(owner, key)
+                .filter(m -> m.name.equals(Names.INIT) || ((m.access | owner.access) & FIXED) != 0)
+                .filter(m -> (m.access & (Opcodes.ACC_NATIVE | Opcodes.ACC_ABSTRACT | Opcodes.ACC_SYNCHRONIZED)) == 0)
+                .orElse(null);
+    }
+
+    /** Returns a method that the class itself declares, as it is in the class file. */
+    Optional<MethodNode> declared(ClassModel owner, FieldKey key) {
         byte[] classFile = classFile(owner.name);
         if (classFile == null) {
-            return null;
+            return Optional.empty();
         }
         ClassNode node = new ClassNode();
         new ClassReader(classFile).accept(node, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
-        return node.methods.stream().filter(m -> m.name.equals(key.name()) && m.desc.equals(key.descriptor()))
-                .filter(m -> m.name.equals(Names.INIT) || ((m.access | owner.access) & FIXED) != 0)
-                .filter(m -> (m.access & (Opcodes.ACC_NATIVE | Opcodes.ACC_ABSTRACT | Opcodes.ACC_SYNCHRONIZED)) == 0)
-                .findFirst().orElse(null);
+        return node.methods.stream().filter(m -> m.name.equals(key.name()) && m.desc.equals(key.descriptor())).findFirst();
     }
 
     @Nullable

@@ -7,10 +7,13 @@ import dev.detsim.agent.rewrite.ClassSites;
 import dev.detsim.agent.rewrite.PollingLoops;
 import dev.detsim.agent.rewrite.RaceHooks;
 import dev.detsim.agent.rewrite.SiteIds;
+import dev.detsim.agent.rewrite.WorkCounters;
+import java.util.ArrayList;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /** Inserts the scheduling points and the race detector's hooks into the methods of one class. */
@@ -33,22 +36,30 @@ final class PointInserter {
             site.node().interfaces.add(MARKER);
             changed = true;
         }
+        boolean hasRaceHooks = false;
+        var counters = new ArrayList<WorkCounters>();
         for (MethodNode method : site.node().methods) {
             AccessLevel level = hasPoints(method) ? levels.apply(method) : AccessLevel.NONE;
             if (level != AccessLevel.NONE) {
                 Predicate<AbstractInsnNode> isProbe = Probes.of(method)::have;
                 SiteIds sites = names.of(method, level);
-                changed |= PollingLoops.insert(site.node().name, method, site::modifiers);
+                changed |= PollingLoops.insert(site.node().name, method, site);
                 changed |= new AccessPoints(method, level, sites, site::modifiers, isProbe).insert();
                 changed |=
                         !listsConstants(site, method)
                                 && new CallPoints(method, level, sites, callees::of).insertRemaining();
+                if (method.instructions.size() <= ClassPoints.LONG && !listsConstants(site, method)) {
+                    counters.add(new WorkCounters(method, i -> i instanceof MethodInsnNode call && !Probes.isInit(call.name)));
+                }
                 AccessLevel checked = level == AccessLevel.LIBRARY ? AccessLevel.SHARED : level;
-                changed |=
+                hasRaceHooks |=
                         RaceHooks.ON && new RaceHooks(site.node(), method, checked, site::modifiers, isProbe).insert();
             }
         }
-        return changed;
+        if (changed) {
+            counters.forEach(WorkCounters::insert); // They are not worth rewriting a class that has no points.
+        }
+        return changed || hasRaceHooks;
     }
 
     /** The JDK calls an enum's {@code values()} once in a JVM and keeps the result, so only the first world would see a point there. */

@@ -1,5 +1,6 @@
 package dev.detsim.agent.statics;
 
+import dev.detsim.agent.rewrite.PollingLoops;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -10,9 +11,10 @@ import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
 
 /** The class that is being rewritten, and the code with which it asks for holders. */
-record Site(ClassNode node, ClassModel model, Facts facts) {
+record Site(ClassNode node, ClassModel model, Facts facts) implements PollingLoops.Members {
     /** Interfaces have static methods, and can be asked for them, since then. */
     private static final int INTERFACE_METHODS = Opcodes.V1_8;
     private static final int FRAMES = Opcodes.V1_6;
@@ -24,7 +26,8 @@ record Site(ClassNode node, ClassModel model, Facts facts) {
     }
 
     /** The modifiers of the field that an instruction means, perhaps in a holder; 0 if its class cannot be found. */
-    int modifiers(FieldInsnNode instruction) {
+    @Override
+    public int modifiers(FieldInsnNode instruction) {
         FieldKey key = FieldKey.of(instruction);
         ClassModel owner = classOf(Names.held(instruction.owner));
         for (ClassModel m = owner; m != null; m = facts.classes().superOf(m)) {
@@ -36,6 +39,13 @@ record Site(ClassNode node, ClassModel model, Facts facts) {
         }
         ClassModel declaring = owner == null ? null : facts.classes().declaring(owner, key);
         return declaring == null ? 0 : declaring.statics.get(key).access;
+    }
+
+    @Override
+    public @Nullable MethodNode methodBeside(FieldInsnNode field, MethodInsnNode call) {
+        ClassModel owner = Names.held(field.owner).equals(call.owner) ? facts.classes().get(call.owner) : null;
+        return owner == null || !owner.concreteMethods.contains(call.name + call.desc) ? null
+                : facts.classes().declared(owner, new FieldKey(call.name, call.desc)).orElse(null);
     }
 
     int major() {

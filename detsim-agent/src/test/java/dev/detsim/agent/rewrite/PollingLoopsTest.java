@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CountDownLatch;
@@ -13,6 +14,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,10 +27,64 @@ import org.objectweb.asm.tree.MethodNode;
 
 /** Which loops get the hooks of a polling loop. The methods below are only read, and never run. */
 class PollingLoopsTest {
+    private static final class Job {
+        final AtomicBoolean ended = new AtomicBoolean();
+        final Iterator<String> items = List.of("item").iterator();
+        volatile boolean finished;
+        int done;
+
+        void countStep() {
+            if (++done == 1_000) {
+                finished = true;
+            }
+        }
+
+        void assigningStep() {
+            done++;
+            finished = done >= 1_000;
+        }
+
+        void iteratingStep() {
+            items.next();
+            if (!items.hasNext()) {
+                ended.set(true);
+            }
+        }
+
+        void interruptibleStep() {
+            done++;
+            if (Thread.currentThread().isInterrupted()) {
+                finished = true;
+            }
+        }
+
+        void fallibleStep() {
+            try {
+                if (++done > 0) {
+                    items.next();
+                }
+            } catch (RuntimeException e) {
+                finished = true;
+            }
+        }
+    }
+
     @SuppressWarnings("unused")
     private static final class Polling {
         private volatile boolean running;
         private boolean plain;
+
+        void calleeStopsOnAnInterrupt(Job job) {
+            while (!job.finished) {
+                job.interruptibleStep();
+            }
+        }
+
+        void calleeStopsOnAnError(Job job) {
+            while (!job.finished) {
+                job.fallibleStep();
+            }
+        }
 
         void volatileFlag(AtomicLong count) {
             while (running) {
@@ -113,6 +169,24 @@ class PollingLoopsTest {
         private volatile boolean running;
         private volatile int position;
 
+        void calleeCounts(Job job) {
+            while (!job.finished) {
+                job.countStep();
+            }
+        }
+
+        void calleeAssignsAComparison(Job job) {
+            while (!job.finished) {
+                job.assigningStep();
+            }
+        }
+
+        void calleeSetsAnAtomicFlag(Job job) {
+            while (!job.ended.get()) {
+                job.iteratingStep();
+            }
+        }
+
         void countedAndCancelable(AtomicLong count) {
             for (int i = 0; i < 1_000 && running; i++) {
                 count.incrementAndGet();
@@ -190,14 +264,26 @@ class PollingLoopsTest {
                 .map(method -> Named.of(method.name, method));
     }
 
-    private static int modifiers(FieldInsnNode field) {
-        return field.name.equals("plain") ? 0 : Opcodes.ACC_VOLATILE;
+    private record Members(List<MethodNode> methods) implements PollingLoops.Members {
+        static Members ofJob() throws IOException {
+            return new Members(PollingLoopsTest.methods(Job.class).map(Named::getPayload).toList());
+        }
+
+        @Override
+        public int modifiers(FieldInsnNode field) {
+            return field.name.equals("plain") ? 0 : Opcodes.ACC_VOLATILE;
+        }
+
+        @Override
+        public @Nullable MethodNode methodBeside(FieldInsnNode field, MethodInsnNode call) {
+            return methods.stream().filter(method -> method.name.equals(call.name)).findFirst().orElse(null);
+        }
     }
 
     @ParameterizedTest
     @MethodSource("polling")
-    void aLoopThatOnlyOthersCanEndGetsHooks(MethodNode method) {
-        assertThat(PollingLoops.insert("Polling", method, PollingLoopsTest::modifiers)).isTrue();
+    void aLoopThatOnlyOthersCanEndGetsHooks(MethodNode method) throws IOException {
+        assertThat(PollingLoops.insert("Polling", method, Members.ofJob())).isTrue();
 
         var calls = Stream.of(method.instructions.toArray()).filter(MethodInsnNode.class::isInstance)
                 .map(call -> ((MethodInsnNode) call).name);
@@ -206,7 +292,7 @@ class PollingLoopsTest {
 
     @ParameterizedTest
     @MethodSource("finite")
-    void aLoopThatEndsItselfGetsNone(MethodNode method) {
-        assertThat(PollingLoops.insert("Finite", method, PollingLoopsTest::modifiers)).isFalse();
+    void aLoopThatEndsItselfGetsNone(MethodNode method) throws IOException {
+        assertThat(PollingLoops.insert("Finite", method, Members.ofJob())).isFalse();
     }
 }

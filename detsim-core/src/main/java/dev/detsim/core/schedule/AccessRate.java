@@ -30,10 +30,13 @@ public final class AccessRate {
         this.startsDense = startsDense;
     }
 
-    /** Returns whether a running thread gets fewer points only as long as no other thread of its process is ready. */
+    /** Returns whether a running thread gets fewer points only as long as no thread that can see its memory is ready. */
     public boolean isSparse(ThreadState thread, Turns turns) {
-        return !thread.process.isOfTest && thread.workSinceProgress > SPARSE_AFTER_NANOS && rates.accesses() > 0
-                && turns.isAloneInProcess(thread);
+        if (thread.workSinceProgress <= SPARSE_AFTER_NANOS || rates.accesses() == 0) {
+            return false;
+        }
+        // The test's threads share objects with all nodes.
+        return thread.process.isOfTest ? thread.isInLongComputation() && !turns.isAnyReady() : turns.isAloneInProcess(thread);
     }
 
     /**

@@ -32,6 +32,8 @@ public final class CpuTime {
     private static final int FREE_SITES = 500;
     /** After this many iterations of a polling loop, each one takes a nanosecond longer. A second then passes in a million iterations. */
     private static final int POLLS_PER_NANO = 500;
+    /** After this many iterations of a polling loop, each one takes at least its estimated real duration. */
+    private static final int LONG_STREAK = 16;
     /** After n times this much work without idle time, in nanoseconds, work takes 1 + n<sup>3</sup> times as long. */
     private static final long BUSY_NANOS = 250_000_000;
     /** In a polling loop, a call or a wakeup counts as one iteration for each this many nanoseconds of its price. */
@@ -96,10 +98,32 @@ public final class CpuTime {
         speedUp(thread, iterations);
     }
 
+    /** Returns whether a thread has polled for so long that the duration of its iterations is worth an estimate. */
+    public boolean isLongStreak(ThreadState thread) {
+        return streak(thread) >= LONG_STREAK;
+    }
+
+    /**
+     * Makes the iterations that were just {@linkplain #polled counted} last their estimated duration, if the speed-up has not. Polling
+     * threads run in parallel, so only the one that is furthest behind moves the clock.
+     */
+    public void lasted(ThreadState thread, long iterations, long nanos) {
+        long from = thread.pollNanos;
+        long to = from + Math.max(0, nanos - iterations * streak(thread) / POLLS_PER_NANO);
+        thread.pollNanos = to;
+        for (int i = 0; to > from && i < ready.size(); i++) {
+            to = Math.min(to, streak(ready.get(i)) == 0 ? 0 : ready.get(i).pollNanos);
+        }
+        if (to > from) {
+            clock.passUpToTimer(to - from);
+        }
+    }
+
     /** Only the thread with the fewest iterations moves the clock, so that a fast loop does not slow down one that does real work. */
     private void speedUp(ThreadState thread, long iterations) {
         long from = streak(thread);
         long to = from + iterations;
+        thread.pollNanos = from == 0 ? 0 : thread.pollNanos;
         thread.polls = to;
         thread.pollEpoch = epoch;
         for (int i = 0; to > from && to > POLLS_PER_NANO && i < ready.size(); i++) {

@@ -5,6 +5,9 @@ import dev.detsim.core.trace.Point;
 
 /** Follows one thread from site to site, and tells whether the seed has a delay for its current visit. */
 public final class SiteVisits {
+    /** Visits after which a site of a long computation is hot. A delay is so unlikely by then that counting each visit does not pay. */
+    private static final int HOT_VISITS = 1 << 16;
+
     final ThreadState thread;
     private final SiteTable table;
     /** The probability that a first visit is delayed, in units of 2<sup>-32</sup>. */
@@ -47,6 +50,11 @@ public final class SiteVisits {
     /** Returns whether the seed has a delay for the current visit. */
     public boolean isDue() {
         return isChosen;
+    }
+
+    /** Returns whether the current site is in an inner loop of a long computation. */
+    public boolean isHot() {
+        return number > HOT_VISITS && thread.isInLongComputation();
     }
 
     /** Notes that the thread is delayed at its current visit. */

@@ -54,10 +54,11 @@ public final class Accesses {
         }
         if (t.loopIterations > 0) {
             // An iteration without any counted work cannot have observed another thread.
-            cpu.polled(t.state, Math.min(t.loopIterations, count + 1));
+            polled(t, Math.min(t.loopIterations, count + 1));
             t.loopIterations = 0;
         } else if (!t.state.isPolling()) {
             t.loop = 0; // An exception may have ended it.
+            t.iterationCost.enable(false);
         }
         if (t.newSites > 0) {
             cpu.reachedNewSites(t.state, t.newSites);
@@ -65,8 +66,17 @@ public final class Accesses {
         }
     }
 
+    private void polled(SimThread t, long iterations) {
+        cpu.polled(t.state, iterations);
+        t.iterationCost.enable(cpu.isLongStreak(t.state));
+        cpu.lasted(t.state, iterations, t.iterationCost.take());
+    }
+
     /** Gives a thread its usual points back if it has waited, or is no longer alone in its process. */
     void review(SimThread t) {
+        if (t.hotSites != null && !t.state.isInLongComputation()) {
+            t.hotSites = null;
+        }
         if (t.hasSparsePoints && t.makesRoom() && !rate.isSparse(t.state, stepper.turns)) {
             grant(t);
         }
@@ -76,6 +86,7 @@ public final class Accesses {
     public void restart(SimThread t) {
         t.earlierGrants = t.drawn(DetsimRandom.ACCESSES);
         t.state.progressed();
+        t.hotSites = null;
         grant(t);
     }
 
