@@ -4,6 +4,7 @@ import java.util.concurrent.Future;
 import jdk.internal.misc.Unsafe;
 import jdk.internal.vm.Continuation;
 import jdk.internal.vm.annotation.ChangesCurrentThread;
+import jdk.internal.vm.annotation.ForceInline;
 import jdk.internal.vm.annotation.Hidden;
 
 /**
@@ -226,6 +227,7 @@ final class DetsimVirtualThreadNestmate extends DetsimVirtualThreads {
 
     @Override
     @Hidden
+    @ForceInline
     boolean yieldContinuation(DetsimContinuation c) {
         if (!c.world.plain()) {
             return c.stack.suspend();

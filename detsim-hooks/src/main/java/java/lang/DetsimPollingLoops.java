@@ -59,7 +59,7 @@ public final class DetsimPollingLoops {
         }
     }
 
-    /** Called at the start of a {@code catch} block. Constructors of exceptions cannot count, because compiled code skips some of them. */
+    /** Called at the start of a {@code catch} block. Constructors cannot count, because the JDK creates some exceptions only in the first run. */
     @ForceInline
     public static void catches() {
         if (sampling != 0) {

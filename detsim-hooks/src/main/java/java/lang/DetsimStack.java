@@ -7,6 +7,7 @@ import jdk.internal.vm.Continuation;
 import jdk.internal.vm.StackChunk;
 import jdk.internal.vm.annotation.ForceInline;
 import jdk.internal.vm.annotation.Hidden;
+import jdk.internal.vm.annotation.Stable;
 
 /**
  * Limits the stack of a simulated thread, and keeps overflows out of the simulator's own code, which runs on that stack.
@@ -39,10 +40,13 @@ public final class DetsimStack {
     /** A long chain of chunks is measured again when it may have grown by this fraction, which keeps the total cost linear. */
     private static final int GROWTH_DIVISOR = 16;
 
+    @Stable
     @SuppressWarnings("NullAway.Init")
     static Runnable smallProbe;
+    @Stable
     @SuppressWarnings("NullAway.Init")
     static Runnable loaderProbe;
+    @Stable
     @SuppressWarnings("NullAway.Init")
     private static Runnable probe;
 

@@ -5,7 +5,8 @@ import java.util.OptionalLong;
 /** How far a process has come with its start-up. Times are in virtual nanoseconds. */
 public final class StartUp {
     private final long began;
-    private OptionalLong firstIo = OptionalLong.empty();
+    /** Negative before the first I/O operation. */
+    private long firstIo = -1;
     private OptionalLong firstListen = OptionalLong.empty();
 
     StartUp(long began) {
@@ -14,8 +15,8 @@ public final class StartUp {
 
     /** Notes that the process uses the network or its disk. */
     public void usesDevice(long now) {
-        if (firstIo.isEmpty()) {
-            firstIo = OptionalLong.of(now - began);
+        if (firstIo < 0) {
+            firstIo = now - began;
         }
     }
 
@@ -33,7 +34,7 @@ public final class StartUp {
 
     /** Returns how long it took until the process first used the network or its disk. */
     public OptionalLong untilIo() {
-        return firstIo;
+        return firstIo < 0 ? OptionalLong.empty() : OptionalLong.of(firstIo);
     }
 
     /** Returns how long it took until the process first listened on a port. */

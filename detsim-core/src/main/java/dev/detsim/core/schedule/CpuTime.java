@@ -159,9 +159,13 @@ public final class CpuTime {
 
     /** Charges the wakeup of a thread whose node has this latency. */
     void wakeUp(ThreadState thread, long latency) {
-        double warmth = Math.max(1, (double) ++wakeups / COLD_WAKEUPS);
-        clock.pass(Math.max(0, (long) (latency / (warmth * warmth)) - WAKEUP_NANOS));
+        clock.pass(Math.max(0, (++wakeups <= COLD_WAKEUPS ? latency : warm(latency)) - WAKEUP_NANOS));
         waiting(thread, Math.min(latency, WAKEUP_NANOS));
+    }
+
+    private long warm(long latency) {
+        double warmth = (double) wakeups / COLD_WAKEUPS;
+        return (long) (latency / (warmth * warmth));
     }
 
     /** Notes that a thread's injected delay begins or ends. */

@@ -40,12 +40,19 @@ public final class Accesses {
     /** Charges the work that the hooks have counted since the last call. Shared class initializers run once in a JVM, and are free. */
     void charge(SimThread t) {
         long count = t.granted - t.accesses - t.charged;
+        if (count != 0 || t.hasLoopsOrNewSites()) {
+            charge(t, count);
+        }
+    }
+
+    private void charge(SimThread t, long count) {
         if (!t.isObserved() || t.dead) {
             return;
         }
         if (t.hasLeftLoop) {
             t.hasLeftLoop = false;
             t.state.stopsPolling();
+            t.iterationCost.enable(false);
         }
         if (count > 0) {
             t.charged += count;

@@ -24,6 +24,8 @@ public final class LoadingLocks {
     private final List<WeakReference<ClassLoader>> loaders = new ArrayList<>();
     /** The locks for class names that threads have asked for, and may still hold. */
     private final List<Claim> claims = new ArrayList<>();
+    /** Whether either list has ever had an element. Every scheduling point asks. */
+    private boolean areInUse;
 
     private record Claim(SimThread thread, Object lock) {
     }
@@ -40,6 +42,7 @@ public final class LoadingLocks {
         DetsimMode.enterReal(); // A world would keep the referent alive.
         try {
             loaders.removeIf(known -> known.refersTo(null));
+            areInUse = true;
             loaders.add(new WeakReference<>(loader));
         } finally {
             DetsimMode.exitReal();
@@ -55,6 +58,7 @@ public final class LoadingLocks {
             LockSupport.parkNanos(lock, POLL_NANOS);
         }
         claims.removeIf(claim -> !claim.thread.linked || (claim.thread == running && !holds(claim.lock)));
+        areInUse = true;
         claims.add(new Claim(running, lock));
     }
 
@@ -66,9 +70,10 @@ public final class LoadingLocks {
 
     /** Returns whether a thread runs and holds one of the monitors. */
     boolean isAnyHeldBy(SimThread thread) {
-        if ((loaders.isEmpty() && claims.isEmpty()) || threads.running() != thread) {
-            return false;
-        }
+        return areInUse && threads.running() == thread && holdsAny(thread);
+    }
+
+    private boolean holdsAny(SimThread thread) {
         for (Claim claim : claims) {
             if (claim.thread == thread && holds(claim.lock)) {
                 return true;

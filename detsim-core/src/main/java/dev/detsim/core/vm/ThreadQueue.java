@@ -37,7 +37,14 @@ public final class ThreadQueue implements WaitQueue {
         t.awaitsDevice = true;
         t.pins += pins;
         try {
-            park(t, deadline, interruptible);
+            // This loop has no method of its own: the processor mispredicts the return from each frame after a thread switch.
+            while (mustPark(t, deadline, interruptible)) {
+                if (deadline == Long.MAX_VALUE) {
+                    LockSupport.park(this);
+                } else {
+                    LockSupport.parkNanos(this, deadline - clock.now());
+                }
+            }
         } finally {
             t.pins -= pins;
             t.awaitsDevice = false;
@@ -46,21 +53,18 @@ public final class ThreadQueue implements WaitQueue {
         return clock.now() < deadline;
     }
 
-    private void park(SimThread t, long deadline, boolean interruptible) {
-        while (waiting.contains(t) && clock.now() < deadline && !(interruptible && t.vehicle().isInterrupted())) {
+    private boolean mustPark(SimThread t, long deadline, boolean interruptible) {
+        if (waiting.contains(t) && clock.now() < deadline && !(interruptible && t.vehicle().isInterrupted())) {
             if (!interruptible) {
                 t.maskedInterrupt |= Thread.interrupted();
             }
-            if (deadline == Long.MAX_VALUE) {
-                LockSupport.park(this);
-            } else {
-                LockSupport.parkNanos(this, deadline - clock.now());
-            }
+            return true;
         }
         if (t.maskedInterrupt) {
             t.maskedInterrupt = false;
             t.vehicle().interrupt();
         }
+        return false;
     }
 
     @Override

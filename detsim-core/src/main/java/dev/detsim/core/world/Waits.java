@@ -47,7 +47,7 @@ final class Waits extends DetsimWaits {
     @Override
     public boolean endsForNoReason() {
         SimThread t = threads.running();
-        if (t == null || t.dead || !t.makesRoom() || isPastCut.getAsBoolean() || !wakeUps.isDue()) {
+        if (t == null || t.dead || !t.makesRoom() || isPastCut.getAsBoolean() || !wakeUps.isDue() || t.awaitsDevice) {
             return false;
         }
         Optional<StackFrame> waiting = waiting();

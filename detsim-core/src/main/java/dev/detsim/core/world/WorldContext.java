@@ -196,7 +196,7 @@ final class WorldContext implements DriverContext {
     @Override
     public void operation(Host host, Operation operation, Supplier<String> what) {
         SimThread t = threads.running();
-        if (t != null && effects.inject(t, host.name(), operation, what)) {
+        if (t != null && effects.inject(t, host, operation, what)) {
             stepper.unwinder.endIfDead(t);
         }
     }

@@ -129,13 +129,12 @@ public final class OpenSockets {
     }
 
     /** Passes the operations of both ends before a process writes to a connection. */
-    void sending(Owner process, Endpoint end, boolean isServer, CallPart part, String caller) {
+    void sending(Host own, @Nullable Host peer, Endpoint end, boolean isServer, CallPart part, String caller) {
         current = end;
         try {
             context.calls().writes(part, caller);
-            context.operation(process.host(), Operation.SEND, () -> "send");
-            Host peer = hostAt(end.remote().getAddress());
-            if (peer != null && !peer.equals(process.host())) {
+            context.operation(own, Operation.SEND, () -> "send");
+            if (peer != null && peer.number() != own.number()) {
                 current = end;
                 context.calls().writes(part, caller);
                 context.operation(peer, Operation.REPLY, isServer ? reply : request);

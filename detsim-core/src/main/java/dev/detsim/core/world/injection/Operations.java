@@ -1,5 +1,7 @@
 package dev.detsim.core.world.injection;
 
+import dev.detsim.core.driver.Host;
+import java.util.Arrays;
 import dev.detsim.FaultKind;
 import dev.detsim.Faults;
 import dev.detsim.core.plan.Exploration;
@@ -27,6 +29,8 @@ public final class Operations {
     private final Map<Survey.Visit, Survey.Visit> shared = new HashMap<>(); // never iterated
     private final Map<String, Survey.Target> current = new HashMap<>(); // never iterated
     private final List<Survey.Target> targets = new ArrayList<>();
+    /** The values of {@link #counts} by host number; null for a host without operations. */
+    private int[][] countsByHost = new int[0][];
 
     Operations(RunOptions options, StackFinder stacks, CallFaults calls) {
         this.calls = calls;
@@ -38,6 +42,21 @@ public final class Operations {
     /** Counts an operation of a node, and returns its number. */
     int count(String node) {
         return ++counts.computeIfAbsent(node, _ -> new int[1])[0];
+    }
+
+    /** Does the same without a lookup by name. */
+    void count(Host host) {
+        int[] count = host.number() < countsByHost.length ? countsByHost[host.number()] : null;
+        (count != null ? count : addHost(host))[0]++;
+    }
+
+    private int[] addHost(Host host) {
+        if (host.number() >= countsByHost.length) {
+            countsByHost = Arrays.copyOf(countsByHost, 2 * host.number() + 1);
+        }
+        int[] count = counts.computeIfAbsent(host.name(), _ -> new int[1]);
+        countsByHost[host.number()] = count;
+        return count;
     }
 
     /** Returns the number of operations that a node has had. */

@@ -16,13 +16,16 @@ final class Losses {
     /** To be sent again, as soon as the sender has heard of so many segments. */
     private final Fifo missed = new Fifo();
     private final TreeSet<Long> gaps = new TreeSet<>();
+    /** Spares most connections the cache misses in these three collections. */
+    private boolean hasLostAny;
 
     boolean isEmpty() {
-        return gaps.isEmpty();
+        return !hasLostAny || gaps.isEmpty();
     }
 
     /** A segment was lost that set out at {@code sentAt}. */
     void add(long begin, long end, long sentAt) {
+        hasLostAny = true;
         gaps.add(begin);
         silent.add(begin, end, sentAt, 0);
     }
@@ -32,6 +35,9 @@ final class Losses {
      * earlier.
      */
     int arrived(long begin, long end, long sentAt, long landed) {
+        if (!hasLostAny) {
+            return 0;
+        }
         gaps.remove(begin);
         int shown = 0;
         while (!silent.isEmpty() && isEarlier(sentAt, end)) {
@@ -42,7 +48,7 @@ final class Losses {
 
     /** Up to where everything has arrived if something has that ends at {@code reached}. */
     long complete(long reached) {
-        return gaps.isEmpty() ? reached : Math.min(reached, gaps.first());
+        return isEmpty() ? reached : Math.min(reached, gaps.first());
     }
 
     /** The timer has run out: everything is to be sent again. */
@@ -54,7 +60,7 @@ final class Losses {
 
     /** Whether something is to be sent again by a sender that has heard of so many segments. */
     boolean isKnown(long heard) {
-        return !missed.isEmpty() && missed.peek(NEWS) <= heard;
+        return hasLostAny && !missed.isEmpty() && missed.peek(NEWS) <= heard;
     }
 
     /** Sends again what was lost first. */
