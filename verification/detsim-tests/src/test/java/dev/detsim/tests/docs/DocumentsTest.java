@@ -37,7 +37,9 @@ class DocumentsTest {
 
     /** These tests are in other modules, so the pages' code is compared with their sources. */
     @ParameterizedTest
-    @ValueSource(strings = {"use-real-servers", "use-native-servers", "spring-boot", "run-a-large-system"})
+    @ValueSource(strings = {"how-to/use-postgresql", "how-to/use-kafka", "reference/jvm-servers",
+        "how-to/use-native-servers", "how-to/run-any-server", "how-to/spring-boot", "reference/frameworks",
+        "how-to/run-a-large-system"})
     void theCodeOfAPageIsThatOfATest(String page) {
         String tests =
                 Repository.sources().stream()
@@ -45,7 +47,7 @@ class DocumentsTest {
                                 .matches(".*/(services|example-orders|example-spring|detsim-kafka|systems)/.*"))
                         .map(Repository::text).collect(Collectors.joining()).replaceAll("\\s", "");
 
-        assertThat(Pattern.compile("(?s)```java\n(.*?)```").matcher(Repository.text("docs/how-to/" + page + ".md"))
+        assertThat(Pattern.compile("(?s)```java\n(.*?)```").matcher(Repository.text("docs/" + page + ".md"))
                 .results()
                 .map(block -> block.group(1).replaceAll("\\s", ""))).isNotEmpty().allMatch(tests::contains);
     }

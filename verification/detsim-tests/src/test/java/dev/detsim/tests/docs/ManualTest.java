@@ -42,6 +42,12 @@ class ManualTest {
     }
 
     @Test
+    void everyGuideEndsWithTheNextSteps() {
+        assertThat(pages().filter(page -> page.startsWith(DOCS.resolve("how-to")))).isNotEmpty()
+                .allSatisfy(guide -> assertThat(anchors(guide)).as("%s", name(guide)).endsWith("next-steps"));
+    }
+
+    @Test
     void theReadmeHasAtMost900WordsOfProse() {
         String prose = withoutCodeBlocks(Repository.ROOT.resolve("README.md")).lines()
                 .filter(line -> !line.startsWith("|") && !line.startsWith("    ")).collect(Collectors.joining("\n"));

@@ -29,7 +29,7 @@ class ReferenceSnippetsTest {
             servers.forEach(server -> server.main(() -> Thread.sleep(Duration.ofDays(1))).start());
 
             sim.faults(Faults.swarm(), servers);
-            Thread.sleep(Duration.ofSeconds(10));
+            Thread.sleep(10_000);
             sim.heal();
 
             assertThat(servers).allMatch(Node::isRunning);

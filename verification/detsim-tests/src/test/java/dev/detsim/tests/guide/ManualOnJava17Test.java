@@ -36,8 +36,9 @@ class ManualOnJava17Test {
 
     @ParameterizedTest
     @ValueSource(strings = {"test-concurrent-code", "test-a-cluster", "use-workloads", "test-crash-recovery",
-        "check-invariants",
-        "spring-boot", "use-testcontainers", "use-real-servers", "use-native-servers"})
+        "check-invariants", "test-a-data-structure", "generate-inputs", "test-a-protocol", "quarkus",
+        "spring-boot", "use-testcontainers", "use-postgresql", "use-kafka", "use-native-servers",
+        "run-any-server", "inject-container-faults", "test-http-retries", "run-a-large-system"})
     void aGuideStartsWithAWholeTest(String guide) {
         assertThat(blocks(Repository.ROOT.resolve("docs/how-to/" + guide + ".md"))).first().asString()
                 .startsWith("import ")

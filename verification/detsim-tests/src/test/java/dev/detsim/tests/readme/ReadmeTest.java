@@ -44,6 +44,14 @@ class ReadmeTest {
         assertThat(Shown.withoutNumbers(Repository.text("README.md"))).contains(Shown.withoutNumbers(REPORT));
     }
 
+    @Test
+    void theGuideToFixingABugShowsTheStartOfTheSameReport() {
+        String start = REPORT.substring(0, REPORT.indexOf("Interleaving of"));
+
+        assertThat(Shown.withoutNumbers(Repository.text("docs/how-to/fix-a-bug.md")))
+                .contains(Shown.withoutNumbers(start) + FENCE);
+    }
+
     /** From any folder, with an exit status. */
     @Test
     void theScriptThatTheReportNamesRunsItsSeedAgain() throws Exception {

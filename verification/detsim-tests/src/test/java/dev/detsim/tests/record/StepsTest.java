@@ -29,7 +29,7 @@ class StepsTest {
 
     @Test
     void theStepsOfTheDocumentAreThoseOfItsTest() throws IOException {
-        assertThat(Shown.withoutNumbers(Repository.text("docs/how-to/debug-a-failure.md")))
+        assertThat(Shown.withoutNumbers(Repository.text("docs/reference/debugging.md")))
                 .contains(Shown.withoutNumbers(steps("dev.detsim.tests.readme.LostUpdate").strip()));
     }
 
