@@ -16,6 +16,7 @@ import dev.detsim.runner.field.FailingLines;
 import dev.detsim.runner.jvm.Conditions;
 import dev.detsim.runner.jvm.ProcessDied;
 import dev.detsim.runner.jvm.SeedProcess;
+import dev.detsim.runner.jvm.SpareJvm;
 import dev.detsim.runner.report.Analysis.Shrinking;
 import dev.detsim.runner.report.Failure;
 import dev.detsim.runner.report.Failure.Again;
@@ -44,7 +45,7 @@ record Replayer(Trial trial, Budget budget, RunFiles files) {
     ReplayedFailure replay(FoundFailure found) {
         trial.print("detsim: %s: replaying seed %d".formatted(trial.subject().spoken(), found.run().seed()));
         var options = options(found.run(), files);
-        var replayed = inThisFreshJvm(found, options).orElseGet(() -> inBestJvm(found, options));
+        var replayed = inThisFreshJvm(found, options).or(() -> inSpareJvm(found, options)).orElseGet(() -> inBestJvm(found, options));
         var replay = replayed.replay();
         return replay.run().filter(run -> !isSame(found.run(), run)).isEmpty() ? replayed
                 : new ReplayedFailure(found, replay.failing(repeatHere(found.run())), Optional.empty());
@@ -59,6 +60,24 @@ record Replayer(Trial trial, Budget budget, RunFiles files) {
         return Optional.of(trial.runHere(options)).filter(found.run()::isSameAs)
                 .map(run -> new ReplayedFailure(found, Again.inFreshJvm(run, Optional.empty()),
                         Optional.of(new Reproduction(new InProcessJvm(trial), "", watch(options)))));
+    }
+
+    /** The spare's instrumentation can change a run, such as one that overflows its stack. Only an equal run counts, and others go to a new JVM. */
+    private Optional<ReplayedFailure> inSpareJvm(FoundFailure found, RunOptions options) {
+        if (!conditions(found).equals(Conditions.SAME_BRIEFLY)) {
+            return Optional.empty();
+        }
+        try {
+            var replayed = SpareJvm.take(trial.subject().type())
+                    .map(spare -> in(budget.count(() -> spare), found, options, run -> Again.inFreshJvm(run, Optional.empty())));
+            if (replayed.flatMap(there -> there.replay().run()).filter(found.run()::isSameAs).isPresent()) {
+                return replayed;
+            }
+            replayed.ifPresent(ReplayedFailure::close);
+            return Optional.empty();
+        } catch (IllegalStateException refused) {
+            return Optional.empty();
+        }
     }
 
     private ReplayedFailure inBestJvm(FoundFailure found, RunOptions options) {

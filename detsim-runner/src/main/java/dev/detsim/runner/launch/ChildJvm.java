@@ -87,7 +87,7 @@ record ChildJvm(List<String> command) {
 
     /** Starts the child, which lives until this JVM or its build ends. */
     @SuppressWarnings("FutureReturnValueIgnored")
-    Connection start() throws IOException {
+    Connection start(boolean wantsSpare) throws IOException {
         if (BUILD.filter(build -> !build.isAlive()).isPresent()) {
             throw new IllegalStateException("the build that started these tests has ended");
         }
@@ -95,7 +95,7 @@ record ChildJvm(List<String> command) {
         // The child deletes the file, unless it does not start.
         Files.write(arguments, NativeEncoding.encode(JvmArguments.file(command.subList(1, command.size()))));
         var builder =
-                new ProcessBuilder(command.get(0), "@" + arguments, arguments.toString()).redirectErrorStream(true);
+                new ProcessBuilder(command.get(0), "@" + arguments, arguments.toString(), String.valueOf(wantsSpare)).redirectErrorStream(true);
         builder.environment().keySet().removeAll(JvmArguments.VARIABLES);
         var process = builder.start();
         var printed = new LastLines();

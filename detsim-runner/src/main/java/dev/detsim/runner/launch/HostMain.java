@@ -10,18 +10,21 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The main class of a {@link ChildJvm}. */
-final class HostMain {
+public final class HostMain {
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
+    private static final AtomicBoolean WANTS_SPARE = new AtomicBoolean();
 
     private HostMain() {
     }
 
-    /** Deletes the argument file {@code arguments[0]}, serves the parent JVM, and exits with it. */
+    /** Deletes the argument file {@code arguments[0]}, serves the parent JVM, and exits with it. {@code arguments[1]} asks for a spare JVM. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         var server = new HostServer(System.in, FramedStreams.writer(new FileOutputStream(FileDescriptor.out)));
         Files.delete(Path.of(arguments[0]));
+        WANTS_SPARE.set(Boolean.parseBoolean(arguments[1]));
         var standardError = System.err;
         System.setIn(InputStream.nullInputStream());
         System.setOut(new PrintStream(new Relay(server, false), true, StandardCharsets.UTF_8));
@@ -33,6 +36,11 @@ final class HostMain {
             exit(1);
         }
         exit(0);
+    }
+
+    /** Returns true once if this is a child JVM whose parent expects that it will soon need another JVM. */
+    public static boolean takeRequestForSpare() {
+        return WANTS_SPARE.getAndSet(false);
     }
 
     private static void exit(int status) throws InterruptedException {

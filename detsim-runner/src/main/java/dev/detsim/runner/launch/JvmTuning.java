@@ -73,6 +73,16 @@ public final class JvmTuning {
                 && simulations.stream().mapToLong(JvmTuning::smallSeeds).sum() <= SMALL_SEEDS;
     }
 
+    /** Returns whether {@linkplain #isSmall small} simulations need another JVM whatever their outcome, and a processor is free to start it. */
+    static boolean wantsSpare(List<Method> small) throws ReflectiveOperationException {
+        for (var simulation : small) {
+            if (attribute(simulation.getAnnotations()[0], "races").toString().startsWith("notice")) {
+                return Runtime.getRuntime().availableProcessors() > 1;
+            }
+        }
+        return false;
+    }
+
     /** Returns the seeds of a simulation that may be small, and else too many. This module cannot name the annotation's class. */
     private static long smallSeeds(Method simulation) {
         var annotations = simulation.getAnnotations();

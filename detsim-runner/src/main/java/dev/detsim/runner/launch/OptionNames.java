@@ -1,7 +1,5 @@
 package dev.detsim.runner.launch;
 
-import java.util.Locale;
-
 /** Compares the names of options. It is compiled for Java 17, because {@code detsim.skip} is read in the build's own JVM. */
 public final class OptionNames {
     private OptionNames() {
@@ -16,6 +14,12 @@ public final class OptionNames {
     }
 
     private static String normalize(String name) {
-        return name.replaceAll("[^A-Za-z0-9]", "").toLowerCase(Locale.ROOT);
+        var letters = new StringBuilder(name.length()); // Each start compares every option with every property and variable.
+        for (char c : name.toCharArray()) {
+            if (c < 0x80 && Character.isLetterOrDigit(c)) {
+                letters.append(Character.toLowerCase(c));
+            }
+        }
+        return letters.toString();
     }
 }

@@ -63,8 +63,9 @@ public final class TestHosts {
         var names =
                 Stream.of(parameters.keySet(), System.getProperties().stringPropertyNames(), System.getenv().keySet())
                         .flatMap(Set::stream);
-        var child = ChildJvm.like(jdk, test, JvmTuning.isSmall(selected, names));
-        return open(child.command(), child::start, hostClass, parameters);
+        boolean isSmall = JvmTuning.isSmall(selected, names);
+        var child = ChildJvm.like(jdk, test, isSmall);
+        return open(child.command(), () -> child.start(isSmall && JvmTuning.wantsSpare(selected)), hostClass, parameters);
     }
 
     private static TestHost open(List<String> description, Callable<Connection> start, String hostClass,

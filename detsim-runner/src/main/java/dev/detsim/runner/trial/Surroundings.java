@@ -6,6 +6,8 @@ import dev.detsim.runner.jvm.ReplayOrder;
 import dev.detsim.runner.jvm.ReplayScripts;
 import dev.detsim.runner.jvm.Replays;
 import dev.detsim.runner.jvm.SeedProcesses;
+import dev.detsim.runner.jvm.SpareJvm;
+import dev.detsim.runner.launch.HostMain;
 import dev.detsim.runner.launch.BuildStart;
 import dev.detsim.runner.option.KnobSource;
 import dev.detsim.runner.option.Knobs;
@@ -102,6 +104,9 @@ public record Surroundings(SeedRunner runner, SeedProcesses jvms, RealClocks clo
     public static Surroundings real(Class<?> replayMain) {
         var system = System.getProperties();
         var jvms = new ChildProcesses(system, new ChildProcesses.Printed(System.out::println, System.err::println));
+        if (HostMain.takeRequestForSpare()) {
+            SpareJvm.start(jvms);
+        }
         return new Surroundings(REAL, jvms, RealClocks.real(), new Console(System.out, System.err), System.getenv(),
                 system, BuildStart::current,
                 new ReplayScripts(replayMain, system, System.getenv()));

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.detsim.agent.DetsimAgent;
 import dev.detsim.api.Detsim;
 import dev.detsim.junit.Simulation;
+import java.lang.management.ManagementFactory;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.platform.engine.TestExecutionResult;
@@ -66,6 +68,35 @@ class ChildSamples {
             Runtime.getRuntime().halt(42);
             return 0;
         });
+    }
+
+    @Simulation(seeds = 2)
+    void hasADataRace() throws InterruptedException {
+        var other = Thread.ofPlatform().start(() -> runs++);
+        runs++;
+        other.join();
+    }
+
+    @Simulation(seeds = 2)
+    void alwaysFails() {
+        throw new AssertionError("on purpose");
+    }
+
+    @Simulation(seeds = 2)
+    void failsWithoutTheRaceDetector() throws Exception {
+        assertThat(Detsim.escape("option", () -> ManagementFactory.getRuntimeMXBean().getInputArguments().contains("-Ddev.detsim.seesRaces=true"))).isTrue();
+    }
+
+    /** The name of the JVM's main thread outlives a run. */
+    @Simulation(seeds = 20)
+    void failsAfterAnotherRun() throws Exception {
+        assertThat(Detsim.escape("leak", () -> Thread.getAllStackTraces().keySet().stream().filter(thread -> thread.getName().equals("main"))
+                .peek(thread -> thread.setName("renamed")).toList().size())).isPositive();
+    }
+
+    @Simulation(seeds = 2)
+    void isAborted() {
+        Assumptions.abort("on purpose");
     }
 
     @Simulation(seeds = Integer.MAX_VALUE)
