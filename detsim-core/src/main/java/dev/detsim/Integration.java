@@ -36,6 +36,12 @@ public interface Integration {
     /** Fails the run because something is not simulated, and returns the error to throw. A plain JUnit test then runs without simulation. */
     EscapeError refuse(String what, String instead);
 
+    /**
+     * Fails the run as an uncaught exception of the calling thread does, even if {@link Sim#allowUncaught} permits that exception. Call it when
+     * the module has lost control of its software, and then throw the exception.
+     */
+    void fail(Throwable exception);
+
     /** Declares that a node's files are not on its simulated disk. The sweep then warns if the node gets a power failure or a disk fault. */
     void usesRealFiles(Node node);
 

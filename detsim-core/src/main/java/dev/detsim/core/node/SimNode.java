@@ -49,6 +49,7 @@ public final class SimNode implements Node {
     private final RunLog log;
     private Optional<StatementFaults> statements = Optional.empty();
     private boolean hasRealFiles;
+    private boolean isDiskConfigured;
 
     SimNode(Machine machine, Supervisor supervisor, Clock time, Threads threads, Processes processes,
             InstalledDrivers drivers, RunLog log) {
@@ -231,6 +232,13 @@ public final class SimNode implements Node {
     /** Notes that its program does not use the simulated disk. */
     public void usesRealFiles() {
         hasRealFiles = true;
+        warnOfUnusedDisk();
+    }
+
+    private void warnOfUnusedDisk() {
+        if (isDiskConfigured) {
+            warnOfRealFiles("the faults and settings of its node's disk have no effect");
+        }
     }
 
     private void warnOfRealFiles(String consequence) {
@@ -240,7 +248,8 @@ public final class SimNode implements Node {
     }
 
     private DiskDriver disks() {
-        warnOfRealFiles("the faults and settings of its node's disk have no effect");
+        isDiskConfigured = true;
+        warnOfUnusedDisk();
         if (drivers.disks() == null) {
             throw new IllegalStateException("the simulation has no disks: add dev.detsim:detsim-fs to the class path");
         }

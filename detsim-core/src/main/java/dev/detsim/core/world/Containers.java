@@ -9,7 +9,6 @@ import dev.detsim.core.driver.DriverContext;
 import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.trace.CounterNames;
-import dev.detsim.core.world.diagnostics.Outcome;
 import dev.detsim.core.world.injection.Effects;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,7 +22,6 @@ public final class Containers {
 
     private final Sim sim;
     private final DriverContext context;
-    private final Outcome outcome;
     private final Effects effects;
     private final Runnable restartSearch;
     private final ContainerTimes times;
@@ -36,10 +34,9 @@ public final class Containers {
     private boolean hasNewNode;
     private boolean hasFaults;
 
-    Containers(Sim sim, Node test, DriverContext context, Outcome outcome, Effects effects, Runnable restartSearch) {
+    Containers(Sim sim, Node test, DriverContext context, Effects effects, Runnable restartSearch) {
         this.sim = sim;
         this.context = context;
-        this.outcome = outcome;
         this.effects = effects;
         this.restartSearch = restartSearch;
         RunPlan plan = context.plan();
@@ -77,7 +74,7 @@ public final class Containers {
         running.add(node);
         hasNewNode |= !isInTest;
         sim.count(CounterNames.CONTAINERS, 1);
-        notices.forEach(notice -> sim.count(CounterNames.CONTAINER_NOTICE + notice, 1));
+        notices.forEach(sim.integration()::warn);
         retarget();
     }
 
@@ -95,9 +92,7 @@ public final class Containers {
 
     /** Fails the run by something that is not simulated, and returns the error to throw. A plain JUnit test then runs unsimulated. */
     public EscapeError refuse(String what, String instead) {
-        var error = new EscapeError(what, instead);
-        outcome.fail(error);
-        return error;
+        return sim.integration().refuse(what, instead);
     }
 
     /** Marks the start of a test method, after the {@linkplain ContainerTimes pause} for containers that the set-up has started. */

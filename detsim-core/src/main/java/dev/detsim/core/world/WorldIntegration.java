@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.detsim.EscapeError;
 import dev.detsim.Integration;
 import dev.detsim.Node;
+import dev.detsim.UncaughtError;
 import dev.detsim.core.driver.Host;
 import dev.detsim.core.driver.InstalledDrivers;
 import dev.detsim.core.node.SimNode;
@@ -18,6 +19,7 @@ import dev.detsim.core.trace.Payload;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Threads;
 import dev.detsim.core.world.diagnostics.EventLog;
+import dev.detsim.core.world.diagnostics.Outcome;
 import dev.detsim.core.world.diagnostics.RunLog;
 import dev.detsim.core.world.diagnostics.Stalls;
 import dev.detsim.core.world.injection.Effects;
@@ -39,6 +41,7 @@ final class WorldIntegration implements Integration {
     private final EventLog events;
     private final RunLog log;
     private final Escapes escapes;
+    private final Outcome outcome;
     private final SimNodes nodes;
     private final Effects effects;
     private final Optional<Handovers> handovers;
@@ -49,11 +52,12 @@ final class WorldIntegration implements Integration {
     private List<String> suspects = List.of();
 
     WorldIntegration(Threads threads, EventLog events, SimNodes nodes, Effects effects, InstalledDrivers drivers,
-            Optional<Handovers> handovers, RunLog log, Escapes escapes,
+            Optional<Handovers> handovers, RunLog log, Escapes escapes, Outcome outcome,
             Function<String, StatementFaults> newStatementFaults) {
         this.handovers = handovers;
         this.log = log;
         this.escapes = escapes;
+        this.outcome = outcome;
         this.threads = threads;
         this.events = events;
         this.nodes = nodes;
@@ -106,6 +110,15 @@ final class WorldIntegration implements Integration {
     public EscapeError refuse(String what, String instead) {
         threads.checkInside("Integration");
         return escapes.refuse(what, instead);
+    }
+
+    @Override
+    public void fail(Throwable exception) {
+        threads.checkInside("Integration");
+        SimThread thread = requireNonNull(threads.running());
+        if (!thread.dead) {
+            outcome.fail(new UncaughtError(thread.process.host().name(), thread.name(), exception));
+        }
     }
 
     @Override

@@ -108,7 +108,7 @@ public final class Postgres {
 
     private static Postgres launch(Sim sim, String name, Settings settings, @Nullable Migration migration)
             throws InterruptedException {
-        var real = new RealCalls(sim);
+        var real = ServerNode.realCalls(sim);
         Template empty = real.get(() -> Initdb.template(settings.cluster()));
         Path files = migration == null ? empty.directory() : real.get(() -> Templates.of(migration, settings));
         var server = new ServerNode(sim, name, files, settings);
@@ -117,10 +117,9 @@ public final class Postgres {
     }
 
     private static Settings checked(Sim sim, Cluster cluster, Map<String, String> settings) {
-        requireNonNull(sim, "sim is [null]: expected the Sim parameter of a @Simulation test");
         requireNonNull(settings, "settings is [null]: expected a map from names to values, which may be empty");
         var copy = new LinkedHashMap<>(settings); // the test's map may run simulated code
-        var real = new RealCalls(sim);
+        var real = ServerNode.realCalls(sim);
         Settings checked = real.get(() -> Settings.of(cluster, copy));
         // A container's default locale only causes a notice, but a setting must be honored.
         if (!checked.cluster().equals(cluster)) {

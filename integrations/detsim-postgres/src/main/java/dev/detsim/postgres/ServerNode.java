@@ -6,6 +6,8 @@ import dev.detsim.Sim;
 import dev.detsim.postgres.server.Server;
 import dev.detsim.postgres.server.Settings;
 import dev.detsim.servers.common.Overlaps;
+import dev.detsim.servers.common.RealCalls;
+import dev.detsim.servers.common.StopHook;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.SocketException;
@@ -39,11 +41,16 @@ final class ServerNode {
 
     ServerNode(Sim sim, String name, Path template, Settings settings) {
         this.sim = sim;
-        real = new RealCalls(sim);
+        real = realCalls(sim);
         node = sim.node(name);
+        real.world().usesRealFiles(node);
         slowStatements = real.world().slowStatements(node);
         server = real.get(() -> new Server(template, settings));
         sim.onEnd(server::close);
+    }
+
+    static RealCalls realCalls(Sim sim) {
+        return new RealCalls(sim, "PostgreSQL", PostgresException::new);
     }
 
     /** Starts the server, and waits until it listens. */
@@ -56,7 +63,7 @@ final class ServerNode {
         sessions.clear();
         long seed = ThreadLocalRandom.current().nextLong();
         long started = wallMicros();
-        real.get(() -> server.start(seed, started));
+        real.getOrFail(() -> server.start(seed, started));
         try (var listener = new ServerSocket(PORT, BACKLOG)) {
             closeOnStop(listener);
             listening.countDown();
@@ -67,22 +74,13 @@ final class ServerNode {
         for (Session session : open) {
             session.join();
         }
-        real.get(server::stop);
+        real.getOrFail(server::stop);
     }
 
     /** Makes a stop of the node close the listener, and wait for the calling thread. */
     private static void closeOnStop(ServerSocket listener) throws IOException {
-        Thread main = Thread.currentThread();
-        try {
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-                try {
-                    listener.close();
-                    main.join();
-                } catch (IOException | InterruptedException e) {
-                    throw new IllegalStateException("PostgreSQL cannot shut down", e);
-                }
-            }, "shutdown"));
-        } catch (IllegalStateException alreadyStopping) {
+        // Saved plans name a place by its method. A method reference would move the close out of this one.
+        if (!StopHook.install(() -> listener.close(), () -> {})) {
             listener.close();
         }
     }

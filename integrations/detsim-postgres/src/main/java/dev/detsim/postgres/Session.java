@@ -131,7 +131,7 @@ final class Session {
                 .ifPresent(state -> flags.add(state.equals("40P01") ? Flag.DEADLOCKS : Flag.FAILS_TO_SERIALIZE));
         var go = new Go(ServerNode.wallMicros(), micros(), TimeUnit.MICROSECONDS.convert(delay),
                 Preemption.choose(ThreadLocalRandom.current()), flags);
-        Step step = node.real.get(() -> backend.step(go, input.bytes));
+        Step step = node.real.getOrFail(() -> backend.step(go, input.bytes));
         processId = step.processId();
         if (step.hasAborted()) {
             node.real.world().aborted(node.node);

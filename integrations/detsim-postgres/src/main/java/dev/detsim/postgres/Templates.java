@@ -34,7 +34,7 @@ final class Templates {
     }
 
     private static Path migrate(Sim sim, Migration migration, Settings settings) throws Exception {
-        Template empty = new RealCalls(sim).get(() -> Initdb.template(settings.cluster()));
+        Template empty = ServerNode.realCalls(sim).get(() -> Initdb.template(settings.cluster()));
         var server = new ServerNode(sim, "db", empty.directory(), settings);
         server.start();
         var db = new Postgres(server, settings.cluster(), empty.notices());

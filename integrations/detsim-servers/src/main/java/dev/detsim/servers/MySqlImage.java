@@ -76,7 +76,8 @@ final class MySqlImage extends ProductImage {
             }
             lines.add(argument.substring(2));
         }
-        lines.removeIf(line -> line.matches("\\s*(#|(user|datadir|socket|pid.file|tmpdir)\\s*=|port\\s*=\\s*3306).*"));
+        lines.removeIf(
+                line -> line.matches("\\s*(#|(user|datadir|socket|pid.file|tmpdir)\\s*=|port\\s*=\\s*3306\\b).*"));
         lines.stream()
                 .filter(line -> line.matches(
                         "\\s*(!include|port\\s*=|[\\w-]+\\s*=\\s*['\"]?/|default.time.zone\\s*=\\s*['\"]?\\w).*"))

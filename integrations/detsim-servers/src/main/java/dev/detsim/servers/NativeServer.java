@@ -9,10 +9,7 @@ import dev.detsim.servers.process.Installations;
 import dev.detsim.servers.process.ServerBuilds;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -29,13 +26,11 @@ import java.util.stream.Stream;
  * write only to its working directory, which survives a restart and is deleted when the run ends. That directory is on the real disk, so
  * disk faults do not affect it. An unknown system call, a real network address or a write elsewhere fails the run.
  *
- * <p>{@link Node#stop} sends SIGTERM. If the program ends with an error by itself, its node throws a {@link NativeServerException}.
+ * <p>{@link Node#stop} sends SIGTERM. If the program ends with an error, even during a stop, its node throws a {@link NativeServerException}.
  * This class needs Linux 5.6 or later on x86-64. Its instances are immutable.
  */
 public final class NativeServer {
     private static final int HIGHEST_PORT = 65_535;
-    /** The builds that the environment fingerprint covers. */
-    private static final Map<Installations, Set<String>> COVERED = new HashMap<>(); // never iterated
 
     private final List<String> command;
     private final Directory directory;
@@ -127,14 +122,10 @@ public final class NativeServer {
         world.usesRealFiles(node);
         String build = Outside.get(sim, () -> Installations.buildOf(Path.of(resolved.get(0))));
         world.addToHash(build.hashCode());
-        if (!Outside.get(sim, () -> isInFingerprint(build))) {
+        if (!Outside.get(sim, () -> ServerBuilds.ofThisMachine().contains(build))) {
             world.warn("the fingerprint does not cover the server " + build + ". To add it, set -D"
                     + Installations.PROPERTY + "=" + resolved.get(0));
         }
         return new ServerNode(sim, node, directory.createFor(sim, node), resolved, directory.variables());
-    }
-
-    private static synchronized boolean isInFingerprint(String build) {
-        return COVERED.computeIfAbsent(Installations.ofThisMachine(), ServerBuilds::of).contains(build);
     }
 }

@@ -12,13 +12,4 @@ public final class NativeServerException extends RuntimeException {
     NativeServerException(String message, Throwable cause) {
         super(message, cause);
     }
-
-    /** Returns whether the server or its set-up has run and failed, as it could without detsim. */
-    boolean isOfServer() {
-        Throwable root = this;
-        for (Throwable next = getCause(); next != null; next = next.getCause()) {
-            root = next;
-        }
-        return root instanceof NativeServerException;
-    }
 }

@@ -35,7 +35,7 @@ abstract class ProductImage implements Image {
             return new Started(started.node(), started.ports(), notices);
         } catch (NativeServerException e) {
             // Another version may reject a setting that the image accepts.
-            throw isSameVersion && e.isOfServer() ? e : new ServerUnavailable(e);
+            throw isSameVersion && !ServerUnavailable.isReason(e) ? e : new ServerUnavailable(e);
         }
     }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.detsim.Node;
 import dev.detsim.Sim;
+import dev.detsim.servers.common.StopHook;
 import dev.detsim.servers.process.Frame;
 import dev.detsim.servers.process.Tracer;
 import dev.detsim.servers.relay.Relay;
@@ -20,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 final class ServerNode implements Relay.Server {
     /** Statuses above this one stand for a signal. */
     private static final int SIGNALED = 128;
+    /** The exit status of a program that has no handler for SIGTERM. */
     private static final int TERMINATED = SIGNALED + 15;
     private static final int SHOWN_OUTPUT = 1000;
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
@@ -35,6 +37,7 @@ final class ServerNode implements Relay.Server {
     /** Empty unless a thread waits for the first start. That thread then reports an early exit. */
     private OptionalInt awaitedPort = OptionalInt.empty();
     private OptionalInt earlyStatus = OptionalInt.empty();
+    private OptionalInt exitStatus = OptionalInt.empty();
     private boolean isStopping;
     private boolean isQuiet;
 
@@ -74,40 +77,54 @@ final class ServerNode implements Relay.Server {
     private void serve() throws IOException {
         isStopping = false;
         output.setLength(0);
-        long seed = ThreadLocalRandom.current().nextLong();
-        Outside.run(sim, () -> tracer.start(seed, command, variables));
+        exitStatus = OptionalInt.empty();
+        startTracer();
         var relay = new Relay(sim.integration(), this);
-        if (!terminatesOnStop(relay)) {
+        // If the test allows this method's exception, the node must not report the status of a clean stop.
+        if (!StopHook.install(() -> terminate(relay), () -> exitStatus.ifPresent(Runtime.getRuntime()::halt))) {
             return;
         }
-        int status = relay.run();
+        int status = run(relay);
+        exitStatus = OptionalInt.of(status);
         if (awaitedPort.isPresent()) {
             awaitedPort = OptionalInt.empty();
             earlyStatus = OptionalInt.of(status);
             started.countDown();
-        } else if (isStopping ? status > SIGNALED && status != TERMINATED : status != 0) {
-            throw failure("exited with the status [" + status + "]");
+        } else if (status != 0 && !(isStopping && status == TERMINATED)) {
+            throw failure(describeExit(status));
         }
         Runtime.getRuntime().halt(status);
     }
 
-    /** Makes a stop of the node send SIGTERM to the server. Returns false if the node is already stopping. */
-    private boolean terminatesOnStop(Relay relay) {
-        Thread main = Thread.currentThread();
+    /** A baseline ignores numbers, so these words keep its entry for one kind of exit from excusing the others. */
+    private String describeExit(int status) {
+        return (status > SIGNALED ? "crashed" : "exited") + (isStopping ? " during a stop" : "") + " with the status ["
+                + status + "]";
+    }
+
+    private void startTracer() {
+        long seed = ThreadLocalRandom.current().nextLong();
         try {
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-                isStopping = true;
-                relay.terminate();
-                try {
-                    main.join();
-                } catch (InterruptedException e) {
-                    Thread.currentThread().interrupt();
-                }
-            }, "shutdown"));
-            return true;
-        } catch (IllegalStateException alreadyStopping) {
-            return false;
+            Outside.run(sim, () -> tracer.start(seed, command, variables));
+        } catch (NativeServerException e) {
+            throw refuse("a server whose tracer does not start (" + e.getCause() + ")",
+                    "check that java.io.tmpdir allows programs to run, and the limits on processes and open files");
         }
+    }
+
+    /** Returns the server's exit status. An exception here is an error of detsim or of the machine, which no test may allow. */
+    private int run(Relay relay) throws IOException {
+        try {
+            return relay.run();
+        } catch (IOException | RuntimeException e) {
+            sim.integration().fail(e);
+            throw e;
+        }
+    }
+
+    private void terminate(Relay relay) {
+        isStopping = true;
+        relay.terminate();
     }
 
     private NativeServerException failure(String what) {

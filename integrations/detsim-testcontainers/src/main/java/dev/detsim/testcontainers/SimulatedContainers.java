@@ -7,7 +7,7 @@ import dev.detsim.Sim;
 import dev.detsim.api.Detsim;
 import dev.detsim.core.run.Worlds;
 import dev.detsim.core.world.Containers;
-import dev.detsim.testcontainers.bridge.MappedImage;
+import dev.detsim.testcontainers.bridge.Mappings;
 import dev.detsim.testcontainers.bridge.NodeInfo;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +48,8 @@ public final class SimulatedContainers {
     public static void map(String image, Starter starter) {
         var name = DockerImageName.parse(requireNonNull(image, "image is [null]: expected a name such as mongo"));
         name.assertValid();
-        MappedImage.put(name, requireNonNull(starter, "starter is [null]: expected code that starts a node")::start);
+        requireNonNull(starter, "starter is [null]: expected code that starts a node");
+        Mappings.put(name, container -> new MappedImage(name.getRepository(), starter, container));
     }
 
     /** Returns the node of a container, or empty if the container is not simulated, not started yet, or stopped. */

@@ -53,13 +53,19 @@ record Installations(String option, List<Path> path, List<Path> usual, Optional<
     }
 
     private Installation named(Path directory) throws IOException, InterruptedException {
+        if (!Files.exists(directory)) { // A ServerException would make a container fall back to Docker.
+            throw new IllegalArgumentException(wrongOption("does not exist"));
+        }
         try {
             return Installation.in(Files.isDirectory(directory.resolve("bin")) ? directory.resolve("bin") : directory);
         } catch (ServerException e) {
-            throw new ServerException(
-                    PROPERTY + " is [" + option + "], which " + e.getMessage() + ": expected the directory of "
-                            + Installation.SUPPORTED + ", or " + CLASS_PATH);
+            throw new ServerException(wrongOption(String.valueOf(e.getMessage())));
         }
+    }
+
+    private String wrongOption(String problem) {
+        return PROPERTY + " is [" + option + "], which " + problem + ": expected the directory of "
+                + Installation.SUPPORTED + ", or " + CLASS_PATH;
     }
 
     private Source search() throws IOException, InterruptedException {

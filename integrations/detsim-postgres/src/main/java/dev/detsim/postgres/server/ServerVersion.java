@@ -30,7 +30,7 @@ public final class ServerVersion implements EnvironmentPart {
     private static String find() {
         try {
             return Installations.ofThisMachine().find().version();
-        } catch (IOException missing) {
+        } catch (IOException | IllegalArgumentException missing) {
             return "none"; // a test that needs the server reports the reason
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -92,6 +92,16 @@ class ContainerTest {
     }
 
     @Test
+    void aMistypedOptionFailsAPlainTest(@TempDir Path home) throws Exception {
+        var run = ContainerJvm.run(home,
+                List.of("-Ddetsim.postgres=" + home.resolve("typo"), "-Ddetsim.seeds=1", "-Ddetsim.explain=0"),
+                ContainerSamples.Retried.class);
+
+        assertThat(run.output()).contains("0 tests passed, 1 failed", "typo], which does not exist")
+                .doesNotContain("is not simulated");
+    }
+
+    @Test
     void aPlanOfAnEarlierBuildKillsTheContainer(@TempDir Path home) throws Exception {
         Path plan = Path.of("src/test/resources/kept/4ccfcffb/container-targets.txt").toAbsolutePath();
         var run = ContainerJvm.run(home, List.of("-Ddetsim.plan=" + plan, "-Ddetsim.explain=0"),

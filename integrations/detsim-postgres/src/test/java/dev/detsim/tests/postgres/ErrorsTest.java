@@ -35,6 +35,14 @@ class ErrorsTest {
     }
 
     @Test
+    void diskFaultsAndPowerFailuresGetAWarning() {
+        assertThat(Simulator.seed(0).run(sim -> Postgres.start(sim, "db").node().quota(1_000_000).powerOff()).counters()
+                .toString()).contains("a power failure loses no more", "disk have no effect");
+        assertThat(Simulator.seed(0).run(sim -> Postgres.start(sim, "db").node().kill()).counters().toString())
+                .doesNotContain("are real");
+    }
+
+    @Test
     void aFailingMigrationFailsTheRun() {
         assertThat(failureOf(sim -> Postgres.start(sim, "db", db -> run(db, "drop table missing"))))
                 .isInstanceOf(PostgresException.class)
@@ -50,6 +58,7 @@ class ErrorsTest {
     @Test
     void aBackendThatDiesIsReportedWithTheLog() {
         assertThat(failureOf(sim -> {
+            sim.allowUncaught(Throwable.class);
             var connection = Postgres.start(sim, "db").connect();
             // This file starts with the real process ID of the backend that reads it.
             long backend =

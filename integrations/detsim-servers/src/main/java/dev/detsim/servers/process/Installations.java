@@ -35,12 +35,12 @@ public record Installations(List<Path> selected, List<Path> usual) {
     }
 
     /** Returns all programs with this name, the most wanted first. A name with a slash is a path. A selected program hides the usual ones. */
-    List<Path> all(String name) throws ServerException {
+    List<Path> all(String name) {
         var candidates = new ArrayList<Path>();
         for (Path entry : selected) {
-            if (!Files.exists(entry)) {
-                throw new ServerException(PROPERTY + " lists [" + entry + "], which does not exist: expected programs"
-                        + " or their directories, separated by colons");
+            if (!Files.exists(entry)) { // A ServerException would make a container fall back to Docker.
+                throw new IllegalArgumentException(PROPERTY + " lists [" + entry + "], which does not exist:"
+                        + " expected programs or their directories, separated by colons");
             }
             Stream.of("", "bin", "sbin", "scripts").map(directory -> entry.resolve(directory).resolve(name))
                     .forEach(candidates::add);

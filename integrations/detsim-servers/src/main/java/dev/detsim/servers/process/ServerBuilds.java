@@ -3,12 +3,17 @@ package dev.detsim.servers.process;
 import dev.detsim.EnvironmentPart;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 
 /** Puts the builds of the known products, and of the programs that {@code detsim.servers} lists, into the environment fingerprint. */
 public final class ServerBuilds implements EnvironmentPart {
+    private static final Map<Installations, Set<String>> KNOWN = new HashMap<>(); // never iterated
+
     /** For the service loader. */
     public ServerBuilds() {
     }
@@ -20,12 +25,20 @@ public final class ServerBuilds implements EnvironmentPart {
 
     @Override
     public String version() {
-        Set<String> builds = of(Installations.ofThisMachine());
+        Set<String> builds = ofThisMachine();
         return builds.isEmpty() ? "none" : String.join(",", builds);
     }
 
-    /** Returns the builds that the fingerprint covers. */
-    public static Set<String> of(Installations installations) {
+    /** Returns the builds that the fingerprint covers. Each JVM computes them once for each value of the option. */
+    public static synchronized Set<String> ofThisMachine() {
+        Set<String> builds = KNOWN.computeIfAbsent(Installations.ofThisMachine(), ServerBuilds::of);
+        if (Thread.currentThread().isInterrupted()) {
+            KNOWN.clear(); // The search may have skipped a server.
+        }
+        return Collections.unmodifiableSet(builds);
+    }
+
+    static Set<String> of(Installations installations) {
         var builds = new TreeSet<String>();
         for (Product product : Product.values()) {
             add(builds, () -> product.find(installations).program());

@@ -12,9 +12,12 @@ import dev.detsim.servers.process.Installations;
 import dev.detsim.servers.process.Product;
 import dev.detsim.testcontainers.SimulatedContainers;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.containers.ContainerLaunchException;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.MariaDBContainer;
@@ -31,8 +34,18 @@ class ContainersTest {
 
     private static MariaDBContainer<?> mariaDb(String script) {
         return new MariaDBContainer<>("mariadb:10.3").withDatabaseName("my_shop").withUsername("app")
-                .withPassword("it's").withCommand("--max-connections=77")
+                .withPassword("it's").withCommand("--max-connections=77", "--port=3306")
                 .withCopyToContainer(Transferable.of(script), "/docker-entrypoint-initdb.d/1.sql");
+    }
+
+    private static GenericContainer<?> mapped(NativeServer server) {
+        SimulatedContainers.map("example/other", (sim, name, _) -> server.start(sim, name, 80));
+        return new GenericContainer<>("example/other:1");
+    }
+
+    private static void assertFails(String reason, Supplier<GenericContainer<?>> container) {
+        assertThat(Simulator.seed(0).result(_ -> container.get().start()).failure().orElseThrow())
+                .isInstanceOf(ContainerLaunchException.class).hasStackTraceContaining(reason);
     }
 
     private static void assertFallsBack(String reason, Supplier<GenericContainer<?>> container) {
@@ -65,11 +78,35 @@ class ContainersTest {
         assertFallsBack("the setting [loadmodule", () -> redis("5").withCommand("--loadmodule a.so"));
         assertFallsBack("exited with the status [1]", () -> redis("5").withCommand("--setting-of-version-5 yes"));
         assertFallsBack("SimulatedContainers.map", () -> new GenericContainer<>("example/other:1"));
-        assertFallsBack("[no-such-server] was not found", () -> {
-            SimulatedContainers.map("example/other",
-                    (sim, name, _) -> NativeServer.command("no-such-server").start(sim, name, 80));
-            return new GenericContainer<>("example/other:1");
+        assertFallsBack("[no-such-server] was not found", () -> mapped(NativeServer.command("no-such-server")));
+    }
+
+    @Test
+    void aMistypedOptionFailsTheTest(@TempDir Path empty) {
+        Machine.withOptions(Map.of(Installations.PROPERTY, empty.resolve("typo").toString()), () -> {
+            assertFails("typo], which does not exist", () -> redis("5"));
+            assertFails("typo], which does not exist", () -> mapped(NativeServer.command("true")));
         });
+    }
+
+    @Test
+    void aBrokenSetUpFailsTheTest() {
+        assertFails("No such file", () -> mapped(NativeServer.command("true").setUp("cat", "absent")));
+        assertFails("set-up failed", () -> mapped(NativeServer.command("true").setUp("sleep", "9999999")));
+    }
+
+    @Test
+    void aSetUpThatCannotBeSimulatedFallsBack() throws Exception {
+        String probe = Machine.probe();
+        assertFallsBack("[no-such-tool] was not found",
+                () -> mapped(NativeServer.command("true").setUp("no-such-tool")));
+        assertFallsBack("the system call", () -> mapped(NativeServer.command("true").setUp(probe, "unknown_call")));
+    }
+
+    @Test
+    void anotherPortOfMariaDbFallsBack() throws IOException {
+        Machine.require("mariadbd");
+        assertFallsBack("the setting [port=33060]", () -> mariaDb("").withCommand("--port=33060"));
     }
 
     @Test

@@ -9,9 +9,11 @@ import dev.detsim.Node;
 import dev.detsim.RunResult;
 import dev.detsim.Sim;
 import dev.detsim.Simulator;
+import dev.detsim.UncaughtError;
 import dev.detsim.api.Detsim;
 import dev.detsim.runner.SeedSweep;
 import dev.detsim.servers.NativeServer;
+import dev.detsim.servers.NativeServerException;
 import dev.detsim.servers.common.Programs;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -25,6 +27,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The verbs of a node reach its native process, and nothing real outlives a run. */
 @Machine.Traces
@@ -35,6 +39,21 @@ class LifecycleTest {
         return NativeServer
                 .command("sh", "-c", "trap 'wc -l <ticks; exit' TERM; while :; do echo >>ticks; sleep 10; done")
                 .installOn(sim, sim.node("counter")).start();
+    }
+
+    /** Returns the tracer of the only server. Call it outside the simulation. */
+    private static ProcessHandle tracer() {
+        return ProcessHandle.current().children().filter(child -> child.info().command().orElse("").endsWith("/tracer"))
+                .findFirst().orElseThrow();
+    }
+
+    /** Stops a server that has this handler of SIGTERM, and returns its exit status. */
+    private static int stop(Sim sim, String handler) throws InterruptedException {
+        Node node = NativeServer.command("sh", "-c", "trap '" + handler + "' TERM; while :; do sleep 10; done")
+                .installOn(sim, sim.node("server")).start();
+        Thread.sleep(5_000);
+        node.stop(MINUTE);
+        return node.awaitExit(MINUTE).status();
     }
 
     @Test
@@ -63,6 +82,42 @@ class LifecycleTest {
         });
         assertThat(run.counters().toString()).contains("a power failure loses no more", "disk have no effect",
                 "does not cover the server sh@");
+    }
+
+    @Test
+    void aDiskSettingBeforeTheInstallationGetsTheWarning() {
+        RunResult run = Simulator.seed(0)
+                .run(sim -> NativeServer.command("true").installOn(sim, sim.node("server").quota(1_000_000)));
+        assertThat(run.counters().toString()).contains("disk have no effect");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 128, 134})
+    void anErrorDuringAStopFailsTheRunUnlessItIsAllowed(int status) {
+        assertThatThrownBy(() -> Simulator.seed(0).run(sim -> stop(sim, "echo cannot save; exit " + status)))
+                .hasMessageContainingAll("status [" + status + "]", "cannot save");
+        Simulator.seed(0).run(sim -> {
+            sim.allowUncaught(NativeServerException.class);
+            assertThat(stop(sim, "exit " + status)).isEqualTo(status);
+        });
+    }
+
+    @Test
+    void aServerNeedsNoHandlerForAStop() {
+        Simulator.seed(0).run(sim -> assertThat(stop(sim, "-")).isEqualTo(143));
+    }
+
+    @Test
+    void aTracerThatDiesFailsTheRunEvenIfExceptionsAreAllowed() {
+        RunResult run = Simulator.seed(0).result(sim -> {
+            sim.allowUncaught(Throwable.class);
+            startCounter(sim);
+            Thread.sleep(5_000);
+            sim.integration().call(() -> tracer().destroyForcibly());
+            Thread.sleep(MINUTE);
+        });
+        assertThat(run.failure().orElseThrow()).isInstanceOf(UncaughtError.class)
+                .hasMessageContaining("the tracer of the node [counter] has ended");
     }
 
     @Test
@@ -99,9 +154,7 @@ class LifecycleTest {
             startCounter(sim);
             Thread.sleep(5_000);
             sim.integration().call(() -> {
-                var tracer = ProcessHandle.current().children()
-                        .filter(child -> child.info().command().orElse("").endsWith("/tracer")).findFirst()
-                        .orElseThrow();
+                ProcessHandle tracer = tracer();
                 processes.addAll(Stream.concat(Stream.of(tracer), tracer.descendants()).toList());
                 return directories.add(Path.of("/proc/" + tracer.pid() + "/cwd").toRealPath());
             });

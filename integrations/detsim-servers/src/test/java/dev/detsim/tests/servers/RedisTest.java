@@ -30,7 +30,7 @@ class RedisTest {
         Machine.require("redis-server");
     }
 
-    private static <T> T ask(Redis redis, Function<Jedis, T> command) throws InterruptedException {
+    static <T> T ask(Redis redis, Function<Jedis, T> command) throws InterruptedException {
         for (int attempt = 1;; attempt++) {
             try (var jedis = new Jedis(URI.create(redis.url()))) {
                 return command.apply(jedis);

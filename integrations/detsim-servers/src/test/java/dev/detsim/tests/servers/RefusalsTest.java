@@ -32,6 +32,12 @@ class RefusalsTest {
         assertRefused("the system call [sched_rr_get_interval]", Machine.probe(), "unknown_call");
     }
 
+    /** No command line can hold a NUL character. */
+    @Test
+    void aTracerThatCannotStart() {
+        assertRefused("tracer does not start", "true", "\0");
+    }
+
     /** The address is reserved for documentation, and the traced program has no real IP socket. */
     @Test
     void anAddressOutsideTheSimulation() throws Exception {

@@ -1,5 +1,7 @@
 package dev.detsim.tests.servers;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.detsim.Faults;
 import dev.detsim.Node;
 import dev.detsim.Sim;
@@ -33,18 +35,27 @@ final class Sentinels {
         return nodes;
     }
 
-    /** Increments a counter on whichever server a Sentinel names. A failover may lose increments, so only a replay can fail. */
+    /** Increments a counter during faults, and once after them. A failover may lose increments, so the total is not checked. */
     static void count(Sim sim) throws InterruptedException {
         sim.faults(Faults.swarm(), start(sim));
         for (int i = 0; i < 20; i++) {
-            try (var sentinel = new Jedis("sentinel" + i % 3, 26_379, 200);
-                    var primary = new Jedis(sentinel.sentinelGetMasterAddrByName("main").getFirst(), 6379, 200)) {
-                primary.incr("n");
-                sim.count("increments", 1);
-            } catch (JedisException unavailable) {
-                sim.count("errors", 1);
-            }
+            sim.count(tryIncrement(i) ? "increments" : "errors", 1);
             Thread.sleep(200);
+        }
+        sim.heal();
+        for (int i = 0; !tryIncrement(i); i++) {
+            assertTrue(i < 120, "no increment succeeds after the faults");
+            Thread.sleep(1_000);
+        }
+    }
+
+    /** Increments the counter on whichever server the next Sentinel names. */
+    private static boolean tryIncrement(int attempt) {
+        try (var sentinel = new Jedis("sentinel" + attempt % 3, 26_379, 200);
+                var primary = new Jedis(sentinel.sentinelGetMasterAddrByName("main").getFirst(), 6379, 200)) {
+            return primary.incr("n") > 0;
+        } catch (JedisException unavailable) {
+            return false;
         }
     }
 

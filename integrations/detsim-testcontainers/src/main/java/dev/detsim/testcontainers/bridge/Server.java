@@ -6,19 +6,22 @@ import org.testcontainers.utility.DockerImageName;
 
 /** The servers that have a module. Images that merely contain one, such as PostGIS, behave differently and are not listed. */
 enum Server {
-    POSTGRES("postgres", "dev.detsim.postgres.ContainerImage", "postgres"),
-    KAFKA("kafka", "dev.detsim.kafka.ContainerImage", "apache/kafka|apache/kafka-native|confluentinc/cp-kafka"),
-    REDIS("redis", "dev.detsim.servers.RedisImage", "redis"),
-    VALKEY("valkey", "dev.detsim.servers.RedisImage", "valkey/valkey"),
-    MYSQL("mysql", "dev.detsim.servers.MySqlImage", "mysql"),
-    MARIADB("mariadb", "dev.detsim.servers.MySqlImage", "mariadb");
+    POSTGRES("postgres", "detsim-postgres", "dev.detsim.postgres.ContainerImage", "postgres"),
+    KAFKA("kafka", "detsim-kafka", "dev.detsim.kafka.ContainerImage",
+            "apache/kafka|apache/kafka-native|confluentinc/cp-kafka"),
+    REDIS("redis", "detsim-servers", "dev.detsim.servers.RedisImage", "redis"),
+    VALKEY("valkey", "detsim-servers", "dev.detsim.servers.RedisImage", "valkey/valkey"),
+    MYSQL("mysql", "detsim-servers", "dev.detsim.servers.MySqlImage", "mysql"),
+    MARIADB("mariadb", "detsim-servers", "dev.detsim.servers.MySqlImage", "mariadb");
 
     private final String word;
+    private final String module;
     private final String implementation;
     private final String repositories;
 
-    Server(String word, String implementation, String repositories) {
+    Server(String word, String module, String implementation, String repositories) {
         this.word = word;
+        this.module = module;
         this.implementation = implementation;
         this.repositories = repositories;
     }
@@ -40,7 +43,7 @@ enum Server {
 
     /** Returns the artifact ID of the server's module. */
     String module() {
-        return "detsim-" + implementation.split("\\.")[2];
+        return module;
     }
 
     /** Returns the module's implementation, or empty if the module is not on the class path. */

@@ -2,6 +2,7 @@ package dev.detsim.testcontainers.bridge;
 
 import dev.detsim.EscapeError;
 import dev.detsim.core.world.Containers;
+import dev.detsim.testcontainers.bridge.Mappings.Match;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -76,11 +77,11 @@ final class StartAttempt {
 
     private Image.Started createAndStart() throws Exception {
         var imageName = DockerImageName.parse(container.getDockerImageName());
-        Optional<MappedImage> mapped = MappedImage.of(imageName, container);
-        Image image;
+        Optional<Match> mapped = Mappings.find(imageName, container);
+        Match match;
         Recipe recipe;
         try {
-            image = mapped.isPresent() ? mapped.get() : imageOf(serverOf(imageName));
+            match = mapped.isPresent() ? mapped.get() : builtIn(imageName);
             recipe = Recipes.of(container, imageName);
         } catch (ReflectiveOperationException unsupportedVersion) {
             throw new ServerUnavailable(unsupportedVersion);
@@ -88,20 +89,18 @@ final class StartAttempt {
         if (container.isShouldBeReused() && Boolean.FALSE.equals(internals.call("canBeReused"))) {
             throw new IllegalStateException("This container does not support reuse");
         }
-        String name = all.newName(mapped.map(MappedImage::word).orElseGet(() -> serverOf(imageName).word()));
+        String name = all.newName(match.nodeName());
         internals.setState(name, null);
         internals.call("containerIsCreated", name);
-        return startServer(image, name, recipe);
+        return startServer(match.image(), name, recipe);
     }
 
-    private Server serverOf(DockerImageName image) {
-        return Server.of(image).orElseThrow(() -> all.refuse(what,
+    private Match builtIn(DockerImageName imageName) throws ReflectiveOperationException {
+        Server server = Server.of(imageName).orElseThrow(() -> all.refuse(what,
                 "map its image to a node with SimulatedContainers.map, or replace it with a fake"));
-    }
-
-    private Image imageOf(Server server) throws ReflectiveOperationException {
-        return server.image().orElseThrow(() -> all.refuse(what + " without " + server.module(),
+        Image image = server.image().orElseThrow(() -> all.refuse(what + " without " + server.module(),
                 "add dev.detsim:" + server.module() + " to the class path"));
+        return new Match(server.word(), image);
     }
 
     /** With Docker, the container of a server that fails still starts, and only the wait for the server fails. */
