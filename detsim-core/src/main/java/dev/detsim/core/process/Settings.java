@@ -34,7 +34,7 @@ public final class Settings {
             "user.extensions", "localRepository", "basedir", "detsim.", "dev.detsim.summary", "dev.detsim.hunt.",
             "org.gradle.", "idea.", "maven.repo.local",
             "maven.surefire.", "failsafe.", "dev.detsim.launch.", "it.failIfNoSpecifiedTests",
-            "maven.test.failure.ignore");
+            "maven.test.failure.ignore", "dev.detsim.seesRaces");
     /** What selects tests in Maven. A reproduce command sets it, and a program that lists its properties would run differently. */
     private static final Set<String> SELECTORS = Set.of("test", "it.test");
     /** What the JDK reads once and keeps for all processes of a JVM. */

@@ -81,7 +81,9 @@ final class ChildMain {
     }
 
     private void begin(Message.Settings settings) {
+        // Without -javaagent, the agent has yet to read whether this JVM detects races.
         JvmCommand.handedOn(System.getProperties()).stream().filter(name -> !settings.properties().containsKey(name))
+                .filter(name -> !name.equals(Conditions.SEES_RACES_PROPERTY))
                 .forEach(System::clearProperty);
         settings.properties().forEach((name, value) -> {
             if (!value.equals(System.getProperty(name))) {
