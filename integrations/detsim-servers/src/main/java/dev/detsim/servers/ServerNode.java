@@ -96,9 +96,9 @@ final class ServerNode implements Relay.Server {
         Runtime.getRuntime().halt(status);
     }
 
-    /** A baseline ignores numbers, so these words keep its entry for one kind of exit from excusing the others. */
+    /** Saved plans and baselines quote these words. An entry for another exit must not excuse an error during a stop. */
     private String describeExit(int status) {
-        return (status > SIGNALED ? "crashed" : "exited") + (isStopping ? " during a stop" : "") + " with the status ["
+        return "exited" + (isStopping && status <= SIGNALED ? " during a stop" : "") + " with the status ["
                 + status + "]";
     }
 

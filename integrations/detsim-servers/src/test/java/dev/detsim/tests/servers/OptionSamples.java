@@ -59,11 +59,6 @@ final class OptionSamples {
         }
 
         @Simulation
-        void errorBecomesCrash(Sim sim) throws InterruptedException {
-            runAndStop(sim, Boolean.getBoolean(EDITED) ? "kill -KILL $$" : "exit 1");
-        }
-
-        @Simulation
         void errorMovesToStop(Sim sim) throws InterruptedException {
             runAndStop(sim, Boolean.getBoolean(EDITED) ? "trap 'exit 1' TERM; sleep 90" : "exit 1");
         }

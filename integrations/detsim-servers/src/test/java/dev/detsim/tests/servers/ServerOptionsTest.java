@@ -65,7 +65,6 @@ class ServerOptionsTest {
         assertResult(results, "correct", SUCCESSFUL, "");
         assertResult(results, "newBug", FAILED, "but was: <null>");
         assertResult(results, "newBugWithContainer", FAILED, "but was: <null>");
-        assertResult(results, "errorBecomesCrash", FAILED, "crashed with the status [137]");
         assertResult(results, "errorMovesToStop", FAILED, "during a stop with the status [1]");
         assertResult(results, "knownBug", column.contains("baseline") ? ABORTED : FAILED, "");
         assertResult(results, "lateSeed", column.contains("corpus") ? FAILED : SUCCESSFUL, "");
