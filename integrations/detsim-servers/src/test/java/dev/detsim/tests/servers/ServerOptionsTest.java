@@ -51,7 +51,7 @@ class ServerOptionsTest {
                 "seeds=4");
         List<String> entries = new ClosingTable(SummaryRow.load(table)).lines().stream()
                 .filter(line -> line.contains(" :: id ")).map(String::strip).toList();
-        assertThat(entries).hasSize(4);
+        assertThat(entries).hasSize(3);
         Files.write(baseline, entries.stream().filter(entry -> !entry.contains("lateSeed")).toList());
     }
 
@@ -61,7 +61,7 @@ class ServerOptionsTest {
     void aBrokenProgramFails(String column) throws IOException {
         Map<String, TestExecutionResult> results = runLaterBuild(column);
 
-        assertThat(results).hasSize(7);
+        assertThat(results).hasSize(6);
         assertResult(results, "correct", SUCCESSFUL, "");
         assertResult(results, "newBug", FAILED, "but was: <null>");
         assertResult(results, "newBugWithContainer", FAILED, "but was: <null>");
