@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
@@ -52,20 +53,25 @@ final class LoopExits {
     /** The loop {@code while (!job.finished) job.step()} ends itself if {@code step} sets the flag when, say, its counter reaches a limit. */
     private boolean isSetByCallee(FieldInsnNode flag) {
         return loop.body().stream().anyMatch(instruction -> instruction instanceof MethodInsnNode call
-                && members.methodBeside(flag, call) instanceof MethodNode callee && setsWhenDone(callee, flag));
+                && setsWhenDone(members.methodBeside(flag, call), flag));
     }
 
-    private boolean setsWhenDone(MethodNode callee, FieldInsnNode flag) {
+    private boolean setsWhenDone(@Nullable MethodNode callee, FieldInsnNode flag) {
+        if (callee == null) {
+            return false;
+        }
         var exits = new LoopExits(new Loop(List.of(callee.instructions.toArray())), members);
         var handlers = callee.tryCatchBlocks.stream().map(block -> block.handler).toList();
         JumpInsnNode condition = null;
         for (var instruction : callee.instructions) {
-            if (instruction instanceof JumpInsnNode jump && jump.getOpcode() != Opcodes.GOTO && jump.getOpcode() != Opcodes.JSR) {
+            if (instruction instanceof JumpInsnNode jump && jump.getOpcode() != Opcodes.GOTO
+                    && jump.getOpcode() != Opcodes.JSR) {
                 condition = jump;
             } else if (instruction instanceof LabelNode label && handlers.contains(label)) {
                 condition = null;
             } else if (condition != null && sets(instruction, flag)) {
-                exits.trace(condition, condition.getOpcode() == Opcodes.IFEQ || condition.getOpcode() == Opcodes.IFNULL);
+                exits.trace(condition,
+                        condition.getOpcode() == Opcodes.IFEQ || condition.getOpcode() == Opcodes.IFNULL);
             }
         }
         // A test of the flag itself, as in "if (running) running = false", says nothing about progress.

@@ -73,7 +73,8 @@ final class ClassPoints {
         boolean changed = false;
         if (site.model().keptShared && request.level() == AccessLevel.NONE && request.fallbacks().allowPoints()) {
             for (MethodNode method : site.node().methods) {
-                changed |= method.instructions.size() <= LONG && PollingLoops.insertShared(site.node().name, method, site);
+                changed |=
+                        method.instructions.size() <= LONG && PollingLoops.insertShared(site.node().name, method, site);
             }
         }
         return insertOrderHooks() || changed;

@@ -67,7 +67,8 @@ final class Hierarchy {
         }
         ClassNode node = new ClassNode();
         new ClassReader(classFile).accept(node, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
-        return node.methods.stream().filter(m -> m.name.equals(key.name()) && m.desc.equals(key.descriptor())).findFirst();
+        return node.methods.stream().filter(m -> m.name.equals(key.name()) && m.desc.equals(key.descriptor()))
+                .findFirst();
     }
 
     @Nullable

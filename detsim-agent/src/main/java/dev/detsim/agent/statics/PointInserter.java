@@ -49,7 +49,8 @@ final class PointInserter {
                         !listsConstants(site, method)
                                 && new CallPoints(method, level, sites, callees::of).insertRemaining();
                 if (method.instructions.size() <= ClassPoints.LONG && !listsConstants(site, method)) {
-                    counters.add(new WorkCounters(method, i -> i instanceof MethodInsnNode call && !Probes.isInit(call.name)));
+                    counters.add(new WorkCounters(method,
+                            i -> i instanceof MethodInsnNode call && !Probes.isInit(call.name)));
                 }
                 AccessLevel checked = level == AccessLevel.LIBRARY ? AccessLevel.SHARED : level;
                 hasRaceHooks |=

@@ -35,8 +35,9 @@ public final class AccessRate {
         if (thread.workSinceProgress <= SPARSE_AFTER_NANOS || rates.accesses() == 0) {
             return false;
         }
-        // The test's threads share objects with all nodes.
-        return thread.process.isOfTest ? thread.isInLongComputation() && !turns.isAnyReady() : turns.isAloneInProcess(thread);
+        // The test's threads share objects with all nodes. The exit from a monitor can wake a thread without any hook.
+        return thread.process.isOfTest ? thread.isInLongComputation() && !turns.isAnyReady() && !turns.isAnyAtMonitor()
+                : turns.isAloneInProcess(thread);
     }
 
     /**

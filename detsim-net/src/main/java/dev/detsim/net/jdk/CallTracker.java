@@ -74,7 +74,8 @@ final class CallTracker {
         String caller = isStart && isWithinTest ? applicationCaller() : null;
         Host receiver = peer != null ? peer : sockets.hostAt(end.remote().getAddress());
         if (caller == null) {
-            sockets.sending(process.host(), receiver, end, isServer, isHttpRequest ? CallPart.HTTP_REQUEST : CallPart.OTHER, "");
+            sockets.sending(process.host(), receiver, end, isServer,
+                    isHttpRequest ? CallPart.HTTP_REQUEST : CallPart.OTHER, "");
         } else {
             sockets.sending(process.host(), receiver, end, isServer,
                     isServer ? CallPart.STUB_REPLY : isHttp ? CallPart.STUB_HTTP_REQUEST : CallPart.STUB_REQUEST,

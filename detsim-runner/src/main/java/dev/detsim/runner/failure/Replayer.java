@@ -45,7 +45,8 @@ record Replayer(Trial trial, Budget budget, RunFiles files) {
     ReplayedFailure replay(FoundFailure found) {
         trial.print("detsim: %s: replaying seed %d".formatted(trial.subject().spoken(), found.run().seed()));
         var options = options(found.run(), files);
-        var replayed = inThisFreshJvm(found, options).or(() -> inSpareJvm(found, options)).orElseGet(() -> inBestJvm(found, options));
+        var replayed = inThisFreshJvm(found, options).or(() -> inSpareJvm(found, options))
+                .orElseGet(() -> inBestJvm(found, options));
         var replay = replayed.replay();
         return replay.run().filter(run -> !isSame(found.run(), run)).isEmpty() ? replayed
                 : new ReplayedFailure(found, replay.failing(repeatHere(found.run())), Optional.empty());
@@ -69,7 +70,8 @@ record Replayer(Trial trial, Budget budget, RunFiles files) {
         }
         try {
             var replayed = SpareJvm.take(trial.subject().type())
-                    .map(spare -> in(budget.count(() -> spare), found, options, run -> Again.inFreshJvm(run, Optional.empty())));
+                    .map(spare -> in(budget.count(() -> spare), found, options,
+                            run -> Again.inFreshJvm(run, Optional.empty())));
             if (replayed.flatMap(there -> there.replay().run()).filter(found.run()::isSameAs).isPresent()) {
                 return replayed;
             }

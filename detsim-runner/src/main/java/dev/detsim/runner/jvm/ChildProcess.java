@@ -133,7 +133,8 @@ final class ChildProcess implements SeedProcess {
                     .completeExceptionally(new IllegalStateException(refused.why()));
             case Message.Dying dying -> lastWords = "threw " + dying.why() + "; it ";
             case Message.Alive _ -> heard = new Sign(System.nanoTime(), cpuNanos());
-            case Message.Settings _, Message.WarmUp _, Message.Order _ -> throw new IllegalStateException(message.toString());
+            case Message.Settings _, Message.WarmUp _, Message.Order _ ->
+                throw new IllegalStateException(message.toString());
         }
     }
 

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * that it is needed in both outcomes: to detect races if the test passes, and to replay the seed if it fails.
  */
 public final class SpareJvm {
-    private static final AtomicReference<@Nullable CompletableFuture<Optional<SpareJvm>>> WAITING = new AtomicReference<>();
+    private static final AtomicReference<@Nullable CompletableFuture<Optional<SpareJvm>>> WAITING =
+            new AtomicReference<>();
 
     private final ChildProcess process;
     private final Message.Settings settings;
@@ -23,14 +24,17 @@ public final class SpareJvm {
 
     /** Starts the spare in the background. Call at most once. */
     public static void start(ChildProcesses jvms) {
-        WAITING.set(CompletableFuture.supplyAsync(() -> launch(jvms), Thread.ofPlatform().daemon().name("detsim-spare")::start));
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> remove().ifPresent(spare -> spare.process.kill()), "detsim-spare-exit"));
+        WAITING.set(CompletableFuture.supplyAsync(() -> launch(jvms),
+                Thread.ofPlatform().daemon().name("detsim-spare")::start));
+        Runtime.getRuntime().addShutdownHook(
+                new Thread(() -> remove().ifPresent(spare -> spare.process.kill()), "detsim-spare-exit"));
     }
 
     private static Optional<SpareJvm> launch(ChildProcesses jvms) {
         try {
             var here = ThisJvm.of(SpareJvm.class, System.getProperties());
-            var spare = new SpareJvm(jvms.launch(here, Conditions.SEES_RACES_SOON), JvmCommand.settings(here, Conditions.SEES_RACES_SOON));
+            var spare = new SpareJvm(jvms.launch(here, Conditions.SEES_RACES_SOON),
+                    JvmCommand.settings(here, Conditions.SEES_RACES_SOON));
             spare.process.tell(spare.settings);
             spare.process.tell(new Message.WarmUp());
             return Optional.of(spare);
@@ -55,6 +59,7 @@ public final class SpareJvm {
 
     private boolean suits(Class<?> test) {
         return process.isAlive() && test.getClassLoader().equals(SpareJvm.class.getClassLoader())
-                && settings.equals(JvmCommand.settings(ThisJvm.of(test, System.getProperties()), Conditions.SEES_RACES_SOON));
+                && settings.equals(
+                        JvmCommand.settings(ThisJvm.of(test, System.getProperties()), Conditions.SEES_RACES_SOON));
     }
 }

@@ -95,7 +95,8 @@ record ChildJvm(List<String> command) {
         // The child deletes the file, unless it does not start.
         Files.write(arguments, NativeEncoding.encode(JvmArguments.file(command.subList(1, command.size()))));
         var builder =
-                new ProcessBuilder(command.get(0), "@" + arguments, arguments.toString(), String.valueOf(wantsSpare)).redirectErrorStream(true);
+                new ProcessBuilder(command.get(0), "@" + arguments, arguments.toString(), String.valueOf(wantsSpare))
+                        .redirectErrorStream(true);
         builder.environment().keySet().removeAll(JvmArguments.VARIABLES);
         var process = builder.start();
         var printed = new LastLines();

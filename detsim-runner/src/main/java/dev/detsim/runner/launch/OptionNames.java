@@ -15,7 +15,8 @@ public final class OptionNames {
 
     private static String normalize(String name) {
         var letters = new StringBuilder(name.length()); // Each start compares every option with every property and variable.
-        for (char c : name.toCharArray()) {
+        for (int i = 0; i < name.length(); i++) {
+            char c = name.charAt(i);
             if (c < 0x80 && Character.isLetterOrDigit(c)) {
                 letters.append(Character.toLowerCase(c));
             }

@@ -65,7 +65,8 @@ public final class TestHosts {
                         .flatMap(Set::stream);
         boolean isSmall = JvmTuning.isSmall(selected, names);
         var child = ChildJvm.like(jdk, test, isSmall);
-        return open(child.command(), () -> child.start(isSmall && JvmTuning.wantsSpare(selected)), hostClass, parameters);
+        return open(child.command(), () -> child.start(isSmall && JvmTuning.wantsSpare(selected)), hostClass,
+                parameters);
     }
 
     private static TestHost open(List<String> description, Callable<Connection> start, String hostClass,

@@ -1,9 +1,8 @@
 package dev.detsim.core.world.injection;
 
-import dev.detsim.core.driver.Host;
-import java.util.Arrays;
 import dev.detsim.FaultKind;
 import dev.detsim.Faults;
+import dev.detsim.core.driver.Host;
 import dev.detsim.core.plan.Exploration;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.trace.CallPart;
@@ -13,6 +12,7 @@ import dev.detsim.core.trace.Survey;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.StackFinder;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -30,6 +30,7 @@ class AttachedAgentTest {
 
     @Test
     void dataRacesAreDetected() throws Exception {
-        assertThat(String.join("\n", AnotherJvm.run(List.of(), Racy.class, List.of()).succeeded())).contains("attaching", "data race", "Racy.count");
+        assertThat(String.join("\n", AnotherJvm.run(List.of(), Racy.class, List.of()).succeeded()))
+                .contains("attaching", "data race", "Racy.count");
     }
 }

@@ -84,14 +84,18 @@ class ChildSamples {
 
     @Simulation(seeds = 2)
     void failsWithoutTheRaceDetector() throws Exception {
-        assertThat(Detsim.escape("option", () -> ManagementFactory.getRuntimeMXBean().getInputArguments().contains("-Ddev.detsim.seesRaces=true"))).isTrue();
+        assertThat(Detsim.escape("option",
+                () -> ManagementFactory.getRuntimeMXBean().getInputArguments().contains("-Ddev.detsim.seesRaces=true")))
+                .isTrue();
     }
 
     /** The name of the JVM's main thread outlives a run. */
     @Simulation(seeds = 20)
     void failsAfterAnotherRun() throws Exception {
-        assertThat(Detsim.escape("leak", () -> Thread.getAllStackTraces().keySet().stream().filter(thread -> thread.getName().equals("main"))
-                .peek(thread -> thread.setName("renamed")).toList().size())).isPositive();
+        assertThat(Detsim.escape("leak",
+                () -> Thread.getAllStackTraces().keySet().stream().filter(thread -> thread.getName().equals("main"))
+                        .peek(thread -> thread.setName("renamed")).toList().size()))
+                .isPositive();
     }
 
     @Simulation(seeds = 2)

@@ -20,7 +20,8 @@ class SpareJvmTest {
 
     /** Each JVM inherits the option that writes a log file named after its process. */
     private static Build run(String sample, Path logs) throws Exception {
-        var options = List.of("-XX:ActiveProcessorCount=2", "-XX:+UnlockDiagnosticVMOptions", "-XX:+LogVMOutput", "-XX:LogFile=" + logs.resolve("%p"));
+        var options = List.of("-XX:ActiveProcessorCount=2", "-XX:+UnlockDiagnosticVMOptions", "-XX:+LogVMOutput",
+                "-XX:LogFile=" + logs.resolve("%p"));
         var lines = AnotherJvm.run(options, ChildSamples.class, List.of(sample)).succeeded();
         try (var files = Files.list(logs)) {
             var pids = files.map(file -> Long.valueOf(file.getFileName().toString().replace("pid", ""))).toList();

@@ -14,6 +14,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A test's thread that computes alone gets fewer scheduling points and delays. That must not hide the races in or after the computation. */
 class LongComputationTest {
@@ -58,15 +60,34 @@ class LongComputationTest {
         assertThat(failures(Delays.NONE, _ -> readerWakesDuringIt())).hasSizeGreaterThan(SEEDS / 8);
     }
 
-    @Test
-    void aRaceInTheSameCodeAfterItIsFound() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRaceWithAThreadThatStartsAfterItIsFound(boolean isVirtual) {
         assertThat(failures(Delays.NONE, _ -> {
             var pair = new Pair();
-            pair.increment(100_000);
-            var reader = Thread.ofPlatform().start(pair::check);
+            pair.increment(70_000);
+            var reader = (isVirtual ? Thread.ofVirtual() : Thread.ofPlatform()).start(pair::check);
             pair.increment(10);
             reader.join();
-        })).isNotEmpty();
+        })).hasSizeGreaterThan(1);
+    }
+
+    @Test
+    void aRaceWithAThreadThatWaitsForItsMonitorIsFound() {
+        assertThat(failures(Delays.NONE, _ -> {
+            var pair = new Pair();
+            Thread reader;
+            synchronized (pair) {
+                reader = Thread.ofPlatform().start(() -> {
+                    synchronized (pair) {
+                        pair.check();
+                    }
+                });
+                pair.increment(70_000);
+            }
+            pair.increment(10);
+            reader.join();
+        })).hasSizeGreaterThan(1);
     }
 
     /** A run that writes or reads a plan counts every visit, and other runs skip those to hot sites. */
