@@ -119,6 +119,16 @@ static long change_owner(int user, int group) {
     return (user == -1 || user == USER_ID) && (group == -1 || group == USER_ID) ? 0 : -EPERM;
 }
 
+/* `arg` has the path, the user and the group. */
+static long change_owner_at(Thread *t, int directory, const long arg[3], int flags) {
+    if (flags & ~(AT_SYMLINK_NOFOLLOW | AT_EMPTY_PATH)) return -EINVAL;
+    Path path;
+    long error = get_path(t, arg[0], path.given) ?: !path.given[0] && !(flags & AT_EMPTY_PATH) ? -ENOENT : resolve(t, directory, &path);
+    if (error) return error;
+    if (path.given[0] && fstatat(AT_FDCWD, path.real, &(struct stat){0}, flags)) return -errno;
+    return change_owner(arg[1], arg[2]);
+}
+
 long file_call(Thread *t) {
     long *arg = t->arg;
     switch (t->call) {
@@ -128,8 +138,10 @@ long file_call(Thread *t) {
     case SYS_readlinkat: return put_link(t, arg[0], arg + 1);
     case SYS_readlink: return put_link(t, AT_FDCWD, arg);
     case SYS_getcwd: return put_working_directory(t);
-    case SYS_chown: case SYS_lchown: case SYS_fchown: return change_owner(arg[1], arg[2]);
-    case SYS_fchownat: return change_owner(arg[2], arg[3]);
+    case SYS_chown: return change_owner_at(t, AT_FDCWD, arg, 0);
+    case SYS_lchown: return change_owner_at(t, AT_FDCWD, arg, AT_SYMLINK_NOFOLLOW);
+    case SYS_fchownat: return change_owner_at(t, arg[0], arg + 1, arg[4]);
+    case SYS_fchown: return stat_open_file(t->process, arg[0], &(struct stat){0}) ?: change_owner(arg[1], arg[2]);
     case SYS_setxattr ... SYS_fremovexattr: return -EOPNOTSUPP;
     }
     for (size_t i = 0; i < COUNT(CALLS); i++) {

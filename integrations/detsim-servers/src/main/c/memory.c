@@ -45,3 +45,11 @@ int borrow(Process *process, int fd) {
     int copy = syscall(SYS_pidfd_getfd, process->pidfd, fd, 0);
     return copy < 0 && errno == EBADF ? -1 : checked(copy, "pidfd_getfd");
 }
+
+/* Returns -EBADF if the descriptor is closed, or only names a path. */
+long stat_open_file(Process *process, int fd, struct stat *file) {
+    int copy = borrow(process, fd);
+    bool is_open = !fstat(copy, file) && !(fcntl(copy, F_GETFL) & O_PATH);
+    close(copy);
+    return is_open ? 0 : -EBADF;
+}

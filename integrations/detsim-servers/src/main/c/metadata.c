@@ -120,8 +120,9 @@ static long list_directory(Thread *t) {
 /* 64 GB, half of it free. */
 static long put_file_system(Thread *t) {
     enum { FLAGS_ARE_VALID = 0x20 };
-    Path path;
-    long error = t->call == SYS_fstatfs ? 0 : resolve_argument(t, AT_FDCWD, t->arg[0], &path) ?: access(path.real, F_OK) ? -errno : 0;
+    Path path = {.given = ""};
+    long error = t->call == SYS_fstatfs ? resolve(t, t->arg[0], &path)
+                                        : resolve_argument(t, AT_FDCWD, t->arg[0], &path) ?: access(path.real, F_OK) ? -errno : 0;
     return error ?: PUT(t, t->arg[1], (struct statfs){.f_type = EXT4_SUPER_MAGIC, .f_bsize = BLOCK_BYTES, .f_frsize = BLOCK_BYTES,
         .f_blocks = 1 << 24, .f_bfree = 1 << 23, .f_bavail = 1 << 23, .f_files = 1 << 22, .f_ffree = 1 << 21, .f_namelen = NAME_MAX,
         .f_flags = FLAGS_ARE_VALID});

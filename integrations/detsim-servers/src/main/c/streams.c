@@ -1,4 +1,4 @@
-/* Reads and writes that can wait: those of sockets, pipes and event descriptors. */
+/* Reads and writes that can wait: those of sockets, pipes and event descriptors. Reads of the random devices get seeded bytes. */
 #include "sockets.h"
 
 #include <sys/ioctl.h>
@@ -32,7 +32,7 @@ static size_t get_buffers(Thread *t, struct iovec buffers[IOV_MAX]) {
     struct msghdr message = {.msg_iov = (void *) t->arg[1], .msg_iovlen = (unsigned) t->arg[2]};
     if (t->call == SYS_sendmsg || t->call == SYS_recvmsg) {
         message = GET(t, t->arg[1], struct msghdr);
-    } else if (t->call != SYS_readv && t->call != SYS_writev) {
+    } else if (t->call != SYS_readv && t->call != SYS_preadv && t->call != SYS_writev) {
         buffers[0] = (struct iovec){(void *) t->arg[1], t->arg[2]};
         return 1;
     }
@@ -53,7 +53,13 @@ static struct iovec next_part(Thread *t, size_t *total) {
     return next;
 }
 
-static long read_random(Thread *t) {
+static bool is_random(const struct stat *file) {
+    return S_ISCHR(file->st_mode) && (file->st_rdev == makedev(1, 8) || file->st_rdev == makedev(1, 9));
+}
+
+static long read_random(Thread *t, const Stream *stream) {
+    int flags = fcntl(stream->copy, F_GETFL);
+    if (flags & O_PATH || (flags & O_ACCMODE) == O_WRONLY) return -EBADF;
     size_t total;
     for (struct iovec part; (part = next_part(t, &total)).iov_len; t->wait.progress += part.iov_len) {
         if (put_random(t, (long) part.iov_base, part.iov_len) < 0) return -EFAULT;
@@ -105,12 +111,15 @@ static long check_socket(Thread *t, const Stream *stream) {
 
 static long use_stream(Thread *t, const Stream *stream) {
     mode_t mode = stream->file.st_mode;
-    bool is_random = S_ISCHR(mode) && (stream->file.st_rdev == makedev(1, 8) || stream->file.st_rdev == makedev(1, 9));
-    if (is_random && stream->events == POLLIN) return read_random(t);
+    bool has_offset = t->call == SYS_pread64 || t->call == SYS_preadv;
+    if (has_offset && !S_ISCHR(mode)) return KERNEL;
+    if (is_random(&stream->file) && stream->events == POLLIN) return read_random(t, stream);
     long result = S_ISSOCK(mode) ? check_socket(t, stream) : UNHANDLED;
     if (result != UNHANDLED) return result;
     bool blocks = !S_ISREG(mode) && !S_ISCHR(mode) && !(stream->flags & MSG_DONTWAIT) && !(fcntl(stream->copy, F_GETFL) & O_NONBLOCK);
     if (t->call == SYS_sendfile) {
+        struct stat source;
+        if (!stat_open_file(t->process, t->arg[1], &source) && is_random(&source)) unsupported("the system call [sendfile] from a random device");
         if (blocks && (result = await_copy(t, stream->copy, POLLOUT)) != KERNEL) return result;
         return EXECUTE(t, SYS_sendfile, t->arg[0], t->arg[1], t->arg[2], blocks ? MIN(t->arg[3], PIPE_BUF) : t->arg[3]);
     }
@@ -128,7 +137,10 @@ static long transfer(Thread *t, short events, int flags) {
 
 long stream_call(Thread *t) {
     switch (t->call) {
-    case SYS_read: case SYS_readv: return transfer(t, POLLIN, 0);
+    case SYS_read: case SYS_readv:
+        fire_timerfds();
+        return transfer(t, POLLIN, 0);
+    case SYS_pread64: case SYS_preadv: return t->arg[3] < 0 ? -EINVAL : transfer(t, POLLIN, 0);
     case SYS_write: case SYS_writev: case SYS_sendfile: return transfer(t, POLLOUT, 0);
     case SYS_recvfrom: return transfer(t, POLLIN, t->arg[3]);
     case SYS_sendto: return transfer(t, POLLOUT, t->arg[3]);

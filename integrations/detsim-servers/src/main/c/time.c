@@ -1,6 +1,7 @@
 /* Clocks, sleeps, and the other calls that only take time. */
 #include "tracer.h"
 
+#include <sys/mman.h>
 #include <sys/times.h>
 #include <time.h>
 
@@ -45,6 +46,26 @@ static long sleep_for(Thread *t, long duration, long remainder) {
     return on_timeout(result, 0);
 }
 
+/* Returns the kernel's error for the descriptor and the range of a sync call, or 0. */
+static long check_sync(Thread *t) {
+    enum { RANGE_FLAGS = SYNC_FILE_RANGE_WAIT_BEFORE | SYNC_FILE_RANGE_WRITE | SYNC_FILE_RANGE_WAIT_AFTER };
+    if (t->call == SYS_sync || t->call == SYS_msync) return 0;
+    struct stat file;
+    long error = stat_open_file(t->process, t->arg[0], &file);
+    if (error || t->call == SYS_syncfs) return error;
+    bool has_range = t->call == SYS_sync_file_range;
+    if (has_range && (t->arg[1] < 0 || t->arg[2] < 0 || (int) t->arg[3] & ~RANGE_FLAGS)) return -EINVAL;
+    return S_ISREG(file.st_mode) || S_ISDIR(file.st_mode) ? 0 : has_range ? -ESPIPE : -EINVAL;
+}
+
+/* The files outlive each simulated crash, so they need not reach the real disk. Without MS_SYNC, msync only checks its arguments. */
+static long sync_files(Thread *t) {
+    t->wait.ignores_signals = true;
+    long result = (t->wait.has_begun ? 0 : check_sync(t)) ?: on_timeout(park(t, after(next_random() % MAX_FSYNC_NANOS)), 0);
+    if (result || t->call != SYS_msync) return result;
+    return EXECUTE(t, SYS_msync, t->arg[0], t->arg[1], t->arg[2] & MS_ASYNC ? t->arg[2] : t->arg[2] & ~MS_SYNC);
+}
+
 long time_call(Thread *t) {
     long *arg = t->arg;
     int64_t wall = PAGE->now + PAGE->wall_offset;
@@ -63,8 +84,7 @@ long time_call(Thread *t) {
         PAGE->now += YIELD_NANOS;
         return 0;
     case SYS_fsync: case SYS_fdatasync: case SYS_msync: case SYS_sync_file_range: case SYS_syncfs: case SYS_sync:
-        t->wait.ignores_signals = true; /* The files outlive each simulated crash, so they need not reach the real disk. */
-        return on_timeout(park(t, after(next_random() % MAX_FSYNC_NANOS)), 0);
+        return sync_files(t);
     default: return UNHANDLED;
     }
 }

@@ -1,8 +1,12 @@
 /* Alarms, POSIX timers and timerfds, in virtual time. */
 #include "tracer.h"
 
+#include <sys/ioctl.h>
 #include <sys/time.h>
 #include <sys/timerfd.h>
+
+/* TFD_IOC_SET_TICKS, whose header conflicts with those of the C library. */
+#define SET_TICKS _IOW('T', 0, uint64_t)
 
 /* A timer's key is ALARM, the number of a timerfd, or the ID of a POSIX timer. */
 enum { ALARM = -1, FIRST_POSIX_TIMER = 1 << 24 };
@@ -25,19 +29,41 @@ static Timer *timer_of(Thread *t, int key) {
     return added;
 }
 
-/* Makes the real timerfd expire now, or resets it. Returns false if the program has closed it. */
-static bool set_expired(Timer *timer, bool is_expired) {
-    int copy = borrow(timer->process, timer->key);
-    bool is_open = !timerfd_settime(copy, TFD_TIMER_ABSTIME, &(struct itimerspec){.it_value.tv_nsec = is_expired}, NULL);
-    if (is_open && is_expired) TEMP_FAILURE_RETRY(poll(&(struct pollfd){.fd = copy, .events = POLLIN}, 1, -1));
-    close(copy);
+static bool is_timerfd(const Timer *timer) {
+    return timer->key != ALARM && timer->key < FIRST_POSIX_TIMER;
+}
+
+/* Adds to the count of the real timerfd. Returns false if the program has closed it. */
+static bool add_expirations(Timer *timer, uint64_t count) {
+    struct pollfd copy = {.fd = borrow(timer->process, timer->key), .events = POLLIN};
+    bool is_open = !timerfd_gettime(copy.fd, &(struct itimerspec){0});
+    if (is_open) {
+        uint64_t unread;
+        if (TEMP_FAILURE_RETRY(poll(&copy, 1, 0)) > 0 && read(copy.fd, &unread, sizeof unread) > 0) count += unread;
+        timerfd_settime(copy.fd, TFD_TIMER_ABSTIME, &(struct itimerspec){.it_value.tv_nsec = 1}, NULL);
+        TEMP_FAILURE_RETRY(poll(&copy, 1, -1));
+        if (count > 1 && ioctl(copy.fd, SET_TICKS, &count)) {
+            refuse("use a kernel with CONFIG_CHECKPOINT_RESTORE", "a timerfd with [%lu] unread expirations", count);
+        }
+    }
+    close(copy.fd);
     return is_open;
 }
 
+/* Returns the kernel's error for the call's descriptor, or 0. A new setting also discards the unread expirations. */
+static long use_timerfd(Thread *t) {
+    int copy = borrow(t->process, t->arg[0]);
+    struct itimerspec disarmed = {0};
+    long error = (t->call == SYS_timerfd_settime ? timerfd_settime(copy, 0, &disarmed, NULL) : timerfd_gettime(copy, &disarmed)) ? -errno : 0;
+    close(copy);
+    return error;
+}
+
 static void fire(Timer *timer) {
-    timer->due = timer->period ? after(timer->period - (PAGE->now - timer->due) % timer->period) : NEVER;
-    if (timer->key != ALARM && timer->key < FIRST_POSIX_TIMER) {
-        if (!set_expired(timer, true)) timer->due = NEVER;
+    int64_t delay = PAGE->now - timer->due;
+    timer->due = timer->period ? after(timer->period - delay % timer->period) : NEVER;
+    if (is_timerfd(timer)) {
+        if (!add_expirations(timer, 1 + (timer->period ? delay / timer->period : 0))) timer->due = NEVER;
         return;
     }
     siginfo_t info;
@@ -60,6 +86,13 @@ int64_t fire_timers(void) {
         next = MIN(next, timer->due);
     }
     return next;
+}
+
+/* Brings the counts up to date before a read, because time also passes while a thread runs. */
+void fire_timerfds(void) {
+    EACH(timer, timers) {
+        if (is_timerfd(timer) && !timer->process->is_dead && timer->due <= PAGE->now) fire(timer);
+    }
 }
 
 static int64_t time_left(Timer *timer) {
@@ -109,8 +142,9 @@ long timer_call(Thread *t) {
         return (int) arg[0] == ITIMER_REAL ? put_setting(t, timer_of(t, ALARM), arg[1], MICROSECOND) : PUT(t, arg[1], (struct itimerval){0});
     case SYS_timer_create: case SYS_timerfd_create: return create_timer(t);
     case SYS_timer_settime: return set_timer(t, timer_of(t, arg[0]), arg + 2, 1);
-    case SYS_timerfd_settime: return set_expired(timer_of(t, arg[0]), false) ? set_timer(t, timer_of(t, arg[0]), arg + 2, 1) : -EINVAL;
-    case SYS_timer_gettime: case SYS_timerfd_gettime: return put_setting(t, timer_of(t, arg[0]), arg[1], 1);
+    case SYS_timerfd_settime: return use_timerfd(t) ?: set_timer(t, timer_of(t, arg[0]), arg + 2, 1);
+    case SYS_timerfd_gettime: return use_timerfd(t) ?: put_setting(t, timer_of(t, arg[0]), arg[1], 1);
+    case SYS_timer_gettime: return put_setting(t, timer_of(t, arg[0]), arg[1], 1);
     case SYS_timer_delete:
         set_alarm(timer_of(t, arg[0]), 0);
         return 0;

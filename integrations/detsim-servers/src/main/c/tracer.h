@@ -108,6 +108,7 @@ bool get(Thread *, long address, void *bytes, size_t length);
 long put(Thread *, long address, const void *bytes, size_t length);
 long get_path(Thread *, long address, char path[PATH_MAX]);
 int borrow(Process *, int fd);
+long stat_open_file(Process *, int fd, struct stat *);
 
 /* random.c */
 void seed_random(uint64_t);
@@ -184,6 +185,7 @@ int64_t on_clock(int clock, int64_t time);
 long on_timeout(long result, long replacement);
 long time_call(Thread *);
 int64_t fire_timers(void);
+void fire_timerfds(void);
 long timer_call(Thread *);
 
 /* paths.c */

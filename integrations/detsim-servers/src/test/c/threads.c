@@ -110,6 +110,34 @@ void signals(void) {
     SHOW(write(pair[1], "a", 1) == 1 ? counter : 0);
 }
 
+static long monotonic_nanos(void) {
+    struct timespec now;
+    clock_gettime(CLOCK_MONOTONIC, &now);
+    return now.tv_sec * 1000000000 + now.tv_nsec;
+}
+
+/* The count must agree with the clock, however long each step takes: after a start in the past, a sleep, and a busy wait. */
+void expirations(void) {
+    enum { PERIOD = 100000 };
+    int timer = timerfd_create(CLOCK_MONOTONIC, 0), copy = dup(timer);
+    long start = monotonic_nanos(), total = 0, count = 0;
+    usleep(1000);
+    SHOW(timerfd_settime(timer, TFD_TIMER_ABSTIME, &(struct itimerspec){{0, PERIOD}, {start / 1000000000, start % 1000000000}}, NULL));
+    for (int round = 0; round < 3; round++) {
+        if (round) usleep(1000);
+        for (long end = monotonic_nanos() + 3 * PERIOD; round == 2 && monotonic_nanos() < end;) continue;
+        long least = 1 + (monotonic_nanos() - start) / PERIOD;
+        SHOW(read(copy, &count, 8));
+        total += count;
+        SHOW(total >= least && total <= 1 + (monotonic_nanos() - start) / PERIOD);
+    }
+    usleep(1000);
+    SHOW(timerfd_settime(timer, 0, &(struct itimerspec){.it_value.tv_nsec = 1}, NULL));
+    SHOW(read(timer, &count, 8) == 8 ? count : -1);
+    SHOW(close(timer) ?: timerfd_gettime(timer, &(struct itimerspec){0}));
+    SHOW(timerfd_settime(timer, 0, &(struct itimerspec){0}, NULL));
+}
+
 /* Everything here differs between two real runs. */
 void observes(void) {
     long random[2];

@@ -1,6 +1,7 @@
 package dev.detsim.tests.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.detsim.Node;
 import dev.detsim.SimBody;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Machine.Traces
 class TracerTest {
     @ParameterizedTest
-    @ValueSource(strings = {"spins", "children", "signals", "sockets"})
+    @ValueSource(strings = {"spins", "children", "signals", "sockets", "owners", "descriptors", "expirations"})
     void aProgramHasItsRealResults(String scenario, @TempDir Path directory) throws Exception {
         String real = Machine.real(directory, Machine.probe(), scenario);
         for (int seed = 0; seed < 5; seed++) {
@@ -49,6 +50,16 @@ class TracerTest {
                 .isEqualTo(Machine.simulated(1, Machine.probe(), "observes"))
                 .isNotEqualTo(Machine.simulated(2, Machine.probe(), "observes"));
         assertThat(Machine.simulated(0, "sh", "-c", "touch c a d b; ls -U")).isEqualTo("a\nb\nc\nd\n");
+    }
+
+    @Test
+    void noReadOfARandomDeviceGetsRealBytes() throws Exception {
+        String probe = Machine.probe();
+        assertThat(Machine.simulated(1, probe, "random_bytes").lines()).hasSize(4)
+                .isEqualTo(Machine.simulated(1, probe, "random_bytes").lines().toList())
+                .doesNotContainAnyElementsOf(Machine.simulated(2, probe, "random_bytes").lines().toList());
+        assertThatThrownBy(() -> Machine.simulated(1, probe, "sends_random_bytes"))
+                .hasMessageContaining("[sendfile] from a random device");
     }
 
     @Test
