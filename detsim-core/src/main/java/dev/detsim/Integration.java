@@ -76,6 +76,15 @@ public interface Integration {
     /** Notes that the calling thread works on an operation, so that shrinking can keep the order of threads within it. */
     void performs(String operation);
 
+    /**
+     * Declares that the test has many small scenarios, so that the schedule search runs them too.
+     *
+     * @return the number of the scenario to run, from 1; or 0 if the test is to run as the seed chooses
+     */
+    default int scenario() {
+        return 0;
+    }
+
     /** Notes what a thread waits for when its operation times out. The report shows that if the operation becomes a {@link #suspect}. */
     void timedOut(String operation, Thread thread);
 

@@ -4,6 +4,7 @@ import dev.detsim.Sim;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** One client of a running workload. Each of its turns has a fixed time, so removing one does not move the others relative to the faults. */
 final class Client<C extends WorkloadClient, I, O> {
@@ -23,6 +24,8 @@ final class Client<C extends WorkloadClient, I, O> {
     private final Suspects suspects;
     private final Recorder<I, O> recorder;
     private final FailedAssertions assertions;
+    private final @Nullable Scenario scenario;
+    private final long seed;
     private Session<C, I, O> session;
 
     Client(int index, WorkloadRun<C, I, O> run) {
@@ -34,6 +37,8 @@ final class Client<C extends WorkloadClient, I, O> {
         tally = run.tally;
         suspects = run.suspects;
         assertions = run.assertions;
+        scenario = run.scenario;
+        seed = run.seed;
         recorder = new Recorder<>(name, run.history, options.neverHappened, sim.integration(), suspects);
         session = newSession();
     }
@@ -54,11 +59,15 @@ final class Client<C extends WorkloadClient, I, O> {
                 continue;
             }
             var turn = turn(round);
-            long due = times.timeOf(workload.start(turn));
+            long due = times.timeOf(scenario == null ? workload.start(turn) : scenario.start(turn));
             var task = workload.next(turn);
             String number = Integer.toString(round + 1);
             boolean hasRun = sim.operation(nameOf(task, number), () -> {
-                TimeUnit.NANOSECONDS.sleep(due - now());
+                if (scenario == null) {
+                    TimeUnit.NANOSECONDS.sleep(due - now());
+                } else {
+                    scenario.await(turn, due - now());
+                }
                 tally.add(task, perform(task, number).isSuccess());
             });
             tally.remove(hasRun ? 0 : 1);
@@ -162,8 +171,7 @@ final class Client<C extends WorkloadClient, I, O> {
     }
 
     private Turn turn(int round) {
-        return new Turn(index, round, (long) round * options.clients + index + 1,
-                sim.seed() + ((long) options.episode << 40));
+        return new Turn(index, round, (long) round * options.clients + index + 1, seed);
     }
 
     private long now() {

@@ -2,20 +2,28 @@ package dev.detsim.workload;
 
 import dev.detsim.check.DeterministicModel;
 import dev.detsim.check.DeterministicModel.Answer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A plain object as a sequential specification. It cannot be copied, so a state is a list of calls, and each step repeats them on a new object. */
+/**
+ * A plain object as a sequential specification. It cannot be copied, so a state is a list of calls. A step repeats them on a new object, unless
+ * it continues the previous step.
+ */
 final class ObjectModel<T> implements DeterministicModel<ObjectModel.State, String, Object> {
     private final Supplier<? extends T> factory;
     private final Map<String, Function<T, Object>> calls;
     private final boolean mergesStates;
+    /** The object of the previous step. Null if states are merged, because their objects must not change. */
+    private @Nullable Latest<T> latest;
+
+    private record Latest<T>(List<String> calls, T model) {
+    }
 
     /** The calls so far. Two states are equal if their {@code identity} is. */
     record State(List<String> calls, Object identity) {
@@ -78,13 +86,22 @@ final class ObjectModel<T> implements DeterministicModel<ObjectModel.State, Stri
 
     @Override
     public Answer<State, Object> apply(State state, String call) {
+        T model = latest != null && latest.calls.equals(state.calls) ? latest.model : replay(state);
+        latest = null;
+        Object result = perform(call, model);
+        var performed = new ArrayList<>(state.calls);
+        performed.add(call);
+        return new Answer<>(state(performed, model), result);
+    }
+
+    private T replay(State state) {
         T model = factory.get();
         state.calls.forEach(earlier -> perform(earlier, model));
-        Object result = perform(call, model);
-        return new Answer<>(state(Stream.concat(state.calls.stream(), Stream.of(call)).toList(), model), result);
+        return model;
     }
 
     private State state(List<String> performed, T model) {
+        latest = mergesStates ? null : new Latest<>(performed, model);
         return new State(performed,
                 mergesStates && Values.hasEquals(model.getClass()) ? List.of(model, model.toString()) : performed);
     }

@@ -26,6 +26,9 @@ import java.util.function.Supplier;
  * <p>Each client makes 6 calls by default. Three of them start together with those of the other clients. The rest run one at a time, to fill
  * the object before and to inspect it afterward. Calls have no timeout, so one that blocks for good fails the test as a deadlock.
  *
+ * <p>With {@code enumerate = "schedules"}, the test also searches the schedules of many small scenarios. Each has as many calls, but only a few
+ * of them are concurrent. This finds bugs that are too rare for the seeds.
+ *
  * @param <T> a type of both the object and its model
  */
 public final class ObjectWorkload<T> extends Workload<WorkloadClient, String, Object> {

@@ -35,6 +35,10 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
     final Tally tally;
     final Suspects suspects;
     final FailedAssertions assertions;
+    /** Null unless the schedule search, or one of its plans, asks for a scenario. */
+    final @Nullable Scenario scenario;
+    /** The origin of the random numbers of the turns. */
+    final long seed;
     private final Options options;
     private final List<Client<C, I, O>> clients = new ArrayList<>();
     /** The clients that have not finished the latest phase in time. */
@@ -56,6 +60,10 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
         suspects = new Suspects(sim.integration());
         assertions = new FailedAssertions(suspects::blameLatest);
         tally = new Tally(options.neededSuccesses());
+        long seedOfRun = sim.seed() + ((long) options.episode << 40);
+        int number = workload.isLocal() ? sim.integration().scenario() : 0;
+        scenario = number == 0 ? null : new Scenario(seedOfRun, number, options);
+        seed = scenario == null ? seedOfRun : scenario.seed;
     }
 
     History<I, O> run() throws Exception {
@@ -88,7 +96,9 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
             throw tally.tooFew(waiting, options.recovery, broken.get());
         }
         workload.countEffects(history, sim);
-        await(start(Client::close));
+        if (scenario == null) { // Local clients have nothing to close, and their threads would add schedules.
+            await(start(Client::close));
+        }
         return history;
     }
 
@@ -175,9 +185,15 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
         }
     }
 
-    private List<Part> start(Step<Client<C, I, O>> step) {
+    private List<Part> start(Step<Client<C, I, O>> step) throws InterruptedException {
         var parts = clients.stream().map(client -> new Part(client, step)).toList();
-        parts.forEach(Part::start);
+        for (var part : parts) {
+            part.start();
+            if (scenario != null) {
+                // The thread runs alone until it waits. Otherwise each order of the starts would be another schedule.
+                TimeUnit.MICROSECONDS.sleep(1);
+            }
+        }
         return parts;
     }
 

@@ -51,6 +51,8 @@ public record PlanSettings(Map<Option, String> options) {
         TARGETS("containers or dependencies"),
         /** The test does not end until a node that has crashed before an operation has had time to restart. */
         RESTARTS("awaited"),
+        /** The small scenario that an {@code ObjectWorkload} runs, in place of the one that the seed chooses. */
+        SCENARIO("a positive number of at most nine digits"),
         /** {@code detsim.after}: the plain tests that run first in the same simulation. */
         AFTER("test classes or methods, such as com.example.CacheTest#fills,com.example.ClockTest"),
         /** The plan does not record its options, so it takes those that it does not list from the JVM that runs it. */
@@ -69,6 +71,7 @@ public record PlanSettings(Map<Option, String> options) {
                 case AFTER -> !value.isBlank();
                 case POINTS, STATICS, STRICT, LOCALE, RESTARTS, OTHERS -> value.equals(expected);
                 case TARGETS -> value.equals("containers") || value.equals(DEPENDENCIES);
+                case SCENARIO -> value.matches("[1-9]\\d{0,8}");
                 case FAULTRATE -> isFaultRate(value);
                 case DISKSTATES -> DiskStates.isValid(value);
                 case SAMPLE -> Sample.parse(value).isPresent();

@@ -144,6 +144,12 @@ final class WorldIntegration implements Integration {
         handovers.ifPresent(own -> own.performs(requireNonNull(threads.running()), PlanText.test(operation)));
     }
 
+    @Override
+    public int scenario() {
+        threads.checkInside("Integration");
+        return effects.scenario();
+    }
+
     List<String> suspects() {
         return suspects;
     }
