@@ -8,6 +8,7 @@ import dev.detsim.core.plan.Exploration;
 import dev.detsim.core.plan.Exploration.Choice;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.plan.ThreadPlan;
 import dev.detsim.core.trace.RecordingPlan;
 import dev.detsim.core.trace.Survey;
 import dev.detsim.runner.executor.RunOutcome;
@@ -198,13 +199,20 @@ final class ScheduleRound {
                     options(choices).recorded(new RecordingPlan(Long.MAX_VALUE, Optional.empty()).withSwitches())
                             .planWrittenTo(file.name()))
                     .run();
-            var listed = plan.scheduled(plan.threads()
-                    .delayed(Optional.of(recorded.recording().switches().stream().map(Delay.class::cast).toList())));
+            var listed = plan.scheduled(threadsOf(recorded));
             var again = runs.tryOut(base.planned(listed));
             return again.hasFailed() && FailureKey.of(again.run()).equals(FailureKey.of(failed))
                     ? PlanText.of(listed, again.run())
                     : Optional.of(PlanFile.read(file.name())).filter(turns -> !turns.isBlank())
                             .orElseGet(() -> PlanText.of(plan, failed));
         }
+    }
+
+    /** Lists a run's preemptions. To remove calls from a scenario, shrinking turns them into delays, if the test allows those. */
+    private ThreadPlan threadsOf(RunResult recorded) {
+        var threads = base.plan().threads();
+        var allowed = hasScenarios ? runs.trial().plan().options(recorded.seed()).plan().threads().often() : threads.often();
+        return new ThreadPlan(threads.switches(), threads.speeds(), allowed,
+                Optional.of(recorded.recording().switches().stream().map(Delay.class::cast).toList()), Optional.empty(), true);
     }
 }

@@ -83,10 +83,14 @@ public final class Reducer {
                 : Optional.empty();
     }
 
-    /** The recorded turns no longer fit once a part is removed, so the schedule is left to the seed. */
+    /**
+     * The recorded turns no longer fit once a part is removed, so the schedule is left to the seed. Listed preemptions, as from the schedule
+     * search, need a non-preemptive schedule instead.
+     */
     private static Trigger triggerOf(String planText) {
         var plan = PlanText.parseWithFirstTurns(planText);
-        return new Trigger(plan, Part.allOf(plan)).withLaterVariant(0);
+        var trigger = new Trigger(plan, Part.allOf(plan)).withLaterVariant(0);
+        return trigger.parts().stream().anyMatch(Part::isPreemption) ? trigger.nonPreemptive() : trigger;
     }
 
     private Predicate<RunResult> alike(RunResult failed) {
