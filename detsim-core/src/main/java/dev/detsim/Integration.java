@@ -77,11 +77,12 @@ public interface Integration {
     void performs(String operation);
 
     /**
-     * Declares that the test has many small scenarios, so that the schedule search runs them too.
+     * Declares that the test has small scenarios, so that the schedule search runs them too.
      *
+     * @param count the number of scenarios. If a test declares several numbers, the search uses the largest
      * @return the number of the scenario to run, from 1; or 0 if the test is to run as the seed chooses
      */
-    default int scenario() {
+    default int scenario(int count) {
         return 0;
     }
 

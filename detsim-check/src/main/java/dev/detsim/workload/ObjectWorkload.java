@@ -34,6 +34,9 @@ import java.util.function.Supplier;
 public final class ObjectWorkload<T> extends Workload<WorkloadClient, String, Object> {
     private static final int CALLS = 6;
     private static final int CONCURRENT_CALLS = 3;
+    /** Scenarios are chosen at random, so it takes several times as many as there are to meet most of them. */
+    private static final int OVERSAMPLING = 4;
+    private static final int MOST_SCENARIOS = 1_000_000;
     private static final String UNDECIDED = "undecided";
 
     private final T object;
@@ -173,6 +176,17 @@ public final class ObjectWorkload<T> extends Workload<WorkloadClient, String, Ob
         int first = turn.ofRun().nextInt(Math.max(1, options.operations - CONCURRENT_CALLS));
         return turn.round() >= first && turn.round() < first + CONCURRENT_CALLS ? first
                 : turn.round() + (double) turn.client() / options.clients;
+    }
+
+    /** Estimates the different scenarios, so that the search of a tiny workload ends. Each turn has one of the calls, and may be concurrent. */
+    @Override
+    int scenarios() {
+        double calls = 0;
+        for (var method : methods.values()) {
+            calls += StrictMath.pow(largestArgument, method.arity);
+        }
+        return (int) Math.min(MOST_SCENARIOS,
+                OVERSAMPLING * StrictMath.pow(2 * calls, (double) options.clients * options.operations));
     }
 
     @Override

@@ -84,7 +84,8 @@ final class Values {
      * @throws AssertionError if the result itself has no {@code equals}, which would make the check meaningless
      */
     static Object comparable(Object result, Consumer<Object> opaqueParts) {
-        if (result instanceof Integer || result instanceof Long || result instanceof Boolean || result instanceof String) {
+        if (result instanceof Integer || result instanceof Long || result instanceof Boolean
+                || result instanceof String) {
             return result; // Reflection would take longer than most operations.
         }
         var values = new Values(opaqueParts);

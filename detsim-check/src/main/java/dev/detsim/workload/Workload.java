@@ -80,6 +80,11 @@ public abstract class Workload<C extends WorkloadClient, I, O> {
 
     abstract List<Anomaly> check(History<I, O> history);
 
+    /** Returns the number of {@link Scenario}s for the schedule search. */
+    int scenarios() {
+        return 0;
+    }
+
     /** Returns whether operations are plain method calls, which neither time out nor need a recovery. */
     boolean isLocal() {
         return false;

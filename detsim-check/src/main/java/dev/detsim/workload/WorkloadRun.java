@@ -61,7 +61,7 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
         assertions = new FailedAssertions(suspects::blameLatest);
         tally = new Tally(options.neededSuccesses());
         long seedOfRun = sim.seed() + ((long) options.episode << 40);
-        int number = workload.isLocal() ? sim.integration().scenario() : 0;
+        int number = workload.scenarios() > 0 ? sim.integration().scenario(workload.scenarios()) : 0;
         scenario = number == 0 ? null : new Scenario(seedOfRun, number, options);
         seed = scenario == null ? seedOfRun : scenario.seed;
     }

@@ -10,12 +10,12 @@ import java.util.List;
  * @param branches      the scheduling choices after the last one that was prescribed
  * @param isTruncated   whether the run had more scheduling choices than a survey lists
  * @param gaps          the kinds of choice that are missing from {@code branches}
- * @param hasScenarios  whether the test has asked for the number of its scenario
+ * @param scenarios     the number of small scenarios that the test has declared
  */
 public record Survey(List<Target> targets, List<PowerFailure> powerFailures, List<Branch> branches,
-        boolean isTruncated, List<Gap> gaps, boolean hasScenarios) {
+        boolean isTruncated, List<Gap> gaps, int scenarios) {
     /** The survey of a run that belongs to no search. */
-    public static final Survey NONE = new Survey(List.of(), List.of(), List.of(), false, List.of(), false);
+    public static final Survey NONE = new Survey(List.of(), List.of(), List.of(), false, List.of(), 0);
 
     /** A kind of scheduling choice that a run has met, but has not listed. */
     public enum Gap {

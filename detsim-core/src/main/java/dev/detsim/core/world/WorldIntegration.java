@@ -145,9 +145,9 @@ final class WorldIntegration implements Integration {
     }
 
     @Override
-    public int scenario() {
+    public int scenario(int count) {
         threads.checkInside("Integration");
-        return effects.scenario();
+        return effects.scenario(count);
     }
 
     List<String> suspects() {

@@ -30,9 +30,11 @@ final class ScenarioAgenda {
     /** Stands for the bound of a scenario that has not completed one. */
     private static final int NONE = -1;
 
-    private final Queue<Job> waiting = new PriorityQueue<>(Comparator.comparingLong(Job::rank).thenComparingInt(Job::scenario));
+    private final Queue<Job> waiting =
+            new PriorityQueue<>(Comparator.comparingLong(Job::rank).thenComparingInt(Job::scenario));
     /** The highest completed bound, by the number of the scenario. */
     private final List<Integer> completed = new ArrayList<>(List.of(NONE));
+    private final int scenarios;
     private RunCounts counts = RunCounts.NONE;
 
     /** The search of one scenario to one bound, with its estimated number of schedules. */
@@ -50,9 +52,14 @@ final class ScenarioAgenda {
         }
     }
 
-    ScenarioAgenda() {
+    ScenarioAgenda(int scenarios) {
+        this.scenarios = scenarios;
         waiting.add(new Job(0, 0, FIRST_ESTIMATE));
         waiting.add(new Job(1, 0, FIRST_ESTIMATE));
+    }
+
+    boolean hasNext() {
+        return !waiting.isEmpty();
     }
 
     /** Returns the next job, whose result the caller must {@link #add}. */
@@ -66,7 +73,9 @@ final class ScenarioAgenda {
         long cost = Math.min(job.limit(), round.counts().total());
         if (job.scenario == completed.size()) {
             completed.add(NONE);
-            waiting.add(new Job(job.scenario + 1, 0, FIRST_ESTIMATE));
+            if (job.scenario < scenarios) {
+                waiting.add(new Job(job.scenario + 1, 0, FIRST_ESTIMATE));
+            }
         }
         if (round.isOverLimit()) {
             waiting.add(new Job(job.scenario, job.bound, cost));
@@ -89,16 +98,17 @@ final class ScenarioAgenda {
 
     /** Returns the outcomes of the runs. */
     String text() {
-        return "the schedule search used up its time after " + tried() + (counts.total() == 0 ? "" : ": " + counts.text());
+        return tried() + (counts.total() == 0 ? "" : ": " + counts.text());
     }
 
-    /** Returns one line for each highest completed bound, and one for the seed's scenario. */
+    /** Returns the lines that state the highest bound that each scenario has completed. */
     List<String> bounds() {
         Map<Integer, Long> byBound = completed.stream().skip(1)
                 .collect(Collectors.groupingBy(bound -> bound, TreeMap::new, Collectors.counting()));
         var lines = new ArrayList<String>();
         byBound.forEach((bound, count) -> lines.add(Figures.count(count, "small scenario") + ": " + describe(bound)));
         lines.add("the first seed's scenario: " + describe(completed.getFirst()));
+        lines.add("the scenarios are a random sample of the possible calls, and some may be equal");
         return lines;
     }
 

@@ -45,7 +45,7 @@ final class ScheduleRound {
     private List<Survey.Branch> branches = List.of();
     private long limit;
     private volatile boolean isIncomplete;
-    private volatile boolean hasScenarios;
+    private int scenarios;
 
     /** A failing schedule, with the text of its plan. */
     record Failed(int part, int preemptions, RunResult run, String plan) {
@@ -70,7 +70,7 @@ final class ScheduleRound {
         limit = most;
         runs.forEach(branches.size(), part -> vary(part, List.of(), 0, branches.get(part)),
                 _ -> "%s so far, %s left".formatted(progress.get(), Progress.roughly(
-                                Math.min(deadline.remaining().toNanos(), runs.deadline().remaining().toNanos()))));
+                        Math.min(deadline.remaining().toNanos(), runs.deadline().remaining().toNanos()))));
         isIncomplete |= runs.wasStopped() || isOverLimit();
     }
 
@@ -91,8 +91,9 @@ final class ScheduleRound {
         return excluded.get();
     }
 
-    boolean hasScenarios() {
-        return hasScenarios;
+    /** Returns the number of small scenarios that the first schedule has declared. */
+    int scenarios() {
+        return scenarios;
     }
 
     Set<Survey.Gap> gaps() {
@@ -137,7 +138,8 @@ final class ScheduleRound {
         if (preemptions < bound) {
             return all;
         }
-        excluded.addAndGet(all.stream().filter(Survey.Branch::isPreemption).mapToLong(branch -> branch.options() - 1).sum());
+        excluded.addAndGet(
+                all.stream().filter(Survey.Branch::isPreemption).mapToLong(branch -> branch.options() - 1).sum());
         return all.stream().filter(branch -> !branch.isPreemption()).toList();
     }
 
@@ -167,8 +169,8 @@ final class ScheduleRound {
         }
         var survey = outcome.run().recording().evidence().survey();
         gaps.addAll(survey.gaps());
-        if (survey.hasScenarios()) {
-            hasScenarios = true;
+        if (choices.isEmpty()) {
+            scenarios = survey.scenarios();
         }
         if (survey.isTruncated()) {
             isIncomplete = true;
@@ -211,8 +213,10 @@ final class ScheduleRound {
     /** Lists a run's preemptions. To remove calls from a scenario, shrinking turns them into delays, if the test allows those. */
     private ThreadPlan threadsOf(RunResult recorded) {
         var threads = base.plan().threads();
-        var allowed = hasScenarios ? runs.trial().plan().options(recorded.seed()).plan().threads().often() : threads.often();
+        var allowed =
+                scenarios > 0 ? runs.trial().plan().options(recorded.seed()).plan().threads().often() : threads.often();
         return new ThreadPlan(threads.switches(), threads.speeds(), allowed,
-                Optional.of(recorded.recording().switches().stream().map(Delay.class::cast).toList()), Optional.empty(), true);
+                Optional.of(recorded.recording().switches().stream().map(Delay.class::cast).toList()), Optional.empty(),
+                true);
     }
 }

@@ -55,9 +55,9 @@ public final class ScheduleSearch {
         var proved = Optional.<String>empty();
         for (int bound = 0;; bound++) {
             var round = ScheduleRound.start(runs, deadline, base, bound);
-            if (round.hasScenarios()) {
+            if (round.scenarios() > 0) {
                 note(round);
-                return searchScenarios();
+                return search(new ScenarioAgenda(round.scenarios()));
             }
             round.finish(Long.MAX_VALUE, round::tried);
             note(round);
@@ -79,9 +79,8 @@ public final class ScheduleSearch {
         }
     }
 
-    private Result searchScenarios() {
-        var agenda = new ScenarioAgenda();
-        while (!deadline.isOver() && !runs.isOver()) {
+    private Result search(ScenarioAgenda agenda) {
+        while (agenda.hasNext() && !deadline.isOver() && !runs.isOver()) {
             var job = agenda.next();
             var settings = base.plan().settings().with(PlanSettings.Option.SCENARIO,
                     job.scenario() == 0 ? "" : Integer.toString(job.scenario()));
@@ -90,11 +89,13 @@ public final class ScheduleSearch {
             note(round);
             if (round.failure().isPresent()) {
                 return withFailure(round.failure().get(), " in %s, after %s".formatted(job.name(),
-                        Figures.count(runs.count(), "schedule")));
+                        Figures.count(runs.count(), "run")));
             }
             agenda.add(job, round);
         }
-        return withoutFailure(agenda.hasBound() ? agenda.text() : NO_BOUND + "; " + agenda.text(), agenda.bounds(),
+        var line = "the schedule search %s after %s"
+                .formatted(deadline.isOver() || runs.wasStopped() ? "used up its time" : "ended", agenda.text());
+        return withoutFailure(agenda.hasBound() ? line : NO_BOUND + "; " + line, agenda.bounds(),
                 agenda.hasBound());
     }
 

@@ -53,7 +53,8 @@ public final class Machine {
     static synchronized String probe() throws IOException, InterruptedException {
         if (!isCompiled) {
             assertThat(real(Path.of("src/test/c"), System.getProperty("cc"), "-D_GNU_SOURCE", "-O1", "-Wall", "-Wextra",
-                    "-rdynamic", "-pthread", "-o", PROBE.toString(), "probe.c", "threads.c", "network.c", "files.c", "-ldl"))
+                    "-rdynamic", "-pthread", "-o", PROBE.toString(), "probe.c", "threads.c", "network.c", "files.c",
+                    "-ldl"))
                     .isEmpty();
             isCompiled = true;
         }

@@ -18,6 +18,7 @@ enum Search {
     LONG_OUTAGE(Suite.SIMULATIONS, "seeds", "off", "Triggers.expiredLease(sim, hasSecondBug)"),
     DISK_STATES(Suite.SIMULATIONS, "faults", "disk-states", "Triggers.lostPages(sim)"),
     SCHEDULES(Suite.SIMULATIONS, "schedules", "schedules:1h", "Triggers.preemptedWriter()"),
+    SCENARIOS(Suite.SIMULATIONS, "schedules", "schedules:1h", "Triggers.laterScenario(sim)"),
     RACES(Suite.SIMULATIONS, "races", "off", "Triggers.inTwoThreads(this::race)"),
     PLAIN_SEEDS(Suite.PLAIN, "seeds", "", "Triggers.earlySeeds()"),
     PLAIN_SAVED_PLAN(Suite.PLAIN, "corpus", "", "Triggers.lateSeed(hasSecondBug)"),

@@ -220,6 +220,11 @@ public final class Triggers {
         return inFirstSeed(seen);
     }
 
+    /** Has the states of {@link #preemptedWriter}, but only in the last of three scenarios. */
+    public static int laterScenario(Sim sim) throws InterruptedException {
+        return sim.integration().scenario(3) == 3 ? preemptedWriter() : 0;
+    }
+
     /** Runs a task in two threads, and returns state 0. */
     public static int inTwoThreads(Runnable task) throws InterruptedException {
         var other = Thread.ofPlatform().start(task);
