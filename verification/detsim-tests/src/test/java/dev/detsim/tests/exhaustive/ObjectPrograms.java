@@ -20,28 +20,28 @@ class ObjectPrograms {
     }
 
     /** Runs calls whose result is wrong if a condition holds, but only in small scenarios. The condition gets the number of the call, from 1. */
-    private static void wrongIf(Sim sim, BiPredicate<Probe, Integer> condition) throws Exception {
+    private static void wrongIf(Sim sim, int perClient, BiPredicate<Probe, Integer> condition) throws Exception {
         boolean hasBug = sim.integration().scenario(0) > 0;
         new ObjectWorkload<>(new Probe(), Probe::new).operation("call", probe -> {
             boolean isWrong = condition.test(probe, probe.started.incrementAndGet());
             probe.finished.incrementAndGet();
             return hasBug && isWrong;
-        }).run(sim);
+        }).operations(perClient).run(sim);
     }
 
     @Simulation(seeds = 1, enumerate = SEARCH)
     void needsFourCallsDuringOne(Sim sim) throws Exception {
-        wrongIf(sim, (probe, number) -> probe.started.get() >= number + 4);
+        wrongIf(sim, 6, (probe, number) -> probe.started.get() >= number + 4);
     }
 
     @Simulation(seeds = 1, enumerate = SEARCH)
     void needsThreeThreads(Sim sim) throws Exception {
-        wrongIf(sim, (probe, number) -> number - probe.finished.get() == 3);
+        wrongIf(sim, 1, (probe, number) -> number - probe.finished.get() == 3);
     }
 
     @Simulation(seeds = 1, enumerate = SEARCH)
     void needsALongPreparation(Sim sim) throws Exception {
-        wrongIf(sim, (probe, number) -> number == 17 && probe.started.get() > number);
+        wrongIf(sim, 6, (probe, number) -> number == 17 && probe.started.get() > number);
     }
 
     /** The seed's scenario has too many schedules for its first job, and only a late one fails. */
