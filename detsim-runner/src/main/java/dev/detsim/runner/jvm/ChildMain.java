@@ -75,12 +75,15 @@ final class ChildMain {
         switch (message) {
             case Message.Order order -> workers.execute(() -> run(order));
             case Message.Settings settings -> begin(settings);
+            case Message.WarmUp _ -> workers.execute(Worlds::warmUp);
             default -> throw new IllegalStateException(message.toString());
         }
     }
 
     private void begin(Message.Settings settings) {
+        // Without -javaagent, the agent has yet to read whether this JVM detects races.
         JvmCommand.handedOn(System.getProperties()).stream().filter(name -> !settings.properties().containsKey(name))
+                .filter(name -> !name.equals(Conditions.SEES_RACES_PROPERTY))
                 .forEach(System::clearProperty);
         settings.properties().forEach((name, value) -> {
             if (!value.equals(System.getProperty(name))) {
