@@ -157,6 +157,12 @@ final class WorldIntegration implements Integration {
         handovers.ifPresent(own -> own.performs(requireNonNull(threads.running()), PlanText.test(operation)));
     }
 
+    @Override
+    public int scenario(int count) {
+        threads.checkInside("Integration");
+        return effects.scenario(count);
+    }
+
     List<String> suspects() {
         return suspects;
     }
