@@ -20,9 +20,10 @@ public final class WorkCounters {
     private final Map<AbstractInsnNode, String> hooksByLabel = new LinkedHashMap<>();
 
     /** Finds the places in a method that has its scheduling points. {@code isCall} excludes the calls that only some JVMs add. */
-    public WorkCounters(MethodNode method, Predicate<AbstractInsnNode> isCall) {
+    public WorkCounters(MethodNode method, AccessLevel level, Predicate<AbstractInsnNode> isCall) {
         code = method.instructions;
-        countsEntry = Stream.of(code.toArray()).anyMatch(isCall);
+        // A hook in each method of each library would slow down all runs by a twentieth.
+        countsEntry = level != AccessLevel.SHARED && level != AccessLevel.LIBRARY && Stream.of(code.toArray()).anyMatch(isCall);
         for (var loop : Loop.allOf(code)) {
             if (loop.body().stream().anyMatch(isCall)) {
                 hooksByLabel.put(loop.head(), "works");

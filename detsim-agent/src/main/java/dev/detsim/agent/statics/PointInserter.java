@@ -49,7 +49,7 @@ final class PointInserter {
                         !listsConstants(site, method)
                                 && new CallPoints(method, level, sites, callees::of).insertRemaining();
                 if (method.instructions.size() <= ClassPoints.LONG && !listsConstants(site, method)) {
-                    counters.add(new WorkCounters(method,
+                    counters.add(new WorkCounters(method, level,
                             i -> i instanceof MethodInsnNode call && !Probes.isInit(call.name)));
                 }
                 AccessLevel checked = level == AccessLevel.LIBRARY ? AccessLevel.SHARED : level;

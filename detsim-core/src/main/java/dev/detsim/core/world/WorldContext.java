@@ -12,7 +12,6 @@ import dev.detsim.core.driver.WaitQueue;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.process.ProcessKilled;
-import dev.detsim.core.process.StartUp;
 import dev.detsim.core.random.Draws;
 import dev.detsim.core.time.TimerEntry;
 import dev.detsim.core.trace.Kind;
@@ -39,7 +38,6 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
-import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -202,20 +200,19 @@ final class WorldContext implements DriverContext {
     }
 
     private void point(Point at, Operation operation, Supplier<String> what) {
-        effects.next(operation, what);
-        noteStart(StartUp::usesDevice);
-        points.beforeEffect(at);
+        SimThread t = threads.running();
+        if (t != null) {
+            effects.next(t, operation, what);
+            t.process.startUp().usesDevice(now());
+            points.beforeEffect(t, at);
+        }
     }
 
     @Override
     public void listens() {
-        noteStart(StartUp::listens);
-    }
-
-    private void noteStart(ObjLongConsumer<StartUp> milestone) {
         SimThread t = threads.running();
         if (t != null) {
-            milestone.accept(t.process.startUp(), now());
+            t.process.startUp().listens(now());
         }
     }
 

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,8 +40,8 @@ class LongComputationTest {
         }
     }
 
-    private static List<RunResult> failures(Delays delays, SimBody body) {
-        return LongStream.range(0, SEEDS).mapToObj(seed -> Simulator.seed(seed).delays(delays).result(body))
+    private static List<RunResult> failures(SimBody body) {
+        return LongStream.range(0, SEEDS).mapToObj(seed -> Simulator.seed(seed).delays(Delays.NONE).result(body))
                 .filter(run -> !run.passed()).toList();
     }
 
@@ -57,37 +58,45 @@ class LongComputationTest {
 
     @Test
     void aThreadThatATimerWakesInterruptsIt() {
-        assertThat(failures(Delays.NONE, _ -> readerWakesDuringIt())).hasSizeGreaterThan(SEEDS / 8);
+        assertThat(failures(_ -> readerWakesDuringIt())).hasSizeGreaterThan(SEEDS / 8);
+    }
+
+    /** Asserts that preemptions alone find a race right after {@code computesAndStarts}. It takes the other thread's task. */
+    private static void assertRaceIsFound(Function<Runnable, Thread> computesAndStarts) {
+        SimBody body = _ -> {
+            var seats = new AtomicInteger(1);
+            Runnable book = () -> seats.addAndGet(seats.get() > 0 ? -1 : 0);
+            var other = computesAndStarts.apply(book);
+            book.run();
+            other.join();
+            assertThat(seats).hasValue(0);
+        };
+        assertThat(LongStream.range(0, 150).filter(seed -> !Simulator.seed(seed).delays(Delays.NONE).result(body).passed()).limit(3)).hasSize(3);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aRaceWithAThreadThatStartsAfterItIsFound(boolean isVirtual) {
-        assertThat(failures(Delays.NONE, _ -> {
-            var pair = new Pair();
-            pair.increment(70_000);
-            var reader = (isVirtual ? Thread.ofVirtual() : Thread.ofPlatform()).start(pair::check);
-            pair.increment(10);
-            reader.join();
-        })).hasSizeGreaterThan(1);
+        assertRaceIsFound(task -> {
+            new Pair().increment(65_000);
+            return (isVirtual ? Thread.ofVirtual() : Thread.ofPlatform()).start(task);
+        });
     }
 
     @Test
     void aRaceWithAThreadThatWaitsForItsMonitorIsFound() {
-        assertThat(failures(Delays.NONE, _ -> {
+        assertRaceIsFound(task -> {
             var pair = new Pair();
-            Thread reader;
             synchronized (pair) {
-                reader = Thread.ofPlatform().start(() -> {
+                var other = Thread.ofPlatform().start(() -> {
                     synchronized (pair) {
-                        pair.check();
+                        task.run();
                     }
                 });
-                pair.increment(70_000);
+                pair.increment(65_000);
+                return other;
             }
-            pair.increment(10);
-            reader.join();
-        })).hasSizeGreaterThan(1);
+        });
     }
 
     /** A run that writes or reads a plan counts every visit, and other runs skip those to hot sites. */
