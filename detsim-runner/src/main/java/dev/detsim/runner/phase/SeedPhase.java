@@ -99,7 +99,7 @@ public final class SeedPhase implements Phase {
             if (!trial.isSingleSeed() && !trial.isFlakySearch() && runs.record().refusal().isEmpty()) {
                 printSummary(trial, result,
                         trial.searches().schedules().isEmpty() && !ConditionsPhase.lacksSearch(runs.record()));
-            } else if (!trial.isFlakySearch() && runs.record().refusal().isEmpty()) {
+            } else if (runs.record().refusal().isEmpty()) {
                 Summary.serverWarnings(result).forEach(trial::print);
             }
             return result.cancelled() ? runs.coverage(StopReason.CANCELED, "canceled after %d of %d seeds%s"
