@@ -3,6 +3,7 @@ package dev.detsim.gradle;
 import dev.detsim.runner.upgrade.JUnitRelease;
 import dev.detsim.runner.upgrade.Library;
 import dev.detsim.runner.upgrade.LibraryChanges;
+import dev.detsim.runner.upgrade.ServerModules;
 import dev.detsim.runner.upgrade.Upgrade;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,6 +16,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.gradle.api.Project;
 import org.gradle.api.artifacts.Configuration;
+import org.gradle.api.artifacts.Dependency;
 import org.gradle.api.artifacts.component.ComponentIdentifier;
 import org.gradle.api.artifacts.component.ModuleComponentIdentifier;
 import org.gradle.api.file.FileCollection;
@@ -91,7 +93,7 @@ final class Libraries {
         var upgrades = jars(() -> concat(changes().replaced().values(), changes().added()));
         var lacking = part(detsim, library -> concat(modules(usual), changes().added()).stream()
                 .noneMatch(present -> present.module().equals(library.module())));
-        return project.files(upgrades, lacking, ServerModules.neededBy(usual, project));
+        return project.files(upgrades, lacking, serverModules(usual, project));
     }
 
     /** Returns the jars that such a run uses instead. One that cannot be resolved is left out, because only a comparison needs it. */
@@ -124,7 +126,7 @@ final class Libraries {
 
     /** Appends the modules for the project's containers to the class path of {@code test}. */
     void addServers(Test test) {
-        test.setClasspath(test.getClasspath().plus(ServerModules.neededBy(usual, project)));
+        test.setClasspath(test.getClasspath().plus(serverModules(usual, project)));
     }
 
     /** Returns the jars with these coordinates, without their dependencies. The coordinates are read when the jars are needed. */
@@ -145,5 +147,16 @@ final class Libraries {
 
     private static List<Library> concat(Collection<Library> some, Collection<Library> others) {
         return Stream.concat(some.stream(), others.stream()).toList();
+    }
+
+    /** Returns the server modules that a class path lacks. If one is not installed, the tests that need it say so when they run. */
+    private static FileCollection serverModules(Configuration path, Project project) {
+        return project.files((Callable<Object>) () -> {
+            var missing = ServerModules.missing(modules(path).stream().map(Library::module).toList(), VERSIONS,
+                    System.getProperty("os.name"), System.getProperty("os.arch"));
+            var dependencies = missing.stream().map(project.getDependencies()::create).toArray(Dependency[]::new);
+            return project.getConfigurations().detachedConfiguration(dependencies).getIncoming()
+                    .artifactView(view -> view.setLenient(true)).getFiles();
+        });
     }
 }

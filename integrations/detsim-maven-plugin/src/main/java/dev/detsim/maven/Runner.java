@@ -60,10 +60,10 @@ enum Runner {
         return TestExecution.of(own(project), goal, this == SUREFIRE ? goal : FAILSAFE_PHASES);
     }
 
-    /** Returns whether the project's Failsafe has the parameter {@code skipTests}, which the version that replaces it lacks. */
-    boolean losesSkipTests(MavenProject project) {
+    /** Returns whether the project's version of the plugin has the parameter {@code skipTests}, which Failsafe 3.6 has dropped. */
+    boolean hasSkipTests(MavenProject project) {
         var own = own(project);
-        return this == FAILSAFE && own != null && String.valueOf(own.getVersion()).matches("2\\..*|3\\.[0-5]\\..*");
+        return this == SUREFIRE || own == null || String.valueOf(own.getVersion()).matches("2\\..*|3\\.[0-5]\\..*");
     }
 
     private @Nullable Plugin own(MavenProject project) {

@@ -18,26 +18,16 @@ import org.codehaus.plexus.util.xml.Xpp3Dom;
  * Predicts which executions of a module will run tests, so that only those share a time budget. It reads the names of source files,
  * because later modules are not compiled yet when the first one needs its share.
  *
- * @param given the properties on Maven's command line
+ * @param given Maven's system properties and those on its command line
  */
 record TestSources(Runner runner, MavenProject module, Properties given) {
     private static final Pattern SOURCE = Pattern.compile("\\.(java|kt|groovy|scala)$");
 
     /** Returns the executions that are not skipped, and whose patterns match a source file. */
     Stream<TestExecution> executionsWithTests() {
-        return runner.executions(module).stream().filter(run -> !isSkipped(run.configuration()))
+        return new SkipRules(runner, module, given).activeExecutions().stream()
                 .filter(run -> run.configuration().getChild("dependenciesToScan") != null
                         || roots().anyMatch(root -> hasMatch(root, patterns(run.configuration()))));
-    }
-
-    private boolean isSkipped(Xpp3Dom configuration) {
-        return isOn(configuration, "skip", "maven.test.skip") || isOn(configuration, "skipTests", "skipTests")
-                || (runner == Runner.FAILSAFE && isOn(configuration, "skipITs", "skipITs"));
-    }
-
-    private boolean isOn(Xpp3Dom configuration, String parameter, String property) {
-        return Boolean.parseBoolean(Dom.value(configuration, parameter)
-                .orElseGet(() -> given.getProperty(property, module.getProperties().getProperty(property, ""))));
     }
 
     private TestListResolver patterns(Xpp3Dom configuration) {

@@ -4,6 +4,7 @@ import dev.detsim.agent.JdkVersion;
 import dev.detsim.runner.command.UserProperties;
 import dev.detsim.runner.summary.SummaryRow;
 import dev.detsim.runner.upgrade.ProjectJvm;
+import dev.detsim.runner.upgrade.ServerModules;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +15,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
+import java.util.ResourceBundle;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.maven.artifact.Artifact;
@@ -115,33 +118,30 @@ abstract class WorldsMojo extends AbstractMojo {
         return session.getPluginContext(plugin, session.getTopLevelProject());
     }
 
-    private boolean areTestsSkipped() throws MojoExecutionException {
-        for (var name : List.of("skipTests", "skipITs", "maven.test.skip")) {
-            if (text("${" + name + "}").equals("true")) {
-                return true;
-            }
-        }
-        return false;
+    private boolean areTestsSkipped() {
+        var modules = execution.getSource() == MojoExecution.Source.CLI ? session.getProjects() : List.of(project);
+        return SkipRules.skipEverything(modules.stream().map(this::skipRules).toList());
     }
 
-    private List<TestExecution> executions(MavenProject tested) throws MojoExecutionException {
-        var runs = new ArrayList<TestExecution>();
-        for (var run : runner.executions(tested)) {
-            if (runner.losesSkipTests(tested)
-                    && Boolean.parseBoolean(text(Dom.value(run.configuration(), "skipTests").orElse("${skipTests}")))) {
-                getLog().info("Tests are skipped.");
-            } else {
-                runs.add(run);
-            }
-        }
-        return runs;
+    private SkipRules skipRules(MavenProject module) {
+        return new SkipRules(runner, module.getExecutionProject(), givenProperties());
+    }
+
+    private Properties givenProperties() {
+        var given = new Properties();
+        given.putAll(session.getSystemProperties());
+        given.putAll(session.getUserProperties());
+        return given;
     }
 
     private void test(BuildSummary summary) throws MojoExecutionException, MojoFailureException {
         var tested = project.getExecutionProject();
         session.setCurrentProject(tested);
         try {
-            var runs = executions(tested);
+            var runs = skipRules(project).activeExecutions();
+            if (runs.size() < runner.executions(tested).size()) {
+                getLog().info("Tests are skipped.");
+            }
             if (runs.isEmpty()) {
                 return;
             }
@@ -207,7 +207,9 @@ abstract class WorldsMojo extends AbstractMojo {
 
     private List<Artifact> serverModules(Libraries libraries) {
         var modules = new ArrayList<Artifact>();
-        for (var missing : ServerModules.missing(project.getArtifacts(), System.getProperty("os.name"),
+        var present = project.getArtifacts().stream().map(each -> each.getGroupId() + ":" + each.getArtifactId()).toList();
+        var versions = ResourceBundle.getBundle("dev.detsim.maven.versions");
+        for (var missing : ServerModules.missing(present, versions, System.getProperty("os.name"),
                 System.getProperty("os.arch"))) {
             try {
                 modules.addAll(libraries.withDependencies(missing));
@@ -297,7 +299,7 @@ abstract class WorldsMojo extends AbstractMojo {
 
     private List<String> runsWithTests() {
         return session.getProjects().stream()
-                .flatMap(module -> new TestSources(runner, module, session.getUserProperties())
+                .flatMap(module -> new TestSources(runner, module, givenProperties())
                         .executionsWithTests().map(run -> runName(module, run.id())))
                 .toList();
     }

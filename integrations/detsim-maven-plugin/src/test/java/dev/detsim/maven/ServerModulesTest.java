@@ -2,17 +2,16 @@ package dev.detsim.maven;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.runner.upgrade.ServerModules;
 import java.util.List;
-import java.util.stream.Stream;
-import org.apache.maven.artifact.Artifact;
-import org.apache.maven.artifact.DefaultArtifact;
+import java.util.ResourceBundle;
 import org.junit.jupiter.api.Test;
 
 class ServerModulesTest {
+    private static final ResourceBundle VERSIONS = ResourceBundle.getBundle("dev.detsim.maven.versions");
+
     private static List<String> missing(String system, String... modules) {
-        List<Artifact> project = Stream.of(modules).map(module -> module.split(":"))
-                .<Artifact>map(id -> new DefaultArtifact(id[0], id[1], "1", "test", "jar", "", null)).toList();
-        return ServerModules.missing(project, system, "aarch64").stream().map(each -> each.split(":")[1]).toList();
+        return ServerModules.missing(List.of(modules), VERSIONS, system, "aarch64").stream().map(each -> each.split(":")[1]).toList();
     }
 
     @Test
@@ -23,12 +22,11 @@ class ServerModulesTest {
 
     @Test
     void addsNativeServersForAnyContainerOnLinuxWithX86() {
-        List<Artifact> project =
-                List.of(new DefaultArtifact("org.testcontainers", "testcontainers", "1", "test", "jar", "", null));
-        assertThat(ServerModules.missing(project, "Linux", "amd64")).singleElement().asString()
+        var project = List.of("org.testcontainers:testcontainers");
+        assertThat(ServerModules.missing(project, VERSIONS, "Linux", "amd64")).singleElement().asString()
                 .startsWith("dev.detsim:detsim-servers:");
-        assertThat(ServerModules.missing(project, "Linux", "aarch64")).isEmpty();
-        assertThat(ServerModules.missing(project, "Windows 11", "amd64")).isEmpty();
+        assertThat(ServerModules.missing(project, VERSIONS, "Linux", "aarch64")).isEmpty();
+        assertThat(ServerModules.missing(project, VERSIONS, "Windows 11", "amd64")).isEmpty();
     }
 
     @Test

@@ -1,0 +1,42 @@
+package dev.detsim.maven;
+
+import java.util.List;
+import java.util.Properties;
+import java.util.regex.Pattern;
+import org.apache.maven.project.MavenProject;
+import org.codehaus.plexus.util.xml.Xpp3Dom;
+
+/**
+ * Decides which executions of a module are skipped, as the project's own Surefire or Failsafe would.
+ *
+ * @param given Maven's system properties and those on its command line, which override the module's
+ */
+record SkipRules(Runner runner, MavenProject module, Properties given) {
+    private static final Pattern PROPERTY = Pattern.compile("\\$\\{([^}]+)}");
+
+    /** Returns whether these modules skip all of their executions. If they have none, their properties decide. */
+    static boolean skipEverything(List<SkipRules> modules) {
+        var testing = modules.stream().filter(rules -> !rules.runner.executions(rules.module).isEmpty()).toList();
+        return testing.isEmpty() ? modules.stream().allMatch(rules -> rules.isSkipped(Dom.of("configuration")))
+                : testing.stream().allMatch(rules -> rules.activeExecutions().isEmpty());
+    }
+
+    /** Returns the executions that are not skipped. */
+    List<TestExecution> activeExecutions() {
+        return runner.executions(module).stream().filter(run -> !isSkipped(run.configuration())).toList();
+    }
+
+    private boolean isSkipped(Xpp3Dom configuration) {
+        return isOn(configuration, "skip", "maven.test.skip") || isOn(configuration, "skipExec", "maven.test.skip.exec")
+                || (runner.hasSkipTests(module) && isOn(configuration, "skipTests", "skipTests"))
+                || (runner == Runner.FAILSAFE && isOn(configuration, "skipITs", "skipITs"));
+    }
+
+    /** A parameter still names a property if a plugin defines that property during the build. */
+    private boolean isOn(Xpp3Dom configuration, String parameter, String property) {
+        String value = Dom.value(configuration, parameter).filter(text -> !text.isEmpty()).orElse("${" + property + "}");
+        var reference = PROPERTY.matcher(value);
+        return Boolean.parseBoolean(!reference.matches() ? value
+                : given.getProperty(reference.group(1), module.getProperties().getProperty(reference.group(1), "")));
+    }
+}
