@@ -103,6 +103,11 @@ public final class Outline implements Serializable {
         return size;
     }
 
+    /** Returns whether it has every event of a run. */
+    public boolean isComplete() {
+        return count > 0 && every == 1;
+    }
+
     /** Returns whether nothing was recorded. */
     public boolean isEmpty() {
         return count == 0;

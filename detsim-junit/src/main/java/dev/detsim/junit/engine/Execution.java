@@ -7,7 +7,9 @@ import dev.detsim.runner.launch.Interrupts;
 import dev.detsim.runner.launch.TestHost;
 import dev.detsim.runner.launch.TestHosts;
 import java.lang.reflect.Method;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.EngineExecutionListener;
@@ -32,6 +34,9 @@ final class Execution {
     /** The number of simulations that have not finished, including the current one. */
     private long remaining;
     private List<Method> methods = List.of();
+    private final Map<SimulationDescriptor, List<TestHost.Case>> listed = new HashMap<>();
+    /** The exceptions from preparing a case, or from listing the cases of a whole test. Each is thrown at that test's turn. */
+    private final Map<TestHost.Case, Throwable> errors = new HashMap<>();
 
     @FunctionalInterface
     private interface Step {
@@ -55,6 +60,9 @@ final class Execution {
         }
         report(root, () -> {
             try {
+                if (!skips && SkipOption.value("detsim.budget", request.getConfigurationParameters()).isPresent()) {
+                    root.accept(this::prepare);
+                }
                 root.getChildren().forEach(this::execute);
                 SkipOption.print(skipped);
                 if (root.getChildren().isEmpty() && TestHosts.isJdkSupported() && Requirements.missing().isEmpty()) {
@@ -66,6 +74,44 @@ final class Execution {
                 }
             }
         });
+    }
+
+    private void prepare(TestDescriptor descriptor) {
+        if (descriptor instanceof SimulationDescriptor simulation && simulation.disabled().isEmpty()) {
+            var whole = TestHost.Case.whole(simulation.test().reference());
+            deferErrors(whole, () -> withLoaderOf(simulation, () -> {
+                var tests = host(Optional.of(simulation.test().owner().type()));
+                var cases = cases(simulation, tests);
+                for (var one : cases.isEmpty() ? List.of(whole) : simulation.selected(cases)) {
+                    deferErrors(one, () -> tests.prepare(one));
+                }
+            }));
+        }
+    }
+
+    private void deferErrors(TestHost.Case one, Step step) {
+        var interrupts = Interrupts.suspend();
+        try (interrupts) {
+            if (!isCanceled()) {
+                step.run();
+            }
+        } catch (Throwable e) {
+            errors.put(one, e);
+        }
+    }
+
+    private void throwDeferred(TestHost.Case one) throws Throwable {
+        var error = errors.remove(one);
+        if (error != null) {
+            throw error;
+        }
+    }
+
+    private List<TestHost.Case> cases(SimulationDescriptor simulation, TestHost tests) throws Throwable {
+        if (simulation.isContainer() && !listed.containsKey(simulation)) {
+            listed.put(simulation, tests.cases(simulation.test().reference()));
+        }
+        return listed.getOrDefault(simulation, List.of());
     }
 
     private void execute(TestDescriptor descriptor) {
@@ -87,29 +133,36 @@ final class Execution {
             listener.executionSkipped(simulation, SkipOption.REASON);
         } else {
             simulation.disabled().ifPresentOrElse(reason -> listener.executionSkipped(simulation, reason),
-                    () -> report(simulation, () -> run(simulation)));
+                    () -> report(simulation, () -> withLoaderOf(simulation, () -> run(simulation))));
         }
     }
 
     private void run(SimulationDescriptor simulation) throws Throwable {
-        var type = simulation.test().owner().type();
-        var reference = simulation.test().reference();
+        var whole = TestHost.Case.whole(simulation.test().reference());
+        throwDeferred(whole);
+        var tests = host(Optional.of(simulation.test().owner().type()));
+        var cases = cases(simulation, tests);
+        if (cases.isEmpty()) {
+            run(simulation, tests, whole.firstOf(remaining));
+        }
+        var selected = simulation.selected(cases);
+        selected.forEach(one -> {
+            long sweeps = remaining * (selected.size() - selected.indexOf(one));
+            var invocation = simulation.add(one);
+            listener.dynamicTestRegistered(invocation);
+            report(invocation, () -> {
+                throwDeferred(one);
+                run(invocation, tests, one.firstOf(sweeps));
+            });
+        });
+    }
+
+    private static void withLoaderOf(SimulationDescriptor simulation, Step step) throws Throwable {
         var thread = Thread.currentThread();
         var usual = thread.getContextClassLoader();
-        thread.setContextClassLoader(type.getClassLoader());
+        thread.setContextClassLoader(simulation.test().owner().type().getClassLoader());
         try {
-            var tests = host(Optional.of(type));
-            var cases = simulation.isContainer() ? tests.cases(reference) : List.<TestHost.Case>of();
-            if (cases.isEmpty()) {
-                run(simulation, tests, TestHost.Case.whole(reference).firstOf(remaining));
-            }
-            var selected = simulation.selected(cases);
-            selected.forEach(one -> {
-                long sweeps = remaining * (selected.size() - selected.indexOf(one));
-                var invocation = simulation.add(one);
-                listener.dynamicTestRegistered(invocation);
-                report(invocation, () -> run(invocation, tests, one.firstOf(sweeps)));
-            });
+            step.run();
         } finally {
             thread.setContextClassLoader(usual);
         }

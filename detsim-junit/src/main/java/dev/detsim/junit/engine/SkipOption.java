@@ -17,15 +17,18 @@ public final class SkipOption {
 
     /** Returns whether simulations are to be skipped. An invalid value skips nothing, and fails the simulations. */
     public static boolean isOn(ConfigurationParameters parameters) {
-        var given = Requirements.missing().isEmpty() ? DetsimEngine.parameters(parameters) : Map.<String, String>of();
-        return parameters.get(KEY).filter(value -> !value.isBlank()).or(() -> find(given))
-                .or(() -> find(System.getenv())).filter(value -> value.strip().matches("(?i)true|yes|on|1"))
-                .isPresent();
+        return value(KEY, parameters).filter(value -> value.strip().matches("(?i)true|yes|on|1")).isPresent();
     }
 
-    private static Optional<String> find(Map<String, String> values) {
+    /** Returns the text of any option, without checking it. */
+    static Optional<String> value(String key, ConfigurationParameters parameters) {
+        var given = Requirements.missing().isEmpty() ? DetsimEngine.parameters(parameters) : Map.<String, String>of();
+        return parameters.get(key).filter(value -> !value.isBlank()).or(() -> find(key, given)).or(() -> find(key, System.getenv()));
+    }
+
+    private static Optional<String> find(String key, Map<String, String> values) {
         return values.entrySet().stream()
-                .filter(entry -> OptionNames.areSame(entry.getKey(), KEY))
+                .filter(entry -> OptionNames.areSame(entry.getKey(), key))
                 .sorted(Map.Entry.comparingByKey()).map(entry -> entry.getValue().replace("\0", ""))
                 .filter(value -> !value.isBlank()).findFirst();
     }

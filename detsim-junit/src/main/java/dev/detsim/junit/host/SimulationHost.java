@@ -20,6 +20,7 @@ import dev.detsim.runner.trial.Planner;
 import dev.detsim.runner.trial.Surroundings;
 import dev.detsim.runner.verdict.Coverage;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +36,8 @@ public final class SimulationHost implements TestHost {
     private final Surroundings around;
     private final Map<String, String> parameters;
     private final Knobs options;
+    /** The defaults of prepared subjects. Those of a property take a run to compute. */
+    private final Map<Subject, Defaults> prepared = new HashMap<>();
     /** Created for the first simulation, because the options of a run without simulations need not be valid. */
     private @Nullable SubjectRunner runner;
 
@@ -76,11 +79,21 @@ public final class SimulationHost implements TestHost {
     }
 
     @Override
+    public void prepare(Case one) throws Throwable {
+        var test = checked(one.test());
+        var subject = subject(test, one);
+        var defaults = defaults(test, subject);
+        prepared.put(subject, defaults);
+        runner().prepare(subject, defaults);
+    }
+
+    @Override
     public List<String> run(Case one, BooleanSupplier isCanceled) throws Throwable {
         var test = checked(one.test());
         var subject = subject(test, one);
         var session = runner().open(_ -> true, isCanceled);
-        session.run(subject, defaults(test, subject), one.left(), SimulationHost::isDisabled);
+        var known = prepared.remove(subject);
+        session.run(subject, known == null ? defaults(test, subject) : known, one.left(), SimulationHost::isDisabled);
         var verdict = session.finish().whole();
         var thrown = verdict.outcome().thrown();
         if (thrown.isPresent()) {

@@ -108,12 +108,25 @@ final class ClassRun {
                 : Optional.of("its engine does not find the same tests again by their class or IDs");
     }
 
+    /** Returns the subjects with which {@link #run} starts; none if listing them fails, which that method then reports. */
+    List<SuiteClass> subjects() {
+        try {
+            return whyNotSelectable().isPresent() ? List.of() : subjects(selection());
+        } catch (RuntimeException | Error e) {
+            return List.of();
+        }
+    }
+
+    private List<SuiteClass> subjects(SuiteClass selection) {
+        var earlier = new FailedWorlds(suites, leaves).earlier(top);
+        return earlier.isEmpty() ? worlds(selection) : earlier.stream().map(selection::selecting).toList();
+    }
+
     /** If a test has ended the worlds of all seeds, the tests after it run without it. */
     private Optional<ClassResults> sweep(SuiteClass selection) {
         var failed = new FailedWorlds(suites, leaves);
         var all = discovered().leaves;
-        var earlier = failed.earlier(top);
-        var worlds = earlier.isEmpty() ? worlds(selection) : earlier.stream().map(selection::selecting).toList();
+        var worlds = subjects(selection);
         // A runner of JUnit 4 can report tests that it has not announced, so only those that are known to be unselected are left out.
         var judged = suites.judge(
                 id -> selection.includes(id) || all.stream().noneMatch(test -> TestIndex.areRelated(id, test)),

@@ -59,6 +59,7 @@ final class EngineRun {
         try {
             if (!units.isEmpty()) {
                 events.executionStarted(root);
+                suites.prepare(() -> isCanceled(request));
                 units.forEach(unit -> simulate(unit, request, events));
                 runJointly(request, events);
             }

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -56,6 +57,7 @@ public final class Suites implements SuiteEntry.Found {
     private final Set<String> tags = new HashSet<>();
     private final List<TestDescriptor> simulations = new ArrayList<>();
     private boolean hasTests;
+    private boolean isPrepared;
     private @Nullable Means means;
 
     private record Means(SubjectRunner runner, Optional<Hunt> hunt) {
@@ -141,6 +143,15 @@ public final class Suites implements SuiteEntry.Found {
         var result = session.finish();
         means().hunt.ifPresent(hunt -> hunt.add(result));
         return result;
+    }
+
+    /** Under a time budget, the first call runs one seed of each unit of all engines. A flaky-test search divides its own time. */
+    synchronized void prepare(BooleanSupplier isCanceled) {
+        if (!isPrepared && means().runner.hasBudget() && means().hunt.isEmpty()) {
+            isPrepared = true;
+            units().flatMap(unit -> unit.subjects().stream()).takeWhile(_ -> !isCanceled.getAsBoolean())
+                    .forEach(suite -> means().runner.prepare(suite, DEFAULTS));
+        }
     }
 
     /** Runs a class, or some of its tests, as one of the given number of subjects that are left. */

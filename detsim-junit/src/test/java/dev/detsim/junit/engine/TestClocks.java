@@ -1,6 +1,7 @@
 package dev.detsim.junit.engine;
 
 import dev.detsim.runner.sweep.RealClocks;
+import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -11,6 +12,10 @@ final class TestClocks implements RealClocks {
 
     TestClocks(long tick) {
         this.tick = tick;
+    }
+
+    void advance(Duration time) {
+        nanos.addAndGet(time.toNanos());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.detsim.runner.executor;
 
 import dev.detsim.runner.jvm.SeedProcesses;
+import dev.detsim.runner.sweep.TimeShare;
 import dev.detsim.runner.verdict.TestRecord;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -12,5 +13,5 @@ import java.util.function.BooleanSupplier;
  */
 public record RunContext(TestRecord record, Triage triage, SeedProcesses jvms, FindingLog log,
         BooleanSupplier isCanceled,
-        Set<String> counted) {
+        Set<String> counted, TimeShare time) {
 }

@@ -41,7 +41,7 @@ public final class RunTarget implements AutoCloseable {
     }
 
     /** Returns a runner that also prints, writes files and waits for a debugger, as the options ask. */
-    SeedRunner visible() {
+    public SeedRunner visible() {
         var files = RunFiles.of(trial);
         var runner = PlannedRun.of(trial, trial.settings().execution().stopAt().map(stop -> DebuggedRun.of(trial, stop))
                 .orElse((options, _) -> run(options)));

@@ -3,6 +3,7 @@ package dev.detsim.runner.executor;
 import dev.detsim.RunResult;
 import dev.detsim.runner.report.HashFile;
 import dev.detsim.runner.report.Progress;
+import dev.detsim.runner.sweep.FirstSeeds;
 import dev.detsim.runner.sweep.Listener;
 import dev.detsim.runner.sweep.LostSeed;
 import dev.detsim.runner.sweep.RealClocks;
@@ -12,6 +13,7 @@ import dev.detsim.runner.sweep.Sweep;
 import dev.detsim.runner.sweep.SweepPlan;
 import dev.detsim.runner.sweep.SweepResult;
 import dev.detsim.runner.sweep.Tally;
+import dev.detsim.runner.sweep.TimeShare;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -24,11 +26,14 @@ final class SweepDriver implements Sweep.Control, Listener {
     private final SeedRules rules;
     private final Progress progress;
     private final Listener next;
+    private final TimeShare time;
+    private long admitted;
     private boolean hasUnsaved;
 
     SweepDriver(Runs runs, SeedRules rules) {
         this.runs = runs;
         this.rules = rules;
+        time = runs.context().time();
         var trial = runs.trial();
         progress = runs.progress(trial.subject().spoken(), trial.plan().seeds().count());
         next = trial.settings().files().hashes()
@@ -45,7 +50,16 @@ final class SweepDriver implements Sweep.Control, Listener {
     }
 
     @Override
+    public FirstSeeds first() {
+        return time.first();
+    }
+
+    @Override
     public RunResult admit(RunResult run) {
+        // Without a budget, only the race detector asks, and only whether there was a second thread.
+        if (admitted++ >= first().runs().size() && (time.isBudgeted() || !time.variety().isConcurrent())) {
+            time.variety().add(run);
+        }
         if (!LostSeed.is(run)) {
             rules.observer().accept(run);
         }
@@ -60,7 +74,7 @@ final class SweepDriver implements Sweep.Control, Listener {
             return Optional.of(StopReason.CANCELED);
         }
         var reason = rules.isEnough().test(soFar) ? Optional.of(StopReason.COMPLETE)
-                : Optional.of(StopReason.OUT_OF_TIME).filter(_ -> soFar.seeds() > 0 && runs.deadline().isOver());
+                : Optional.of(StopReason.OUT_OF_TIME).filter(_ -> soFar.seeds() > 0 && time.endsSweep(runs.deadline(), soFar));
         return reason.filter(_ -> !rules.needsMore().test(soFar));
     }
 

@@ -15,6 +15,7 @@ import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.summary.Diagnosis.Category;
 import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.sweep.FailureKey;
+import dev.detsim.runner.trial.Budget;
 import dev.detsim.runner.trial.Trial;
 import dev.detsim.runner.trial.UndisturbedRun;
 import java.time.Duration;
@@ -43,6 +44,7 @@ final class Classifier {
     private final Trial trial;
     private final Reductions.Runner runner;
     private final FoundFailure found;
+    private final Deadline realTime;
     /** All tests that have failed in the seed share the runs. */
     private final Map<Experiment, RunResult> runs = new HashMap<>();
     private final Map<String, Optional<Diagnosis>> undisturbed = new HashMap<>();
@@ -62,7 +64,13 @@ final class Classifier {
         FAULTLESS
     }
 
-    Classifier(Trial trial, Reductions.Runner runner, FoundFailure found) {
+    /** Ends the experiments on a failure. Their results so far could suggest the wrong class. */
+    private static final class OutOfTimeException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+
+    Classifier(Trial trial, Reductions.Runner runner, FoundFailure found, Deadline realTime) {
+        this.realTime = realTime;
         this.trial = trial;
         this.runner = runner;
         this.found = found;
@@ -92,8 +100,16 @@ final class Classifier {
     private static Optional<Diagnosis> guarded(Supplier<Optional<Diagnosis>> experiments) {
         try {
             return experiments.get();
+        } catch (OutOfTimeException e) {
+            return Optional.of(Category.UNKNOWN.with(Budget.LATE));
         } catch (RuntimeException e) {
             return Optional.of(Category.UNKNOWN.with("an experiment failed with " + e));
+        }
+    }
+
+    private void requireTime() {
+        if (realTime.isOver()) {
+            throw new OutOfTimeException();
         }
     }
 
@@ -144,6 +160,7 @@ final class Classifier {
     }
 
     private Diagnosis comparedWithPlainJvm(String test) {
+        requireTime();
         var dependence = trial.subject().orderDependence().or(() -> dependenceInClass(test));
         var blamed = PlainComparison.of(trial.subject(), trial.around().system()).blame(test, keyOf(test));
         if (blamed.isEmpty()) {
@@ -179,6 +196,7 @@ final class Classifier {
 
     /** Without a minimal trigger, the longest delay of the seed up to the end of the test gives an upper bound. */
     private Optional<Diagnosis> ofAllDelays(String test) {
+        requireTime();
         var recorded = new RecordingPlan(Long.MAX_VALUE, Optional.empty()).withSwitches();
         var run = runner.run(trial.subject().endingWith(test), options(0).recorded(recorded));
         long nanos = run.recording().switches().stream()
@@ -193,6 +211,9 @@ final class Classifier {
     }
 
     private RunResult run(Variant variant, long distance) {
+        if (!runs.containsKey(new Experiment(variant, distance))) {
+            requireTime();
+        }
         var subject = found.tests().size() > 1 ? trial.subject()
                 : trial.subject().endingWith(found.tests().iterator().next());
         var faultless = options(distance).planned(options(distance).plan().struck(List.of()));

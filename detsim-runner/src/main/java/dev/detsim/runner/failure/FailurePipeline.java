@@ -49,7 +49,7 @@ public final class FailurePipeline {
         var first = tests.stream()
                 .filter(test -> grouping.constantException(test, run).map(exceptions::add).orElse(true)).toList();
         for (var batch : List.of(first, tests.stream().filter(test -> !first.contains(test)).toList())) {
-            batch.forEach(test -> grouping.knownException(test, run)
+            batch.stream().filter(_ -> !budget.realTime().isOver()).forEach(test -> grouping.knownException(test, run)
                     .ifPresent(known -> reports.put(test, unanalyzed(run.of(test), known))));
             var unknown = batch.stream().filter(test -> !reports.containsKey(test)).toList();
             if (!unknown.isEmpty()) {

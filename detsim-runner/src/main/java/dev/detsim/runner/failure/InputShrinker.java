@@ -33,6 +33,7 @@ public final class InputShrinker {
 
     private final Trial trial;
     private final RunTarget target;
+    private final Deadline realTime;
     /** The end of the search, in CPU time. */
     private final Deadline deadline;
     private final RunResult original;
@@ -41,7 +42,8 @@ public final class InputShrinker {
     private RunResult smallest;
     private Sample sample;
 
-    private InputShrinker(Trial trial, RunTarget target, RunResult failed, List<RunResult> others) {
+    private InputShrinker(Trial trial, RunTarget target, RunResult failed, List<RunResult> others, Deadline realTime) {
+        this.realTime = realTime;
         this.trial = trial;
         this.target = target;
         this.original = failed;
@@ -58,15 +60,16 @@ public final class InputShrinker {
      * sweep that was free to choose its inputs.
      *
      * @param others the other failing seeds of the sweep
+     * @param realTime the end of the whole report, of whose time the input gets half
      */
-    public static RunResult shrink(Trial trial, RunResult failed, List<RunResult> others, SeedProcesses jvms) {
+    public static RunResult shrink(Trial trial, RunResult failed, List<RunResult> others, SeedProcesses jvms, Deadline realTime) {
         if (failed.recording().input().filter(input -> input.sample().isEmpty() && !input.text().isEmpty()).isEmpty()
                 || trial.property().filter(rules -> !rules.isShrunk()).isPresent()
                 || trial.settings().execution().explain().isZero() || trial.settings().mode().isReplay()) {
             return failed;
         }
         try (var target = new RunTarget(trial, jvms, 1)) {
-            return new InputShrinker(trial, target, failed, others).shrink();
+            return new InputShrinker(trial, target, failed, others, realTime.reserving(realTime.share(2))).shrink();
         }
     }
 
@@ -115,7 +118,7 @@ public final class InputShrinker {
     }
 
     private boolean hasTime() {
-        return !deadline.isOver();
+        return !deadline.isOver() && !realTime.isOver();
     }
 
     /** A message can quote the input, so one with other words still counts if it comes from the same lines. */

@@ -6,6 +6,7 @@ import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.trace.Watch;
 import dev.detsim.runner.failure.ReplayedFailure.Reproduction;
 import dev.detsim.runner.report.Analysis;
+import dev.detsim.runner.report.Analysis.DetailedRun;
 import dev.detsim.runner.report.Analysis.Shrinking;
 import dev.detsim.runner.report.Failure.Again;
 import dev.detsim.runner.shrink.Reduction;
@@ -55,7 +56,7 @@ record Shrinker(Trial trial, Budget budget, RunFiles files) {
                 throw new IllegalStateException("cannot run " + subject.spoken(), e);
             }
         };
-        var diagnoses = new Classifier(trial, here, replayed.found()).classify(Map.of());
+        var diagnoses = new Classifier(trial, here, replayed.found(), budget.realTime()).classify(Map.of());
         var races = new Races(trial, budget, here, replayed.found(), grouping);
         boolean repeats = replayed.replay().run().filter(run::isSameAs).isPresent();
         return new ShrunkFailure(replayed.found(), replayed.replay().taking(Map.of(), new Analysis(
@@ -70,7 +71,7 @@ record Shrinker(Trial trial, Budget budget, RunFiles files) {
             return new ShrunkFailure(found, replayed.replay().taking(Map.of(), new Analysis(status, Map.of())));
         }
         Reductions.Runner runner = (subject, options) -> Replayer.run(reproduction.jvm(), subject, options);
-        var classifier = new Classifier(trial, runner, found);
+        var classifier = new Classifier(trial, runner, found, budget.realTime());
         var races = new Races(trial, budget, runner, found, grouping);
         Map<String, Reduction> minimal = Map.of();
         if (status == Shrinking.ATTEMPTED) {
@@ -78,6 +79,9 @@ record Shrinker(Trial trial, Budget budget, RunFiles files) {
                 minimal =
                         budget.isSpent() ? minimal : minimize(found, classifier.worthShrinking(), reproduction, races);
                 status = budget.isSpent() ? Shrinking.OUT_OF_TIME : status;
+                if (budget.isSpent() && budget.realTime().isSet()) {
+                    trial.say("shrinking has run out of time; it is limited by detsim.explain and by detsim.budget");
+                }
             } catch (RuntimeException e) {
                 trial.print("detsim: warning: shrinking seed " + found.run().seed() + " failed: " + e);
                 status = Shrinking.FAILED;
@@ -87,7 +91,7 @@ record Shrinker(Trial trial, Budget budget, RunFiles files) {
         var ownTriggers = new LinkedHashMap<>(minimal);
         tests.removeIf(races::isRepeat);
         ownTriggers.keySet().removeIf(races::isRepeat);
-        var runs = new DetailedRuns(trial, runner, reproduction.watch(), budget::isSpent).of(found.run(), tests,
+        Map<String, DetailedRun> runs = budget.realTime().isOver() ? Map.of() : new DetailedRuns(trial, runner, reproduction.watch(), budget::isSpent).of(found.run(), tests,
                 ownTriggers);
         Map<String, Diagnosis> diagnoses =
                 status == Shrinking.SINGLE_SEED ? Map.of() : races.complete(classifier.classify(minimal), minimal);

@@ -25,6 +25,10 @@ sealed interface HostMessage extends Serializable {
     record ListCases(String test) implements HostMessage {
     }
 
+    /** Asks for {@link TestHost#prepare}. */
+    record Prepare(TestHost.Case test) implements HostMessage {
+    }
+
     /** Asks for {@link TestHost#run}. */
     record Run(TestHost.Case test) implements HostMessage {
     }

@@ -57,6 +57,8 @@ public final class HostServer implements Runnable {
             host = TestHost.create(open.hostClass(), open.parameters());
         } else if (request instanceof HostMessage.ListCases list) {
             return new HostMessage.Done(List.copyOf(Objects.requireNonNull(host).cases(list.test())), List.of(), null);
+        } else if (request instanceof HostMessage.Prepare prepare) {
+            Objects.requireNonNull(host).prepare(prepare.test());
         } else if (request instanceof HostMessage.Run run) {
             return new HostMessage.Done(List.of(), Objects.requireNonNull(host).run(run.test(), () -> isCanceled),
                     null);

@@ -28,6 +28,11 @@ final class RemoteHost implements TestHost {
     }
 
     @Override
+    public void prepare(Case test) throws Throwable {
+        call(connection(), new HostMessage.Prepare(test), () -> false);
+    }
+
+    @Override
     public List<String> run(Case test, BooleanSupplier isCanceled) throws Throwable {
         return call(connection(), new HostMessage.Run(test), isCanceled).incomplete();
     }

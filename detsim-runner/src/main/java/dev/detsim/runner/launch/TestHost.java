@@ -39,6 +39,10 @@ public interface TestHost extends AutoCloseable {
     /** Returns the cases of a parameterized test; none if they cannot be listed, in which case running the whole test shows why. */
     List<Case> cases(String test) throws Throwable;
 
+    /** May run the first seed of a case ahead of all sweeps, if they share a time budget. {@link #run} reports the result. */
+    default void prepare(Case test) throws Throwable {
+    }
+
     /** Runs a sweep, and throws unless it passes. Returns a text for each incomplete check. */
     List<String> run(Case test, BooleanSupplier isCanceled) throws Throwable;
 

@@ -43,8 +43,13 @@ public record RacePhase(SeedPhase seeds, boolean isRequested) implements Phase {
     @Override
     public Coverage run(Runs runs) {
         var sweep = seeds.swept().orElseThrow();
-        if (!isRequested && runs.isOver()) {
+        var time = runs.context().time();
+        // A data race needs two threads.
+        if (!isRequested && (!time.variety().isConcurrent() || runs.isOver())) {
             return runs.coverage();
+        } else if (!isRequested && (!time.allowsNewJvm(time.limits().end())
+                || runs.deadline().remaining().compareTo(time.first().warmTime()) < 0)) {
+            return new Coverage(check(), StopReason.OUT_OF_TIME, 0, Optional.empty());
         }
         var obstacle = runs.trial().subject().whyNotForkable().or(() -> search(runs, sweep))
                 .map("data race detection did not run: "::concat);

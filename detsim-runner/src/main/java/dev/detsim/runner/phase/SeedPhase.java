@@ -91,9 +91,10 @@ public final class SeedPhase implements Phase {
         }
         var trial = chosen.get();
         int planned = trial.plan().seeds().count();
+        var time = runs.context().time();
         var overtime = runs.deadline().reserving(OVERTIME.negated());
         try (var own = runs.of(trial)) {
-            var result = source.sweep(own, rules.needing(soFar -> runs.deadline().isOver() && !overtime.isOver()
+            var result = source.sweep(own, rules.needing(soFar -> time.endsSweep(runs.deadline(), soFar) && !overtime.isOver() && !time.limits().end().isOver()
                     && NeverHeld.needsMoreSeeds(soFar, trial.subject().type(), planned)));
             swept = Optional.of(new Swept(trial, result));
             if (!trial.isSingleSeed() && !trial.isFlakySearch() && runs.record().refusal().isEmpty()) {
@@ -101,6 +102,11 @@ public final class SeedPhase implements Phase {
                         trial.searches().schedules().isEmpty() && !ConditionsPhase.lacksSearch(runs.record()));
             } else if (runs.record().refusal().isEmpty()) {
                 Summary.serverWarnings(result).forEach(trial::print);
+            }
+            if (time.isBudgeted() && result.earlyStop().equals(Optional.of(StopReason.OUT_OF_TIME))) {
+                String reason = "its share of detsim.budget is used up; " + time.variety().level();
+                trial.say("ran no more seeds, because " + reason);
+                return runs.coverage(runs.coverage().status(), reason);
             }
             return result.cancelled() ? runs.coverage(StopReason.CANCELED, "canceled after %d of %d seeds%s"
                     .formatted(result.tally().seeds(), planned, result.passed() ? ", none of which failed" : ""))
@@ -111,9 +117,6 @@ public final class SeedPhase implements Phase {
     private static void printSummary(Trial trial, SweepResult sweep, boolean isLast) {
         trial.print(
                 Summary.of(trial.subject(), trial.plan().seeds(), sweep, trial.settings().output().counters(), isLast));
-        if (sweep.earlyStop().equals(Optional.of(StopReason.OUT_OF_TIME))) {
-            trial.say("ran no more seeds, because its share of detsim.budget is used up");
-        }
         if (sweep.passed() && trial.searches().faults() == 0) {
             IneffectiveFaults.tooLate(sweep.tally()).ifPresent(trial::warn);
         }

@@ -65,6 +65,7 @@ final class Explanations {
 
     /** Reports the first failure of each test, and the first seed of each further failure. */
     void write() {
+        budget.startReports(context.time());
         var findings = context.record().findings();
         var seen = new HashMap<String, Set<FailureKey>>();
         int further = 0;
@@ -122,7 +123,7 @@ final class Explanations {
                 .filter(other -> !first.isEmpty() && isOfSweep(other) && other.run().seed() != finding.run().seed())
                 .map(Finding::run).toList();
         var run = !isOfSweep(finding) ? repeated(finding, trial)
-                : first.isEmpty() ? finding.run() : InputShrinker.shrink(trial, finding.run(), others, context.jvms());
+                : first.isEmpty() ? finding.run() : InputShrinker.shrink(trial, finding.run(), others, context.jvms(), budget.realTime());
         var confirmed = tests.stream().filter(test -> (run.tainted() || Tally.hasFailed(run.of(test)))
                 && (test.equals(TestRecord.WHOLE) || run.tests().containsKey(test))).toList();
         var files = reports.isEmpty() ? RunFiles.of(trial) : RunFiles.of(trial).onlyOutput();

@@ -9,6 +9,7 @@ import dev.detsim.runner.phase.OrderPhase;
 import dev.detsim.runner.report.Figures;
 import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.sweep.TimeShare;
 import dev.detsim.runner.trial.Defaults;
 import dev.detsim.runner.trial.UndisturbedRun;
 import dev.detsim.runner.verdict.Check;
@@ -33,7 +34,7 @@ public final class Probes {
     public void during(Subject subject, Runnable search) {
         var setup = runner.setUp(subject, defaults);
         var context = new RunContext(new TestRecord(subject, false), setup.triage(), runner.resources().jvms(),
-                new LiveLog(setup.trial(), List.of(), () -> {}), () -> false, Set.of());
+                new LiveLog(setup.trial(), List.of(), () -> {}), () -> false, Set.of(), TimeShare.until(Deadline.NONE));
         try (var _ = Interrupts.suspend();
                 var runs = new Runs(context, setup.trial(), Check.TEST_ORDER, Deadline.NONE)) {
             runs.forEach(1, _ -> {

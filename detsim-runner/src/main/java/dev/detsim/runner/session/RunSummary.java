@@ -5,10 +5,12 @@ import dev.detsim.runner.baseline.Baseline;
 import dev.detsim.runner.baseline.BaselineEntry;
 import dev.detsim.runner.corpus.TestNames;
 import dev.detsim.runner.executor.Triage;
+import dev.detsim.runner.phase.SeedPhase;
 import dev.detsim.runner.report.Figures;
 import dev.detsim.runner.summary.ClosingTable;
 import dev.detsim.runner.summary.SummaryRow;
 import dev.detsim.runner.summary.SummaryRow.Section;
+import dev.detsim.runner.sweep.StopReason;
 import dev.detsim.runner.verdict.Check;
 import dev.detsim.runner.verdict.Coverage;
 import dev.detsim.runner.verdict.TestOutcome;
@@ -71,6 +73,7 @@ public final class RunSummary {
             verdict.incomplete().forEach(check -> addIncomplete(verdict.source(), check));
         }
         for (var run : runs) {
+            run.swept().filter(_ -> run.time().isBudgeted()).ifPresent(sweep -> addSeeds(run, sweep));
             run.record().races().forEach(race -> put(new SummaryRow(Section.RACE, race.memory(), 0,
                     "%s and %s, in %s".formatted(race.first().place(), race.second().place(),
                             run.record().subject().qualified()))));
@@ -79,6 +82,16 @@ public final class RunSummary {
                 addEntries(run.record(), run.setup().triage());
             }
         }
+    }
+
+    private void addSeeds(SubjectRun run, SeedPhase.Swept sweep) {
+        long ran = run.record().runs(Check.SEEDS);
+        int planned = sweep.trial().plan().seeds().count();
+        var stop = sweep.result().earlyStop().orElse(ran == planned ? StopReason.COMPLETE : StopReason.FAILED);
+        var subject = run.record().subject();
+        var row = new SummaryRow(ran == planned ? Section.ALL_SEEDS : Section.SOME_SEEDS, subject.qualified(), 0,
+                SummaryRow.share(ran, planned) + "  " + stop + (stop == StopReason.OUT_OF_TIME ? "; " + run.time().variety().level() : ""));
+        rows.putIfAbsent(row.section() + subject.id(), row);
     }
 
     /** One order search serves all classes. */

@@ -8,6 +8,7 @@ import dev.detsim.runner.phase.Phase;
 import dev.detsim.runner.phase.SeedPhase;
 import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.sweep.StopReason;
+import dev.detsim.runner.sweep.TimeShare;
 import dev.detsim.runner.trial.PlannedRun;
 import dev.detsim.runner.verdict.Check;
 import dev.detsim.runner.verdict.Coverage;
@@ -15,6 +16,7 @@ import dev.detsim.runner.verdict.Refusal;
 import dev.detsim.runner.verdict.TestRecord;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,20 +31,19 @@ final class SubjectRun {
     private final RunContext context;
     private final Explanations explanations;
     private final Instant began = Instant.now();
-    private boolean isTimed;
-
-    SubjectRun(Setup setup, List<Phase> phases, TestRecord record, Resources resources, BooleanSupplier isCanceled) {
+    
+    SubjectRun(Setup setup, List<Phase> phases, TestRecord record, Resources resources, BooleanSupplier isCanceled, TimeShare time) {
         this.setup = setup;
         this.phases = phases;
         this.record = record;
         log = new LiveLog(setup.trial(), phases, () -> resources.results().saveInterim(this));
         context = new RunContext(record, setup.triage(), resources.jvms(), log, isCanceled,
-                ConcurrentHashMap.newKeySet());
+                ConcurrentHashMap.newKeySet(), time);
         explanations = new Explanations(setup, context, resources.budget(), resources.causes());
     }
 
-    void run(Deadline deadline) {
-        isTimed = deadline.isSet();
+    void run() {
+        var deadline = time().deadline();
         var trial = setup.trial();
         trial.settings().output().fingerprint().flatMap(earlier -> trial.fingerprint().differenceFrom(earlier))
                 .ifPresent(difference -> trial.print("detsim: " + difference));
@@ -80,14 +81,24 @@ final class SubjectRun {
     }
 
     /** Time that a phase does not use goes to the next one. */
-    private static Deadline reserving(Deadline deadline, List<Phase> later) {
+    private Deadline reserving(Deadline deadline, List<Phase> later) {
         var left = deadline.remaining();
         if (!left.isPositive()) {
             return deadline;
         }
-        var share = deadline.share(1 + later.stream().filter(phase -> !phase.reserve(left).isZero()).count());
+        var share = deadline.share(1 + later.stream().filter(phase -> !reserve(phase, left).isZero()).count());
         return deadline
-                .reserving(later.stream().map(phase -> phase.reserve(share)).reduce(Duration.ZERO, Duration::plus));
+                .reserving(later.stream().map(phase -> reserve(phase, share)).reduce(Duration.ZERO, Duration::plus));
+    }
+
+    /** The first seeds show how much time the advisory race detection needs. */
+    private Duration reserve(Phase phase, Duration share) {
+        var first = time().first();
+        if (phase.check() != Check.RACES || phase.isRequested() || first.runs().isEmpty()) {
+            return phase.reserve(share);
+        }
+        return !time().variety().isConcurrent() ? Duration.ZERO
+                : Collections.min(List.of(phase.reserve(share), first.detectorTime().plus(time().limits().startUp())));
     }
 
     private Optional<String> whySkipped(Phase phase, List<Coverage> earlier) {
@@ -127,6 +138,10 @@ final class SubjectRun {
     }
 
     boolean isTimed() {
-        return isTimed;
+        return time().deadline().isSet();
+    }
+
+    TimeShare time() {
+        return context.time();
     }
 }

@@ -81,6 +81,26 @@ public final class SubjectRunner implements AutoCloseable {
         return session.finish();
     }
 
+    /** Returns whether the tests share a time budget, so that each should be {@linkplain #prepare prepared}. */
+    public boolean hasBudget() {
+        return TimeBudget.appliesTo(settings);
+    }
+
+    /**
+     * Runs the first seed of a subject, which shows how much of the time budget it needs. Call it for all subjects before the first
+     * session. The subject's own session counts that seed, and reports any failure or error.
+     */
+    public void prepare(Subject subject, Defaults defaults) {
+        if (hasBudget()) {
+            resources.time().add(subject, new PendingSweep(() -> {
+                if (inputs.isEmpty()) {
+                    resources.results().started(subject); // A JVM that dies from now on leaves an unfinished report.
+                }
+                return setUp(subject, defaults).trial();
+            }, jvms));
+        }
+    }
+
     /** Starts a test. {@code isSelected} tells for which test IDs of a plain class the test framework expects a result. */
     public TestSession open(Predicate<String> isSelected, BooleanSupplier isCanceled) {
         return new TestSession(this, settings, isSelected, isCanceled);
@@ -176,7 +196,7 @@ public final class SubjectRunner implements AutoCloseable {
         closeSummary();
     }
 
-    /** The Maven plugin prints one table for the whole build. Without it, a run of simulations prints a table only for a baseline. */
+    /** The Maven plugin prints one table for the whole build. Without it, a run of simulations prints a table only for a budget or a baseline. */
     private void closeSummary() {
         var table = resources.summary().table();
         String directory = around.system().getProperty(SummaryRow.DIRECTORY);
@@ -187,7 +207,7 @@ public final class SubjectRunner implements AutoCloseable {
                 throw new UncheckedIOException(
                         "[" + directory + "]: expected a writable directory for the closing table", e);
             }
-        } else if ((hasPlainTests || settings.files().baseline().isPresent()) && hasSwept()) {
+        } else if ((hasPlainTests || hasBudget() || settings.files().baseline().isPresent()) && hasSwept()) {
             table.lines().forEach(this::print);
         }
     }

@@ -11,6 +11,7 @@ import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.sweep.StopReason;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.sweep.Tally;
+import dev.detsim.runner.sweep.TimeShare;
 import dev.detsim.runner.trial.Defaults;
 import dev.detsim.runner.verdict.Check;
 import dev.detsim.runner.verdict.Coverage;
@@ -50,14 +51,11 @@ public final class TestSession {
     /** Runs one of so many subjects that are left to share the time budget. Its sweep ends early once it {@code isEnough}. */
     public void run(Subject subject, Defaults defaults, long left, Predicate<Tally> isEnough) {
         var mode = settings.mode();
-        var time = runner.resources().time();
-        Consumer<Deadline> checks =
-                deadline -> run(subject, defaults, phases(mode, SeedRules.until(isEnough)), deadline);
-        if (settings.execution().budget().isPresent()
-                && (mode instanceof Mode.Sweep || mode instanceof Mode.FlakySearch)) {
-            time.within(time.share(left), checks);
+        Consumer<TimeShare> checks = time -> run(subject, defaults, phases(mode, SeedRules.until(isEnough)), time);
+        if (TimeBudget.appliesTo(settings)) {
+            runner.resources().time().spend(subject, left, checks);
         } else {
-            checks.accept(Deadline.NONE);
+            checks.accept(TimeShare.until(Deadline.NONE));
         }
     }
 
@@ -131,14 +129,19 @@ public final class TestSession {
         return setup -> new Phases(setup, runner.corpus(), rules).of(mode);
     }
 
-    /** An exception, such as that for an invalid plan, ends the session as a failure and is thrown. */
     private void run(Subject subject, Defaults defaults, Function<Setup, List<Phase>> phases, Deadline deadline) {
+        run(subject, defaults, phases, TimeShare.until(deadline));
+    }
+
+    /** An exception, such as that for an invalid plan, ends the session as a failure and is thrown. */
+    private void run(Subject subject, Defaults defaults, Function<Setup, List<Phase>> phases, TimeShare time) {
         var record = open(subject);
         try (var interrupts = Interrupts.suspend()) {
             runner.resources().results().started(subject);
+            time.first().throwError();
             var setup = runner.setUp(subject, defaults, settings);
-            runs.add(new SubjectRun(setup, phases.apply(setup), record, runner.resources(), isCanceled));
-            runs.getLast().run(deadline);
+            runs.add(new SubjectRun(setup, phases.apply(setup), record, runner.resources(), isCanceled, time));
+            runs.getLast().run();
             announceRefusal(record);
             if (record.failures() == 0) {
                 interrupts.check();

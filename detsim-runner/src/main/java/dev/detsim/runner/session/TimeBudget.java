@@ -1,20 +1,77 @@
 package dev.detsim.runner.session;
 
+import dev.detsim.runner.option.Mode;
+import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.sweep.Deadline;
+import dev.detsim.runner.sweep.FirstSeeds;
+import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.sweep.TimeShare;
+import dev.detsim.runner.sweep.Variety;
+import dev.detsim.runner.sweep.Variety.Level;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
-/** Divides real time among sweeps. Time that a sweep leaves over goes to the later ones, but time beyond its share is not taken from them. */
+/**
+ * Divides real time among subjects. All of them first run one seed, which shows their cost and their {@link Variety}. They then run in turn,
+ * each with a weighted max-min fair share of the remaining time: a subject that needs less than its share leaves the rest to the others,
+ * including earlier ones.
+ */
 public final class TimeBudget {
+    /** The part of the budget by which failure reports may exceed it. */
+    private static final double OVERTIME = 0.15;
+    /** The part of the remaining time after which no subject gets a second batch ahead of its sweep. */
+    private static final double MEASURING = 0.25;
+    /** The factor by which class loading is assumed to slow down a first seed, at most. */
+    private static final int COLD_FACTOR = 10;
+
     private final LongSupplier clock;
+    private final long overtime;
+    private final Map<Subject, Claim> waiting = new LinkedHashMap<>();
+    /** The remaining nanoseconds; negative during the overtime. */
     private long unspent;
+    /** The time of the very first batch, which stands for the start-up of any JVM. */
+    private Optional<Duration> startUp = Optional.empty();
+    private boolean hasStarted;
+
+    /** A subject that waits for its share. */
+    interface Claim {
+        /** Runs one more seed on each worker, if the subject needs any. */
+        void runBatch();
+
+        FirstSeeds first();
+
+        Variety variety();
+
+        /** Returns whether it has an exhaustive search, all of whose runs differ. */
+        boolean hasSearches();
+
+        /** Returns the expected real time of all of its remaining checks; infinite if that is unknown. */
+        double neededNanos();
+    }
+
+    private record Demand(int weight, double nanos) {
+    }
 
     TimeBudget(Duration whole, LongSupplier clock) {
         this.clock = clock;
         unspent = Math.max(0, whole.toNanos());
+        overtime = (long) (OVERTIME * (double) unspent);
+    }
+
+    /** Returns whether there is a budget, and a mode that keeps to it. */
+    static boolean appliesTo(Settings settings) {
+        return settings.execution().budget().isPresent()
+                && (settings.mode() instanceof Mode.Sweep || settings.mode() instanceof Mode.FlakySearch);
     }
 
     /**
@@ -29,18 +86,79 @@ public final class TimeBudget {
                 .filter(equal -> equal.compareTo(rest) > 0).orElse(rest);
     }
 
-    /** Returns the share of the next sweep, if so many are left, including that one. */
-    Duration share(long sweeps) {
-        return Duration.ofNanos(unspent / Math.max(1, sweeps));
+    /** Runs the first batch of a subject, even if no time is left. That never uses up the overtime. */
+    void add(Subject subject, Claim claim) {
+        charge(claim::runBatch);
+        unspent = Math.max(0, unspent);
+        startUp = startUp.or(() -> Optional.of(claim.first().coldTime()));
+        waiting.put(subject, claim);
     }
 
-    /** Runs the checks of a subject with a deadline. */
-    void within(Duration share, Consumer<Deadline> checks) {
-        var deadline = Deadline.after(share, clock);
+    /** Runs the checks and reports of a subject. If no subject was added, it gets an equal share with those that are {@code left}. */
+    void spend(Subject subject, long left, Consumer<TimeShare> checks) {
+        if (!hasStarted) {
+            hasStarted = true;
+            measureWarm();
+        }
+        var claim = Optional.ofNullable(waiting.remove(subject));
+        var others = startUp.isPresent() ? demandsOf(waiting.values().stream())
+                : Collections.nCopies(Math.toIntExact(Math.max(0, left - 1)),
+                        new Demand(Level.INTERLEAVINGS.weight(), Double.POSITIVE_INFINITY));
+        var share = share(claim.map(TimeBudget::levelOf).orElse(Level.INTERLEAVINGS), others);
+        var shifts = new EnumMap<Level, Duration>(Level.class);
+        if (startUp.isPresent() && claim.filter(Claim::hasSearches).isEmpty()) {
+            Stream.of(Level.values()).forEach(level -> shifts.put(level, share(level, others).minus(share)));
+        }
+        charge(() -> checks.accept(new TimeShare(Deadline.after(share, clock), limits(others.isEmpty()),
+                claim.map(Claim::first).orElse(FirstSeeds.NONE), claim.map(Claim::variety).orElseGet(Variety::new), shifts)));
+    }
+
+    /** The reports of one subject leave half of the time to later subjects, which may fail too. */
+    private TimeShare.Limits limits(boolean isLast) {
+        var rest = Duration.ofNanos(unspent);
+        var latest = Deadline.after(rest.plusNanos(overtime), clock);
+        return new TimeShare.Limits(Deadline.after(rest, clock), () -> Deadline.after(latest.share(isLast ? 1 : 2), clock),
+                startUp.orElse(Duration.ZERO));
+    }
+
+    /** A first seed also loads classes, so only a second one shows what further seeds cost. */
+    private void measureWarm() {
+        double floor = (1 - MEASURING) * (double) unspent;
+        for (var claim : waiting.values().stream().sorted(Comparator.comparingInt(each -> -levelOf(each).weight())).toList()) {
+            long cold = claim.first().coldTime().toNanos();
+            var share = share(levelOf(claim), demandsOf(waiting.values().stream().filter(other -> !other.equals(claim))));
+            if ((double) unspent > floor && cold - overtime < unspent && cold / COLD_FACTOR < share.toNanos()) {
+                charge(claim::runBatch);
+            }
+        }
+    }
+
+    /** Returns the demands in the order in which growing shares satisfy them. */
+    private static List<Demand> demandsOf(Stream<Claim> claims) {
+        return claims.map(claim -> new Demand(levelOf(claim).weight(), claim.neededNanos()))
+                .sorted(Comparator.comparingDouble(demand -> demand.nanos() / demand.weight())).toList();
+    }
+
+    private static Level levelOf(Claim claim) {
+        return claim.hasSearches() ? Level.INTERLEAVINGS : claim.variety().level();
+    }
+
+    private Duration share(Level level, List<Demand> others) {
+        double rest = (double) Math.max(0, unspent);
+        double weights = level.weight() + others.stream().mapToDouble(Demand::weight).sum();
+        for (var other : others) {
+            rest -= Math.min(other.nanos(), rest * other.weight() / weights);
+            weights -= other.weight();
+        }
+        return Duration.ofNanos(Math.round(rest));
+    }
+
+    private void charge(Runnable work) {
+        long start = clock.getAsLong();
         try {
-            checks.accept(deadline);
+            work.run();
         } finally {
-            unspent -= share.toNanos() - Math.max(0, deadline.remaining().toNanos());
+            unspent -= clock.getAsLong() - start;
         }
     }
 }

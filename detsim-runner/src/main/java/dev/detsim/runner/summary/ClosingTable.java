@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The result of a whole build: what was simulated, what was not, and the failures in the order in which to look at them. */
@@ -28,11 +29,21 @@ public record ClosingTable(List<SummaryRow> rows) {
         add(lines, "Failures, the likeliest bugs first:", FailureRows.of(in(Section.FAILED)));
         add(lines, "Data races:", Section.RACE);
         add(lines, "Incomplete checks:", Section.INCOMPLETE);
+        add(lines, "Seeds within detsim.budget:", seeds());
         add(lines, "Not simulated:", Section.UNSIMULATED);
         add(lines, "Known failures from the baseline:", Section.KNOWN);
         add(lines, "Baseline entries that no longer fail; remove them if their bugs are fixed:", Section.STALE);
         add(lines, "Baseline entries that name no test; correct or remove them:", Section.MISSING);
         add(lines, "To accept the new failures, add these lines to the baseline:", Section.NEW_ENTRY);
+        return lines;
+    }
+
+    private List<Line> seeds() {
+        var complete = in(Section.ALL_SEEDS).stream().collect(Collectors.groupingBy(SummaryRow::text, TreeMap::new, Collectors.toList()));
+        var lines = new ArrayList<Line>();
+        in(Section.SOME_SEEDS).forEach(row -> lines.add(new Line(row.subject(), row.text())));
+        complete.forEach((text, same) -> lines.add(new Line(
+                same.size() == 1 ? same.get(0).subject() : String.format(Locale.ROOT, "%,d sweeps", same.size()), text)));
         return lines;
     }
 

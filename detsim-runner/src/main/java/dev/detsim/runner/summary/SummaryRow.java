@@ -37,7 +37,11 @@ public record SummaryRow(Section section, String rank, String subject, long test
         /** A test that the baseline names, and that one module does not have. */
         MISSING,
         /** A test that the baseline names, and that one module has. It is not printed. */
-        PRESENT, NEW_ENTRY
+        PRESENT, NEW_ENTRY,
+        /** A sweep under a time budget that has stopped before its last seed. */
+        SOME_SEEDS,
+        /** A sweep under a time budget that has run all of its seeds. Those with equally many share a line. */
+        ALL_SEEDS
     }
 
     /**

@@ -43,6 +43,11 @@ public final class Sweep {
         /** Returns the reason to end the sweep after these seeds; empty to continue. */
         Optional<StopReason> stop(Tally soFar);
 
+        /** Returns the seeds that have run already. */
+        default FirstSeeds first() {
+            return FirstSeeds.NONE;
+        }
+
         /** Gets each run in order, and returns it as the sweep is to count it. */
         default RunResult admit(RunResult run) {
             return run;
@@ -54,12 +59,19 @@ public final class Sweep {
      * because they may fail.
      */
     public SweepResult run(SeedRunner runner, SimBody body, Control control) {
-        var wall = clocks.nanos();
-        var cpu = clocks.cpuNanos();
+        var first = control.first();
+        var wall = clocks.nanos() - first.batches().stream().mapToLong(SweepResult.Cost::wallNanos).sum();
+        var cpu = clocks.cpuNanos() - first.batches().stream().mapToLong(SweepResult.Cost::cpuNanos).sum();
         var stop = control.stop(tally);
-        try (var pool = new OrderedPool<>(plan.seeds().count(), plan.parallel(),
-                index -> runner.run(plan.options(index), body))) {
-            while (!isOver() && stop.stream().allMatch(StopReason.OUT_OF_TIME::equals) && pool.advance()) {
+        for (var runs = first.runs().iterator(); runs.hasNext() && countsStarted(stop);) {
+            count(control.admit(runs.next()));
+            listener.went(tally);
+            stop = control.stop(tally);
+        }
+        int done = first.runs().size();
+        try (var pool = new OrderedPool<>(stop.isPresent() ? 0 : plan.seeds().count() - done, plan.parallel(),
+                index -> runner.run(plan.options(done + index), body))) {
+            while (countsStarted(stop) && pool.advance()) {
                 pool.next(listener.patience()).map(control::admit).ifPresent(this::count);
                 listener.went(tally);
                 var now = control.stop(tally);
@@ -73,6 +85,10 @@ public final class Sweep {
         var complete = isOver() || tally.seeds() + lost.size() == plan.seeds().count();
         return new SweepResult(tally, new SweepResult.Failures(List.copyOf(failures), List.copyOf(lost)),
                 complete ? Optional.empty() : Optional.of(stop.orElse(StopReason.CANCELED)), cost);
+    }
+
+    private boolean countsStarted(Optional<StopReason> stop) {
+        return !isOver() && stop.stream().allMatch(StopReason.OUT_OF_TIME::equals);
     }
 
     /** Where a subject has several tests, each is given the chance to fail, unless one hangs: each seed would take as long. */

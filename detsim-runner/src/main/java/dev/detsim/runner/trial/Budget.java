@@ -8,8 +8,10 @@ import dev.detsim.runner.jvm.SeedProcess;
 import dev.detsim.runner.jvm.SeedProcesses;
 import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.sweep.TimeShare;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Starts the JVMs that run failing seeds again, as long as all of them together have not used up the processor time for that. */
@@ -19,11 +21,18 @@ public final class Budget implements SeedProcesses {
             "the CPU time budget for replaying failed seeds is used up (raise it with -Ddetsim.explain=%ds)";
     private static final String OFF = "detsim.explain is 0, which turns off replays in a fresh JVM";
 
+    /** The reason why an analysis has ended at the real-time limit. */
+    public static final String LATE = "detsim.budget leaves too little time for this report";
+    /** The part of a report's real time after which shrinking ends, so that the failure can still be classified and recorded. */
+    private static final double SHRINKING = 0.6;
+
     private final SeedProcesses jvms;
     private final long whole;
     private final AtomicLong spent = new AtomicLong();
     private final AtomicLong overtime = new AtomicLong();
     private final Deadline deadline;
+    private Deadline realTime = Deadline.NONE;
+    private BooleanSupplier allowsNewJvm = () -> true;
 
     public Budget(SeedProcesses jvms, Duration whole) {
         this.jvms = jvms;
@@ -31,13 +40,24 @@ public final class Budget implements SeedProcesses {
         this.deadline = Deadline.after(whole, spent::get);
     }
 
+    /** Starts the reports on one subject, which are also limited by its share of the real time. */
+    public void startReports(TimeShare time) {
+        realTime = time.limits().reports().get();
+        allowsNewJvm = () -> time.allowsNewJvm(realTime);
+    }
+
+    /** Returns the end of the real time for the current reports. */
+    public Deadline realTime() {
+        return realTime;
+    }
+
     public boolean isSpent() {
-        return deadline.isOver();
+        return usedShare() >= 1;
     }
 
     /** Returns the share of the budget that is used; 1 or more if none is left. */
     public double usedShare() {
-        return deadline.usedShare();
+        return Math.max(deadline.usedShare(), realTime.usedShare() / SHRINKING);
     }
 
     /** Counts the duration of a run as overtime, if the budget is spent. */
@@ -52,6 +72,9 @@ public final class Budget implements SeedProcesses {
 
     @Override
     public SeedProcess start(Class<?> test, Conditions conditions) {
+        if (!deadline.isOver() && !allowsNewJvm.getAsBoolean()) {
+            throw new IllegalStateException(LATE);
+        }
         return count(() -> jvms.start(test, conditions));
     }
 
@@ -59,7 +82,7 @@ public final class Budget implements SeedProcesses {
     public SeedProcess count(Supplier<SeedProcess> jvm) {
         if (isSpent()) {
             throw new IllegalStateException(
-                    whole == 0 ? OFF : SPENT.formatted(Math.max(USUAL.toSeconds(), 2 * whole / 1_000_000_000)));
+                    whole == 0 ? OFF : !deadline.isOver() ? LATE : SPENT.formatted(Math.max(USUAL.toSeconds(), 2 * whole / 1_000_000_000)));
         }
         return new Counted(jvm.get());
     }

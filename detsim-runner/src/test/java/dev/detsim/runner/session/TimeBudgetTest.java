@@ -2,26 +2,97 @@ package dev.detsim.runner.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.runner.Named;
+import dev.detsim.runner.sweep.FirstSeeds;
+import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.sweep.SweepResult;
+import dev.detsim.runner.sweep.Variety;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class TimeBudgetTest {
+    private final Subject a = Named.of(TimeBudgetTest.class, "a");
+    private final Subject b = Named.of(TimeBudgetTest.class, "b");
     private final AtomicLong seconds = new AtomicLong();
     private final TimeBudget budget = new TimeBudget(Duration.ofSeconds(30), () -> seconds.get() * 1_000_000_000);
 
+    private final class FakeClaim implements TimeBudget.Claim {
+        private final long cold;
+        private final double neededSeconds;
+        private FirstSeeds first = FirstSeeds.NONE;
+
+        FakeClaim(long cold, double neededSeconds) {
+            this.cold = cold;
+            this.neededSeconds = neededSeconds;
+        }
+
+        @Override
+        public void runBatch() {
+            long time = first.batches().isEmpty() ? cold : 0;
+            seconds.addAndGet(time);
+            first = first.and(List.of(), new SweepResult.Cost(time * 1_000_000_000, 0, Optional.empty()));
+        }
+
+        @Override
+        public FirstSeeds first() {
+            return first;
+        }
+
+        @Override
+        public Variety variety() {
+            return new Variety();
+        }
+
+        @Override
+        public boolean hasSearches() {
+            return false;
+        }
+
+        @Override
+        public double neededNanos() {
+            return neededSeconds * 1e9;
+        }
+    }
+
     @Test
-    void aSweepThatOverrunsTakesNothingFromTheOthers() {
-        budget.within(budget.share(3), _ -> seconds.addAndGet(100));
-        assertThat(budget.share(2)).hasSeconds(10);
+    void anOverrunIsTakenFromLaterSweeps() {
+        budget.spend(a, 3, _ -> seconds.addAndGet(20));
+        budget.spend(b, 2, time -> assertThat(time.deadline().remaining()).hasSeconds(5));
     }
 
     @Test
     void unusedTimeGoesToLaterSweeps() {
-        budget.within(budget.share(3), deadline -> {
+        budget.spend(a, 3, time -> {
             seconds.addAndGet(2);
-            assertThat(deadline.remaining()).hasSeconds(8);
+            assertThat(time.deadline().remaining()).hasSeconds(8);
         });
-        assertThat(budget.share(2)).hasSeconds(14);
+        budget.spend(b, 2, time -> assertThat(time.deadline().remaining()).hasSeconds(14));
+    }
+
+    @Test
+    void timeThatALaterSweepWillNotNeedGoesToAnEarlierOne() {
+        budget.add(a, new FakeClaim(8, 1000));
+        budget.add(b, new FakeClaim(0, 1000));
+        budget.add(Named.of(TimeBudgetTest.class, "cheap"), new FakeClaim(0, 2));
+        budget.spend(a, 3, time -> {
+            assertThat(time.deadline().remaining()).hasSeconds(10);
+            assertThat(time.first().warmTime()).as("the cost without class loading").isZero();
+        });
+    }
+
+    @Test
+    void firstSeedsThatExceedTheBudgetLeaveTimeOnlyForReports() {
+        budget.add(a, new FakeClaim(100, 1000));
+        budget.add(b, new FakeClaim(100, 1000));
+        budget.spend(a, 2, time -> {
+            assertThat(time.first().batches()).hasSize(1);
+            assertThat(time.deadline().isOver()).isTrue();
+            assertThat(time.limits().reports().get().remaining()).hasMillis(2250);
+            seconds.addAndGet(2);
+        });
+        budget.spend(b, 1, time -> assertThat(time.limits().reports().get().remaining()).hasMillis(2500));
     }
 }

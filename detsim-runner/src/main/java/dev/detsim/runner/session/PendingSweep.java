@@ -1,0 +1,119 @@
+package dev.detsim.runner.session;
+
+import dev.detsim.RunResult;
+import dev.detsim.core.race.RaceRules;
+import dev.detsim.core.run.Worlds;
+import dev.detsim.runner.compare.Outlines;
+import dev.detsim.runner.executor.RunTarget;
+import dev.detsim.runner.jvm.SeedProcesses;
+import dev.detsim.runner.launch.Interrupts;
+import dev.detsim.runner.option.Settings;
+import dev.detsim.runner.report.Progress;
+import dev.detsim.runner.sweep.FirstSeeds;
+import dev.detsim.runner.sweep.Seeds;
+import dev.detsim.runner.sweep.StopReason;
+import dev.detsim.runner.sweep.Sweep;
+import dev.detsim.runner.sweep.Tally;
+import dev.detsim.runner.sweep.Variety;
+import dev.detsim.runner.trial.Trial;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A subject that waits for its share of a time budget. It runs its first seeds, but leaves judging them to its session. */
+final class PendingSweep implements TimeBudget.Claim {
+    /** Maximum number of events that the outline of a waiting result keeps. */
+    private static final int KEPT_EVENTS = 1 << 14;
+    /** The time that is set aside for replaying and shrinking a failure of the first seeds. */
+    private static final Duration USUAL_REPORT = Duration.ofSeconds(20);
+
+    private final Supplier<Trial> setUp;
+    private final SeedProcesses jvms;
+    private final Variety variety = new Variety();
+    private @Nullable Trial trial;
+    private FirstSeeds first = FirstSeeds.NONE;
+    private boolean hasEnded;
+
+    PendingSweep(Supplier<Trial> setUp, SeedProcesses jvms) {
+        this.setUp = setUp;
+        this.jvms = jvms;
+    }
+
+    @Override
+    public void runBatch() {
+        try (var interrupts = Interrupts.suspend()) {
+            trial = trial == null ? setUp.get() : trial;
+            int count = Math.min(trial.plan().parallel(), trial.plan().seeds().count() - first.runs().size());
+            if (count > 0 && !hasEnded) {
+                run(trial, trial.plan().seeds().part(first.runs().size(), count));
+            }
+            interrupts.check();
+        } catch (RuntimeException | Error e) {
+            first = first.endedBy(e);
+            hasEnded = true;
+        }
+    }
+
+    private void run(Trial own, Seeds seeds) {
+        var runs = new ArrayList<RunResult>();
+        var progress = new Progress(own.subject().spoken(), seeds.count(), own.settings().output().progress(),
+                own.around().clocks()::nanos, own.around().console().err());
+        Worlds.prefixOutput(own.settings().output().nodes() == Settings.NodeOutput.PREFIXED);
+        try (var target = new RunTarget(own, jvms, seeds.count())) {
+            var sweep = new Sweep(own.plan().with(seeds, Integer.MAX_VALUE), target.clocks(), progress);
+            var result = sweep.run(target.visible(), own.body(), new Sweep.Control() {
+                @Override
+                public Optional<StopReason> stop(Tally soFar) {
+                    return Optional.empty();
+                }
+
+                @Override
+                public RunResult admit(RunResult run) {
+                    variety.add(run);
+                    runs.add(Outlines.thinned(run, KEPT_EVENTS));
+                    return run;
+                }
+            });
+            first = first.and(runs, result.cost());
+            // The other tests of a plain class still need their seeds.
+            hasEnded = result.failures().stream().anyMatch(run -> run.tests().isEmpty() || Sweep.isHarmful(run));
+        }
+    }
+
+    @Override
+    public FirstSeeds first() {
+        return first;
+    }
+
+    @Override
+    public Variety variety() {
+        return variety;
+    }
+
+    @Override
+    public boolean hasSearches() {
+        return trial != null && (trial.searches().hasFaults() || trial.searches().schedules().isPresent());
+    }
+
+    @Override
+    public double neededNanos() {
+        if (trial == null) {
+            return 0;
+        } else if (hasSearches() ||  trial.settings().execution().check() > 0) {
+            return Double.POSITIVE_INFINITY;
+        }
+        int batches = hasEnded ? 0 : Math.ceilDiv(trial.plan().seeds().count() - first.runs().size(), trial.plan().parallel());
+        return batches * (double) first.warmTime().toNanos() + (double) timeAfterSeeds(trial).toNanos();
+    }
+
+    private Duration timeAfterSeeds(Trial own) {
+        if (first.runs().stream().anyMatch(Tally::hasFailed)) {
+            return Collections.min(List.of(USUAL_REPORT, own.settings().execution().explain()));
+        }
+        return variety.isConcurrent() && own.races().mode() != RaceRules.Mode.OFF ? first.detectorTime() : Duration.ZERO;
+    }
+}

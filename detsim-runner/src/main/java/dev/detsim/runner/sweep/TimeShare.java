@@ -1,0 +1,47 @@
+package dev.detsim.runner.sweep;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * The real time that one subject gets.
+ *
+ * @param deadline the end of its checks
+ * @param variety  how its runs have differed so far, including the first seeds
+ * @param shifts   how far the end of the sweep moves if that variety changes to another level
+ */
+public record TimeShare(Deadline deadline, Limits limits, FirstSeeds first, Variety variety,
+        Map<Variety.Level, Duration> shifts) {
+    /**
+     * The limits of a budget.
+     *
+     * @param end     the end of the checks of all subjects
+     * @param reports gives the end of this subject's failure reports, when they start
+     * @param startUp the expected time until a new JVM can run seeds
+     */
+    public record Limits(Deadline end, Supplier<Deadline> reports, Duration startUp) {
+    }
+
+    /** Returns a share that is not part of a budget. */
+    public static TimeShare until(Deadline deadline) {
+        return new TimeShare(deadline, new Limits(Deadline.NONE, () -> Deadline.NONE, Duration.ZERO), FirstSeeds.NONE,
+                new Variety(), Map.of());
+    }
+
+    /** Returns whether it is part of a budget. */
+    public boolean isBudgeted() {
+        return limits.end().isSet();
+    }
+
+    /** Returns whether a sweep with this deadline has no time for more seeds. After the first seeds, one more batch is always running already. */
+    public boolean endsSweep(Deadline ofSweep, Tally soFar) {
+        var needed = first.warmTime().multipliedBy(soFar.seeds() > first.runs().size() ? 2 : 1);
+        return ofSweep.remaining().plus(shifts.getOrDefault(variety.level(), Duration.ZERO)).compareTo(needed) <= 0;
+    }
+
+    /** Returns whether a new JVM is expected to finish a run of the subject before a deadline. */
+    public boolean allowsNewJvm(Deadline before) {
+        return before.remaining().compareTo(limits.startUp().plus(first.coldTime())) > 0;
+    }
+}
