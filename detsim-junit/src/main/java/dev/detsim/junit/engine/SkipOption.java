@@ -23,7 +23,8 @@ public final class SkipOption {
     /** Returns the text of any option, without checking it. */
     static Optional<String> value(String key, ConfigurationParameters parameters) {
         var given = Requirements.missing().isEmpty() ? DetsimEngine.parameters(parameters) : Map.<String, String>of();
-        return parameters.get(key).filter(value -> !value.isBlank()).or(() -> find(key, given)).or(() -> find(key, System.getenv()));
+        return parameters.get(key).filter(value -> !value.isBlank()).or(() -> find(key, given))
+                .or(() -> find(key, System.getenv()));
     }
 
     private static Optional<String> find(String key, Map<String, String> values) {

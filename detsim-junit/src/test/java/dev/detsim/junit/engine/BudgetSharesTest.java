@@ -36,8 +36,10 @@ class BudgetSharesTest {
         assertThat(runs).doesNotHaveDuplicates().hasSizeBetween(590, 620);
         assertThat(seedsOf("alike")).isLessThan(30);
         assertThat(seedsOf("draws")).isBetween(35L, 80L);
-        assertThat(printed()).containsPattern("alike +" + seedsOf("alike") + " of 1,000,000 seeds  out of time; .* look alike")
-                .containsPattern("draws +\\d+ of .* differ in their inputs").containsPattern("interleaves +\\d+ of .* new interleavings");
+        assertThat(printed())
+                .containsPattern("alike +" + seedsOf("alike") + " of 1,000,000 seeds  out of time; .* look alike")
+                .containsPattern("draws +\\d+ of .* differ in their inputs")
+                .containsPattern("interleaves +\\d+ of .* new interleavings");
     }
 
     @Test
@@ -82,6 +84,7 @@ class BudgetSharesTest {
             runs.add(run.plan().test().replaceFirst(".*\\.", "") + " " + run.seed());
             clocks.advance(Duration.ofSeconds(1));
             return real.runner().run(run, body);
-        }, real.jvms(), clocks, new Surroundings.Console(out, out), Map.of(), real.system(), real.start(), Replays.NONE);
+        }, real.jvms(), clocks, new Surroundings.Console(out, out), Map.of(), real.system(), real.start(),
+                Replays.NONE);
     }
 }

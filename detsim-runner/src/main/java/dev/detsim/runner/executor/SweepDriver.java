@@ -74,7 +74,8 @@ final class SweepDriver implements Sweep.Control, Listener {
             return Optional.of(StopReason.CANCELED);
         }
         var reason = rules.isEnough().test(soFar) ? Optional.of(StopReason.COMPLETE)
-                : Optional.of(StopReason.OUT_OF_TIME).filter(_ -> soFar.seeds() > 0 && time.endsSweep(runs.deadline(), soFar));
+                : Optional.of(StopReason.OUT_OF_TIME)
+                        .filter(_ -> soFar.seeds() > 0 && time.endsSweep(runs.deadline(), soFar));
         return reason.filter(_ -> !rules.needsMore().test(soFar));
     }
 

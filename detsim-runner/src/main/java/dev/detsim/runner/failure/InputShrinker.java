@@ -62,7 +62,8 @@ public final class InputShrinker {
      * @param others the other failing seeds of the sweep
      * @param realTime the end of the whole report, of whose time the input gets half
      */
-    public static RunResult shrink(Trial trial, RunResult failed, List<RunResult> others, SeedProcesses jvms, Deadline realTime) {
+    public static RunResult shrink(Trial trial, RunResult failed, List<RunResult> others, SeedProcesses jvms,
+            Deadline realTime) {
         if (failed.recording().input().filter(input -> input.sample().isEmpty() && !input.text().isEmpty()).isEmpty()
                 || trial.property().filter(rules -> !rules.isShrunk()).isPresent()
                 || trial.settings().execution().explain().isZero() || trial.settings().mode().isReplay()) {

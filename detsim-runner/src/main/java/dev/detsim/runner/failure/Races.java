@@ -50,7 +50,8 @@ final class Races {
     /** If the user has set {@code detsim.explain}, the bisections of all seeds together exceed it by only the time of one seed. */
     private double usedShare() {
         double ofOvertime = (double) budget.overtimeNanos() / MOST_TIME.toNanos();
-        return Math.max(Math.max(deadline.usedShare(), budget.realTime().usedShare()), trial.settings().execution().isExplainSet() ? ofOvertime : 0);
+        return Math.max(Math.max(deadline.usedShare(), budget.realTime().usedShare()),
+                trial.settings().execution().isExplainSet() ? ofOvertime : 0);
     }
 
     /** Returns whether a test needs no shrinking, because it fails by the race of an earlier test. */

@@ -79,8 +79,8 @@ record Shrinker(Trial trial, Budget budget, RunFiles files) {
                 minimal =
                         budget.isSpent() ? minimal : minimize(found, classifier.worthShrinking(), reproduction, races);
                 status = budget.isSpent() ? Shrinking.OUT_OF_TIME : status;
-                if (budget.isSpent() && budget.realTime().isSet()) {
-                    trial.say("shrinking has run out of time; it is limited by detsim.explain and by detsim.budget");
+                if (budget.isLate()) {
+                    trial.say("shrinking has stopped, because " + Budget.LATE);
                 }
             } catch (RuntimeException e) {
                 trial.print("detsim: warning: shrinking seed " + found.run().seed() + " failed: " + e);
@@ -91,8 +91,9 @@ record Shrinker(Trial trial, Budget budget, RunFiles files) {
         var ownTriggers = new LinkedHashMap<>(minimal);
         tests.removeIf(races::isRepeat);
         ownTriggers.keySet().removeIf(races::isRepeat);
-        Map<String, DetailedRun> runs = budget.realTime().isOver() ? Map.of() : new DetailedRuns(trial, runner, reproduction.watch(), budget::isSpent).of(found.run(), tests,
-                ownTriggers);
+        Map<String, DetailedRun> runs = budget.realTime().isOver() ? Map.of()
+                : new DetailedRuns(trial, runner, reproduction.watch(), budget::isSpent).of(found.run(), tests,
+                        ownTriggers);
         Map<String, Diagnosis> diagnoses =
                 status == Shrinking.SINGLE_SEED ? Map.of() : races.complete(classifier.classify(minimal), minimal);
         return new ShrunkFailure(found, replayed.replay().taking(minimal, new Analysis(status, runs, diagnoses)),

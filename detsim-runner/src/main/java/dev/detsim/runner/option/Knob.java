@@ -46,7 +46,7 @@ public enum Knob {
             "Number of seeds that each test runs"),
     /** The time for all sweeps. */
     BUDGET("detsim.budget", Form.DURATION, "none", false,
-            "Real time for the seeds and other checks of all tests, shared equally among the tests"),
+            "Real time for the checks and reports of all tests; tests whose runs differ get the most"),
     /** Where the seeds begin. */
     BASE("detsim.base", Form.BASE, "0", false,
             "First seed of a sweep; random picks one and prints it"),

@@ -47,7 +47,7 @@ public record RacePhase(SeedPhase seeds, boolean isRequested) implements Phase {
         // A data race needs two threads.
         if (!isRequested && (!time.variety().isConcurrent() || runs.isOver())) {
             return runs.coverage();
-        } else if (!isRequested && (!time.allowsNewJvm(time.limits().end())
+        } else if (!isRequested && (!time.allowsNewJvm(time.limits().overrun().get())
                 || runs.deadline().remaining().compareTo(time.first().warmTime()) < 0)) {
             return new Coverage(check(), StopReason.OUT_OF_TIME, 0, Optional.empty());
         }

@@ -94,8 +94,10 @@ public final class SeedPhase implements Phase {
         var time = runs.context().time();
         var overtime = runs.deadline().reserving(OVERTIME.negated());
         try (var own = runs.of(trial)) {
-            var result = source.sweep(own, rules.needing(soFar -> time.endsSweep(runs.deadline(), soFar) && !overtime.isOver() && !time.limits().end().isOver()
-                    && NeverHeld.needsMoreSeeds(soFar, trial.subject().type(), planned)));
+            var result = source.sweep(own,
+                    rules.needing(soFar -> time.endsSweep(runs.deadline(), soFar) && !overtime.isOver()
+                            && !time.limits().end().isOver()
+                            && NeverHeld.needsMoreSeeds(soFar, trial.subject().type(), planned)));
             swept = Optional.of(new Swept(trial, result));
             if (!trial.isSingleSeed() && !trial.isFlakySearch() && runs.record().refusal().isEmpty()) {
                 printSummary(trial, result,

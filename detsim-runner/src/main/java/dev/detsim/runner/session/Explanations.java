@@ -123,7 +123,8 @@ final class Explanations {
                 .filter(other -> !first.isEmpty() && isOfSweep(other) && other.run().seed() != finding.run().seed())
                 .map(Finding::run).toList();
         var run = !isOfSweep(finding) ? repeated(finding, trial)
-                : first.isEmpty() ? finding.run() : InputShrinker.shrink(trial, finding.run(), others, context.jvms(), budget.realTime());
+                : first.isEmpty() ? finding.run()
+                        : InputShrinker.shrink(trial, finding.run(), others, context.jvms(), budget.realTime());
         var confirmed = tests.stream().filter(test -> (run.tainted() || Tally.hasFailed(run.of(test)))
                 && (test.equals(TestRecord.WHOLE) || run.tests().containsKey(test))).toList();
         var files = reports.isEmpty() ? RunFiles.of(trial) : RunFiles.of(trial).onlyOutput();

@@ -60,8 +60,9 @@ final class PendingSweep implements TimeBudget.Claim {
 
     private void run(Trial own, Seeds seeds) {
         var runs = new ArrayList<RunResult>();
-        var progress = new Progress(own.subject().spoken(), seeds.count(), own.settings().output().progress(),
-                own.around().clocks()::nanos, own.around().console().err());
+        var progress =
+                new Progress(own.subject().spoken(), own.plan().seeds().count(), own.settings().output().progress(),
+                        own.around().clocks()::nanos, own.around().console().err());
         Worlds.prefixOutput(own.settings().output().nodes() == Settings.NodeOutput.PREFIXED);
         try (var target = new RunTarget(own, jvms, seeds.count())) {
             var sweep = new Sweep(own.plan().with(seeds, Integer.MAX_VALUE), target.clocks(), progress);
@@ -103,10 +104,11 @@ final class PendingSweep implements TimeBudget.Claim {
     public double neededNanos() {
         if (trial == null) {
             return 0;
-        } else if (hasSearches() ||  trial.settings().execution().check() > 0) {
+        } else if (hasSearches() || trial.settings().execution().check() > 0) {
             return Double.POSITIVE_INFINITY;
         }
-        int batches = hasEnded ? 0 : Math.ceilDiv(trial.plan().seeds().count() - first.runs().size(), trial.plan().parallel());
+        int batches = hasEnded ? 0
+                : Math.ceilDiv(trial.plan().seeds().count() - first.runs().size(), trial.plan().parallel());
         return batches * (double) first.warmTime().toNanos() + (double) timeAfterSeeds(trial).toNanos();
     }
 
@@ -114,6 +116,7 @@ final class PendingSweep implements TimeBudget.Claim {
         if (first.runs().stream().anyMatch(Tally::hasFailed)) {
             return Collections.min(List.of(USUAL_REPORT, own.settings().execution().explain()));
         }
-        return variety.isConcurrent() && own.races().mode() != RaceRules.Mode.OFF ? first.detectorTime() : Duration.ZERO;
+        return variety.isConcurrent() && own.races().mode() != RaceRules.Mode.OFF ? first.detectorTime()
+                : Duration.ZERO;
     }
 }

@@ -90,7 +90,8 @@ public final class RunSummary {
         var stop = sweep.result().earlyStop().orElse(ran == planned ? StopReason.COMPLETE : StopReason.FAILED);
         var subject = run.record().subject();
         var row = new SummaryRow(ran == planned ? Section.ALL_SEEDS : Section.SOME_SEEDS, subject.qualified(), 0,
-                SummaryRow.share(ran, planned) + "  " + stop + (stop == StopReason.OUT_OF_TIME ? "; " + run.time().variety().level() : ""));
+                SummaryRow.share(ran, planned) + "  " + stop
+                        + (stop == StopReason.OUT_OF_TIME ? "; " + run.time().variety().level() : ""));
         rows.putIfAbsent(row.section() + subject.id(), row);
     }
 

@@ -31,8 +31,9 @@ final class SubjectRun {
     private final RunContext context;
     private final Explanations explanations;
     private final Instant began = Instant.now();
-    
-    SubjectRun(Setup setup, List<Phase> phases, TestRecord record, Resources resources, BooleanSupplier isCanceled, TimeShare time) {
+
+    SubjectRun(Setup setup, List<Phase> phases, TestRecord record, Resources resources, BooleanSupplier isCanceled,
+            TimeShare time) {
         this.setup = setup;
         this.phases = phases;
         this.record = record;

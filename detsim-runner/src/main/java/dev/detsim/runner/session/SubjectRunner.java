@@ -94,6 +94,7 @@ public final class SubjectRunner implements AutoCloseable {
         if (hasBudget()) {
             resources.time().add(subject, new PendingSweep(() -> {
                 if (inputs.isEmpty()) {
+                    print("detsim: running the first seed of each test, to divide detsim.budget");
                     resources.results().started(subject); // A JVM that dies from now on leaves an unfinished report.
                 }
                 return setUp(subject, defaults).trial();

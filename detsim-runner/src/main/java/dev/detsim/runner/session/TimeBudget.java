@@ -33,14 +33,16 @@ public final class TimeBudget {
     private static final double MEASURING = 0.25;
     /** The factor by which class loading is assumed to slow down a first seed, at most. */
     private static final int COLD_FACTOR = 10;
+    /** The start-up of a new JVM with its agent, as a multiple of the time that this JVM's first run has spent on warming up. */
+    private static final int START_UP_FACTOR = 3;
 
     private final LongSupplier clock;
     private final long overtime;
     private final Map<Subject, Claim> waiting = new LinkedHashMap<>();
     /** The remaining nanoseconds; negative during the overtime. */
     private long unspent;
-    /** The time of the very first batch, which stands for the start-up of any JVM. */
-    private Optional<Duration> startUp = Optional.empty();
+    /** The subject that has warmed up this JVM. */
+    private Optional<Claim> earliest = Optional.empty();
     private boolean hasStarted;
 
     /** A subject that waits for its share. */
@@ -90,7 +92,7 @@ public final class TimeBudget {
     void add(Subject subject, Claim claim) {
         charge(claim::runBatch);
         unspent = Math.max(0, unspent);
-        startUp = startUp.or(() -> Optional.of(claim.first().coldTime()));
+        earliest = earliest.or(() -> Optional.of(claim));
         waiting.put(subject, claim);
     }
 
@@ -101,32 +103,41 @@ public final class TimeBudget {
             measureWarm();
         }
         var claim = Optional.ofNullable(waiting.remove(subject));
-        var others = startUp.isPresent() ? demandsOf(waiting.values().stream())
+        var others = earliest.isPresent() ? demandsOf(waiting.values().stream())
                 : Collections.nCopies(Math.toIntExact(Math.max(0, left - 1)),
                         new Demand(Level.INTERLEAVINGS.weight(), Double.POSITIVE_INFINITY));
         var share = share(claim.map(TimeBudget::levelOf).orElse(Level.INTERLEAVINGS), others);
         var shifts = new EnumMap<Level, Duration>(Level.class);
-        if (startUp.isPresent() && claim.filter(Claim::hasSearches).isEmpty()) {
+        if (earliest.isPresent() && claim.filter(Claim::hasSearches).isEmpty()) {
             Stream.of(Level.values()).forEach(level -> shifts.put(level, share(level, others).minus(share)));
         }
         charge(() -> checks.accept(new TimeShare(Deadline.after(share, clock), limits(others.isEmpty()),
-                claim.map(Claim::first).orElse(FirstSeeds.NONE), claim.map(Claim::variety).orElseGet(Variety::new), shifts)));
+                claim.map(Claim::first).orElse(FirstSeeds.NONE), claim.map(Claim::variety).orElseGet(Variety::new),
+                shifts)));
     }
 
     /** The reports of one subject leave half of the time to later subjects, which may fail too. */
     private TimeShare.Limits limits(boolean isLast) {
         var rest = Duration.ofNanos(unspent);
         var latest = Deadline.after(rest.plusNanos(overtime), clock);
-        return new TimeShare.Limits(Deadline.after(rest, clock), () -> Deadline.after(latest.share(isLast ? 1 : 2), clock),
-                startUp.orElse(Duration.ZERO));
+        return new TimeShare.Limits(Deadline.after(rest, clock),
+                () -> Deadline.after(latest.share(isLast ? 1 : 2), clock),
+                earliest.map(Claim::first).map(TimeBudget::startUp).orElse(Duration.ZERO));
+    }
+
+    private static Duration startUp(FirstSeeds first) {
+        return first.coldTime().minus(first.batches().size() > 1 ? first.warmTime() : Duration.ZERO)
+                .multipliedBy(START_UP_FACTOR);
     }
 
     /** A first seed also loads classes, so only a second one shows what further seeds cost. */
     private void measureWarm() {
         double floor = (1 - MEASURING) * (double) unspent;
-        for (var claim : waiting.values().stream().sorted(Comparator.comparingInt(each -> -levelOf(each).weight())).toList()) {
+        for (var claim : waiting.values().stream().sorted(Comparator.comparingInt(each -> -levelOf(each).weight()))
+                .toList()) {
             long cold = claim.first().coldTime().toNanos();
-            var share = share(levelOf(claim), demandsOf(waiting.values().stream().filter(other -> !other.equals(claim))));
+            var share =
+                    share(levelOf(claim), demandsOf(waiting.values().stream().filter(other -> !other.equals(claim))));
             if ((double) unspent > floor && cold - overtime < unspent && cold / COLD_FACTOR < share.toNanos()) {
                 charge(claim::runBatch);
             }

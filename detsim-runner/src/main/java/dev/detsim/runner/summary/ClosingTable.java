@@ -39,11 +39,13 @@ public record ClosingTable(List<SummaryRow> rows) {
     }
 
     private List<Line> seeds() {
-        var complete = in(Section.ALL_SEEDS).stream().collect(Collectors.groupingBy(SummaryRow::text, TreeMap::new, Collectors.toList()));
+        var complete = in(Section.ALL_SEEDS).stream()
+                .collect(Collectors.groupingBy(SummaryRow::text, TreeMap::new, Collectors.toList()));
         var lines = new ArrayList<Line>();
         in(Section.SOME_SEEDS).forEach(row -> lines.add(new Line(row.subject(), row.text())));
         complete.forEach((text, same) -> lines.add(new Line(
-                same.size() == 1 ? same.get(0).subject() : String.format(Locale.ROOT, "%,d sweeps", same.size()), text)));
+                same.size() == 1 ? same.get(0).subject() : String.format(Locale.ROOT, "%,d sweeps", same.size()),
+                text)));
         return lines;
     }
 

@@ -17,10 +17,10 @@ public record TimeShare(Deadline deadline, Limits limits, FirstSeeds first, Vari
      * The limits of a budget.
      *
      * @param end     the end of the checks of all subjects
-     * @param reports gives the end of this subject's failure reports, when they start
+     * @param overrun gives the latest end of a failure report or of a JVM's start-up that begins now
      * @param startUp the expected time until a new JVM can run seeds
      */
-    public record Limits(Deadline end, Supplier<Deadline> reports, Duration startUp) {
+    public record Limits(Deadline end, Supplier<Deadline> overrun, Duration startUp) {
     }
 
     /** Returns a share that is not part of a budget. */

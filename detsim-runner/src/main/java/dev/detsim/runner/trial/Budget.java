@@ -42,13 +42,18 @@ public final class Budget implements SeedProcesses {
 
     /** Starts the reports on one subject, which are also limited by its share of the real time. */
     public void startReports(TimeShare time) {
-        realTime = time.limits().reports().get();
+        realTime = time.limits().overrun().get();
         allowsNewJvm = () -> time.allowsNewJvm(realTime);
     }
 
     /** Returns the end of the real time for the current reports. */
     public Deadline realTime() {
         return realTime;
+    }
+
+    /** Returns whether the real time has ended shrinking, although CPU time is left. */
+    public boolean isLate() {
+        return isSpent() && !deadline.isOver();
     }
 
     public boolean isSpent() {
@@ -82,7 +87,8 @@ public final class Budget implements SeedProcesses {
     public SeedProcess count(Supplier<SeedProcess> jvm) {
         if (isSpent()) {
             throw new IllegalStateException(
-                    whole == 0 ? OFF : !deadline.isOver() ? LATE : SPENT.formatted(Math.max(USUAL.toSeconds(), 2 * whole / 1_000_000_000)));
+                    whole == 0 ? OFF : isLate() ? LATE
+                            : SPENT.formatted(Math.max(USUAL.toSeconds(), 2 * whole / 1_000_000_000)));
         }
         return new Counted(jvm.get());
     }

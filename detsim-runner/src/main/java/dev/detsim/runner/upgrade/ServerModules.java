@@ -15,7 +15,8 @@ public final class ServerModules {
      * @param modules  the project's libraries, as {@code group:artifact}
      * @param versions has the keys {@code detsim} and {@code zonky}
      */
-    public static List<String> missing(List<String> modules, ResourceBundle versions, String system, String architecture) {
+    public static List<String> missing(List<String> modules, ResourceBundle versions, String system,
+            String architecture) {
         var missing = new ArrayList<String>();
         String version = versions.getString("detsim");
         if (uses(modules, "kafka") && !modules.contains("dev.detsim:detsim-kafka")) {

@@ -90,9 +90,9 @@ class TimeBudgetTest {
         budget.spend(a, 2, time -> {
             assertThat(time.first().batches()).hasSize(1);
             assertThat(time.deadline().isOver()).isTrue();
-            assertThat(time.limits().reports().get().remaining()).hasMillis(2250);
+            assertThat(time.limits().overrun().get().remaining()).hasMillis(2250);
             seconds.addAndGet(2);
         });
-        budget.spend(b, 1, time -> assertThat(time.limits().reports().get().remaining()).hasMillis(2500));
+        budget.spend(b, 1, time -> assertThat(time.limits().overrun().get().remaining()).hasMillis(2500));
     }
 }

@@ -34,7 +34,8 @@ record SkipRules(Runner runner, MavenProject module, Properties given) {
 
     /** A parameter still names a property if a plugin defines that property during the build. */
     private boolean isOn(Xpp3Dom configuration, String parameter, String property) {
-        String value = Dom.value(configuration, parameter).filter(text -> !text.isEmpty()).orElse("${" + property + "}");
+        String value =
+                Dom.value(configuration, parameter).filter(text -> !text.isEmpty()).orElse("${" + property + "}");
         var reference = PROPERTY.matcher(value);
         return Boolean.parseBoolean(!reference.matches() ? value
                 : given.getProperty(reference.group(1), module.getProperties().getProperty(reference.group(1), "")));

@@ -207,7 +207,8 @@ abstract class WorldsMojo extends AbstractMojo {
 
     private List<Artifact> serverModules(Libraries libraries) {
         var modules = new ArrayList<Artifact>();
-        var present = project.getArtifacts().stream().map(each -> each.getGroupId() + ":" + each.getArtifactId()).toList();
+        var present =
+                project.getArtifacts().stream().map(each -> each.getGroupId() + ":" + each.getArtifactId()).toList();
         var versions = ResourceBundle.getBundle("dev.detsim.maven.versions");
         for (var missing : ServerModules.missing(present, versions, System.getProperty("os.name"),
                 System.getProperty("os.arch"))) {

@@ -11,7 +11,8 @@ class ServerModulesTest {
     private static final ResourceBundle VERSIONS = ResourceBundle.getBundle("dev.detsim.maven.versions");
 
     private static List<String> missing(String system, String... modules) {
-        return ServerModules.missing(List.of(modules), VERSIONS, system, "aarch64").stream().map(each -> each.split(":")[1]).toList();
+        return ServerModules.missing(List.of(modules), VERSIONS, system, "aarch64").stream()
+                .map(each -> each.split(":")[1]).toList();
     }
 
     @Test
