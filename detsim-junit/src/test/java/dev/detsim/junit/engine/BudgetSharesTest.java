@@ -2,9 +2,11 @@ package dev.detsim.junit.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.Simulator;
 import dev.detsim.junit.host.ReplayMain;
 import dev.detsim.junit.host.SimulationHost;
 import dev.detsim.runner.jvm.Replays;
+import dev.detsim.runner.sweep.Variety;
 import dev.detsim.runner.trial.Surroundings;
 import dev.detsim.tests.budget.BudgetSamples;
 import java.io.ByteArrayOutputStream;
@@ -60,6 +62,18 @@ class BudgetSharesTest {
         options.putAll(Map.of("detsim.budget", "70s", "detsim.seeds", "20"));
         run("alike", "draws", "interleaves").assertStatistics(tests -> tests.succeeded(3));
         assertThat(printed()).contains("3 sweeps  20 of 20 seeds  complete");
+    }
+
+    @Test
+    void repeatedInterleavingsLowerTheLevelButStillNeedTheRaceDetector() {
+        var run = Simulator.seed(0).run(_ -> Thread.ofPlatform().start(() -> {}).join());
+        var variety = new Variety();
+        Collections.nCopies(100, run).forEach(variety::add);
+        assertThat(variety.level()).isEqualTo(Variety.Level.INTERLEAVINGS);
+
+        variety.add(run);
+        assertThat(variety.level()).isEqualTo(Variety.Level.REPEATS);
+        assertThat(variety.isConcurrent()).isTrue();
     }
 
     private long seedsOf(String method) {

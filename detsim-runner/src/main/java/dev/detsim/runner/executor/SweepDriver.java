@@ -75,8 +75,13 @@ final class SweepDriver implements Sweep.Control, Listener {
         }
         var reason = rules.isEnough().test(soFar) ? Optional.of(StopReason.COMPLETE)
                 : Optional.of(StopReason.OUT_OF_TIME)
-                        .filter(_ -> soFar.seeds() > 0 && time.endsSweep(runs.deadline(), soFar));
+                        .filter(_ -> soFar.seeds() > 0 && isOutOfTime(soFar));
         return reason.filter(_ -> !rules.needsMore().test(soFar));
+    }
+
+    private boolean isOutOfTime(Tally soFar) {
+        return time.endsSweep(runs.deadline(), soFar)
+                || (runs.hasFailed() && time.isReportDue(runs.trial().settings().execution().explain()));
     }
 
     @Override

@@ -14,12 +14,11 @@ import dev.detsim.runner.sweep.Seeds;
 import dev.detsim.runner.sweep.StopReason;
 import dev.detsim.runner.sweep.Sweep;
 import dev.detsim.runner.sweep.Tally;
+import dev.detsim.runner.sweep.TimeShare;
 import dev.detsim.runner.sweep.Variety;
 import dev.detsim.runner.trial.Trial;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,8 +27,6 @@ import org.jspecify.annotations.Nullable;
 final class PendingSweep implements TimeBudget.Claim {
     /** Maximum number of events that the outline of a waiting result keeps. */
     private static final int KEPT_EVENTS = 1 << 14;
-    /** The time that is set aside for replaying and shrinking a failure of the first seeds. */
-    private static final Duration USUAL_REPORT = Duration.ofSeconds(20);
 
     private final Supplier<Trial> setUp;
     private final SeedProcesses jvms;
@@ -114,7 +111,7 @@ final class PendingSweep implements TimeBudget.Claim {
 
     private Duration timeAfterSeeds(Trial own) {
         if (first.runs().stream().anyMatch(Tally::hasFailed)) {
-            return Collections.min(List.of(USUAL_REPORT, own.settings().execution().explain()));
+            return TimeShare.ofReport(own.settings().execution().explain());
         }
         return variety.isConcurrent() && own.races().mode() != RaceRules.Mode.OFF ? first.detectorTime()
                 : Duration.ZERO;

@@ -24,6 +24,9 @@ import java.util.function.BooleanSupplier;
 
 /** Runs the phases of one subject in order, and then writes the reports on what they have found. */
 final class SubjectRun {
+    /** Race detection reserves this part of an equal share beyond its expected time, because a sweep can end late. */
+    private static final int MARGIN_DIVISOR = 5;
+
     private final Setup setup;
     private final List<Phase> phases;
     private final TestRecord record;
@@ -99,7 +102,8 @@ final class SubjectRun {
             return phase.reserve(share);
         }
         return !time().variety().isConcurrent() ? Duration.ZERO
-                : Collections.min(List.of(phase.reserve(share), first.detectorTime().plus(time().limits().startUp())));
+                : Collections
+                        .min(List.of(phase.reserve(share), first.detectorTime().plus(share.dividedBy(MARGIN_DIVISOR))));
     }
 
     private Optional<String> whySkipped(Phase phase, List<Coverage> earlier) {

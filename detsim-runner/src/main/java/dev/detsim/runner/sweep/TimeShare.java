@@ -1,6 +1,8 @@
 package dev.detsim.runner.sweep;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -13,6 +15,8 @@ import java.util.function.Supplier;
  */
 public record TimeShare(Deadline deadline, Limits limits, FirstSeeds first, Variety variety,
         Map<Variety.Level, Duration> shifts) {
+    private static final Duration USUAL_REPORT = Duration.ofSeconds(20);
+
     /**
      * The limits of a budget.
      *
@@ -38,6 +42,16 @@ public record TimeShare(Deadline deadline, Limits limits, FirstSeeds first, Vari
     public boolean endsSweep(Deadline ofSweep, Tally soFar) {
         var needed = first.warmTime().multipliedBy(soFar.seeds() > first.runs().size() ? 2 : 1);
         return ofSweep.remaining().plus(shifts.getOrDefault(variety.level(), Duration.ZERO)).compareTo(needed) <= 0;
+    }
+
+    /** Returns the time that is set aside for replaying and shrinking a failure, given {@code detsim.explain}. */
+    public static Duration ofReport(Duration explain) {
+        return Collections.min(List.of(USUAL_REPORT, explain));
+    }
+
+    /** Returns whether a sweep that continues after a failure has to leave time for the report. It gives up at most half of its share. */
+    public boolean isReportDue(Duration explain) {
+        return 2 * deadline.usedShare() >= 1 && limits.overrun().get().remaining().compareTo(ofReport(explain)) < 0;
     }
 
     /** Returns whether a new JVM is expected to finish a run of the subject before a deadline. */

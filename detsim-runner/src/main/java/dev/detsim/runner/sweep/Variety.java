@@ -19,13 +19,13 @@ public final class Variety {
     private static final int MOST_EVENTS = 4096;
     /** Maximum number of interleavings that are remembered. */
     private static final int MOST_REMEMBERED = 10_000;
-    /** Minimum number of consecutive seeds without a new interleaving after which a test counts as repeating itself. */
-    private static final int LEAST_REPEATS = 100;
+    /** A test repeats itself if fewer than one of so many seeds has had a new interleaving. */
+    private static final int RARITY = 100;
 
     private final Set<Long> interleavings = new HashSet<>();
     private Map<String, Long> firstCounters = Map.of();
     private long seeds;
-    private long seedsToLastNew;
+    private long newSeeds;
     private boolean hasInputs;
 
     /** What the seeds of a test still reach. */
@@ -34,8 +34,8 @@ public final class Variety {
         ALIKE(1, "its runs have one thread and look alike"),
         /** Other random values, generated arguments or counters, in one thread. */
         INPUTS(10, "its runs have one thread and differ in their inputs"),
-        /** Only interleavings and faults that earlier seeds have had. */
-        REPEATS(10, "its runs repeat earlier interleavings"),
+        /** Nearly only interleavings and faults that earlier seeds have had. */
+        REPEATS(10, "its runs mostly repeat earlier interleavings"),
         /** New interleavings or faults. */
         INTERLEAVINGS(100, "its runs still reach new interleavings or faults");
 
@@ -65,7 +65,7 @@ public final class Variety {
         }
         var outline = run.recording().folds().outline();
         if (!outline.isComplete() || events(outline).anyMatch(event -> event.thread() != 0)) {
-            seedsToLastNew = isNew(run, outline) ? seeds : seedsToLastNew;
+            newSeeds += isNew(run, outline) ? 1 : 0;
         } else if (!hasInputs) {
             hasInputs = run.recording().input().isPresent() || !run.counters().equals(firstCounters)
                     || events(outline).anyMatch(event -> event.kind() == Kind.DRAW);
@@ -87,14 +87,14 @@ public final class Variety {
 
     /** Returns whether a second thread has run, or a run was not recorded closely enough to rule that out. */
     public boolean isConcurrent() {
-        return seedsToLastNew > 0;
+        return newSeeds > 0;
     }
 
-    /** Returns the level so far; the highest one before the first seed. A test repeats itself if the later half of its seeds had nothing new. */
+    /** Returns the level so far; the highest one before the first seed. */
     public Level level() {
         if (seeds > 0 && !isConcurrent()) {
             return hasInputs ? Level.INPUTS : Level.ALIKE;
         }
-        return seeds - seedsToLastNew < Math.max(LEAST_REPEATS, seedsToLastNew) ? Level.INTERLEAVINGS : Level.REPEATS;
+        return newSeeds * RARITY >= seeds ? Level.INTERLEAVINGS : Level.REPEATS;
     }
 }

@@ -84,6 +84,17 @@ class TimeBudgetTest {
     }
 
     @Test
+    void aFailingSweepLeavesUpToHalfOfItsShareToItsReport() {
+        budget.spend(a, 1, time -> {
+            seconds.addAndGet(14);
+            assertThat(time.isReportDue(Duration.ofMinutes(5))).isFalse();
+            seconds.addAndGet(2);
+            assertThat(time.isReportDue(Duration.ofMinutes(5))).isTrue();
+            assertThat(time.isReportDue(Duration.ofSeconds(10))).isFalse();
+        });
+    }
+
+    @Test
     void firstSeedsThatExceedTheBudgetLeaveTimeOnlyForReports() {
         budget.add(a, new FakeClaim(100, 1000));
         budget.add(b, new FakeClaim(100, 1000));

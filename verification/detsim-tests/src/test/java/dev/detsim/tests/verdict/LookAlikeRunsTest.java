@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A test whose runs look alike gets less of a short budget and no race detector. Neither may hide a bug. */
+@Tag("slow")
 class LookAlikeRunsTest {
     @TempDir
     Path home;
@@ -51,7 +52,6 @@ class LookAlikeRunsTest {
     }
 
     @Test
-    @Tag("slow")
     void theRaceDetectorRunsOnlyIfSomeSeedHasASecondThread() throws Exception {
         String test = "dataRaceInTheSecondSeed";
         var build = plain(test).with("races=notice", "seeds=20");
