@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Plain tests whose first seeds pass, and have one thread. */
 class LookAlikeSamples {
+    private final AtomicInteger counter = new AtomicInteger();
     private int unguarded;
 
     @Test
@@ -35,7 +36,6 @@ class LookAlikeSamples {
 
     @Test
     void delay() {
-        var counter = new AtomicInteger();
         long start = System.nanoTime();
         for (int i = 0; i < 20; i++) {
             counter.incrementAndGet();
@@ -46,7 +46,6 @@ class LookAlikeSamples {
     @Test
     void rareRace() throws InterruptedException {
         if (Triggers.seed() >= 20) {
-            var counter = new AtomicInteger();
             Triggers.inTwoThreads(() -> counter.set(counter.get() + 1));
             assertEquals(2, counter.get());
         }
