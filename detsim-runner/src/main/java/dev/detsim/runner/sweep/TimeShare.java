@@ -1,0 +1,61 @@
+package dev.detsim.runner.sweep;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * The real time that one subject gets.
+ *
+ * @param deadline the end of its checks
+ * @param variety  how its runs have differed so far, including the first seeds
+ * @param shifts   how far the end of the sweep moves if that variety changes to another level
+ */
+public record TimeShare(Deadline deadline, Limits limits, FirstSeeds first, Variety variety,
+        Map<Variety.Level, Duration> shifts) {
+    private static final Duration USUAL_REPORT = Duration.ofSeconds(20);
+
+    /**
+     * The limits of a budget.
+     *
+     * @param end     the end of the checks of all subjects
+     * @param overrun gives the latest end of a failure report or of a JVM's start-up that begins now
+     * @param startUp the expected time until a new JVM can run seeds
+     */
+    public record Limits(Deadline end, Supplier<Deadline> overrun, Duration startUp) {
+    }
+
+    /** Returns a share that is not part of a budget. */
+    public static TimeShare until(Deadline deadline) {
+        return new TimeShare(deadline, new Limits(Deadline.NONE, () -> Deadline.NONE, Duration.ZERO), FirstSeeds.NONE,
+                new Variety(), Map.of());
+    }
+
+    /** Returns whether it is part of a budget. */
+    public boolean isBudgeted() {
+        return limits.end().isSet();
+    }
+
+    /** Returns whether a sweep with this deadline has no time for more seeds. After the first seeds, one more batch is always running already. */
+    public boolean endsSweep(Deadline ofSweep, Tally soFar) {
+        var needed = first.warmTime().multipliedBy(soFar.seeds() > first.runs().size() ? 2 : 1);
+        return ofSweep.remaining().plus(shifts.getOrDefault(variety.level(), Duration.ZERO)).compareTo(needed) <= 0;
+    }
+
+    /** Returns the time that is set aside for replaying and shrinking a failure, given {@code detsim.explain}. */
+    public static Duration ofReport(Duration explain) {
+        return Collections.min(List.of(USUAL_REPORT, explain));
+    }
+
+    /** Returns whether a sweep that continues after a failure has to leave time for the report. It gives up at most half of its share. */
+    public boolean isReportDue(Duration explain) {
+        return 2 * deadline.usedShare() >= 1 && limits.overrun().get().remaining().compareTo(ofReport(explain)) < 0;
+    }
+
+    /** Returns whether a new JVM is expected to finish a run of the subject before a deadline. */
+    public boolean allowsNewJvm(Deadline before) {
+        return before.remaining().compareTo(limits.startUp().plus(first.coldTime())) > 0;
+    }
+}
