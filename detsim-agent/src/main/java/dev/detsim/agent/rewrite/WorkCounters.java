@@ -23,7 +23,8 @@ public final class WorkCounters {
     public WorkCounters(MethodNode method, AccessLevel level, Predicate<AbstractInsnNode> isCall) {
         code = method.instructions;
         // A hook in each method of each library would slow down all runs by a twentieth.
-        countsEntry = level != AccessLevel.SHARED && level != AccessLevel.LIBRARY && Stream.of(code.toArray()).anyMatch(isCall);
+        countsEntry = level != AccessLevel.SHARED && level != AccessLevel.LIBRARY
+                && Stream.of(code.toArray()).anyMatch(isCall);
         for (var loop : Loop.allOf(code)) {
             if (loop.body().stream().anyMatch(isCall)) {
                 hooksByLabel.put(loop.head(), "works");

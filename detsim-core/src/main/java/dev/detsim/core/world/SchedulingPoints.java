@@ -34,16 +34,16 @@ final class SchedulingPoints {
 
     /** Does the same for a caller that knows the running thread. */
     void beforeEffect(SimThread thread, Point at) {
-            stepper.unwinder.endIfDead(thread);
-            thread.stack.check();
-            if (at == Point.NETWORK && repeatsVainCall(thread)) {
- spin(CpuTime.YIELD_NANOS);
-            }
-            stepper.point(thread, at);
-            stepper.unwinder.endIfDead(thread);
-            if (at == Point.NETWORK || at == Point.DISK) {
-                DetsimRaces.device();
-            }
+        stepper.unwinder.endIfDead(thread);
+        thread.stack.check();
+        if (at == Point.NETWORK && repeatsVainCall(thread)) {
+            spin(CpuTime.YIELD_NANOS);
+        }
+        stepper.point(thread, at);
+        stepper.unwinder.endIfDead(thread);
+        if (at == Point.NETWORK || at == Point.DISK) {
+            DetsimRaces.device();
+        }
     }
 
     /** Passes a point after an operation that must not throw, such as the release of a lock. */

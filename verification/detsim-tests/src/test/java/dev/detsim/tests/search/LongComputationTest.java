@@ -71,7 +71,8 @@ class LongComputationTest {
             other.join();
             assertThat(seats).hasValue(0);
         };
-        assertThat(LongStream.range(0, 150).filter(seed -> !Simulator.seed(seed).delays(Delays.NONE).result(body).passed()).limit(3)).hasSize(3);
+        assertThat(LongStream.range(0, 150)
+                .filter(seed -> !Simulator.seed(seed).delays(Delays.NONE).result(body).passed()).limit(3)).hasSize(3);
     }
 
     @ParameterizedTest
