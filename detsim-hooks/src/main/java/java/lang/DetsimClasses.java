@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import jdk.internal.misc.Unsafe;
+import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 import jdk.internal.vm.annotation.Hidden;
 
@@ -51,6 +52,7 @@ public final class DetsimClasses {
 
     /** The slow path: makes the fresh holder that of the running process and initialises its class, unless that is done. */
     @Hidden
+    @DontInline // C1 would inline this rare path into each use of a class, and enlarge its stack frames.
     public static Object initialize(int index, DetsimHolder fresh) {
         DetsimHolderTable process = DetsimHolderTable.current();
         DetsimHolder holder = process.holder(index, fresh);

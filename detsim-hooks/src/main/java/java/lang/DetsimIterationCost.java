@@ -8,7 +8,6 @@ import jdk.internal.misc.Unsafe;
  */
 public final class DetsimIterationCost {
     private static final Unsafe U = Unsafe.getUnsafe();
-    private static final long SAMPLING = samplingOffset();
     /** Iterations between two samples, after an expensive and after a cheap one. They are prime, so that samples do not follow a batch size. */
     private static final int SHORT_INTERVAL = 13;
     private static final int LONG_INTERVAL = 4_093;
@@ -38,14 +37,6 @@ public final class DetsimIterationCost {
     DetsimIterationCost() {
     }
 
-    private static long samplingOffset() {
-        try {
-            return U.staticFieldOffset(DetsimPollingLoops.class.getDeclaredField("sampling"));
-        } catch (NoSuchFieldException e) {
-            throw new InternalError(e);
-        }
-    }
-
     /** Starts to measure the next loop that repeats, or discards the measurement. */
     public void enable(boolean isOn) {
         if (isEnabled && !isOn) {
@@ -58,7 +49,7 @@ public final class DetsimIterationCost {
     public void running(boolean isRunning) {
         if (isRegistered != (isRunning && isSampling)) {
             isRegistered = !isRegistered;
-            U.getAndAddInt(DetsimPollingLoops.class, SAMPLING, isRegistered ? 1 : -1);
+            U.getAndAddInt(DetsimPollingLoops.SAMPLING, Unsafe.ARRAY_INT_BASE_OFFSET, isRegistered ? 1 : -1);
         }
     }
 

@@ -9,8 +9,8 @@ import jdk.internal.vm.annotation.ForceInline;
  * scheduling point. Each hook takes a number that identifies its loop.
  */
 public final class DetsimPollingLoops {
-    /** The number of running threads, in all worlds, whose work {@link DetsimIterationCost} is counting. */
-    static int sampling;
+    /** The number of running threads, in all worlds, whose work {@link DetsimIterationCost} is counting. The array allows atomic updates. */
+    static final int[] SAMPLING = {0};
 
     /** The prices of a call or a loop body, and of an exception with its stack trace, in nanoseconds. */
     private static final int BLOCK_NANOS = 1;
@@ -54,7 +54,7 @@ public final class DetsimPollingLoops {
     /** Called at the start of a method or of the body of any loop. */
     @ForceInline
     public static void works() {
-        if (sampling != 0) {
+        if (SAMPLING[0] != 0) {
             addWork(BLOCK_NANOS);
         }
     }
@@ -62,7 +62,7 @@ public final class DetsimPollingLoops {
     /** Called at the start of a {@code catch} block. Constructors cannot count, because the JDK creates some exceptions only in the first run. */
     @ForceInline
     public static void catches() {
-        if (sampling != 0) {
+        if (SAMPLING[0] != 0) {
             addWork(EXCEPTION_NANOS);
         }
     }

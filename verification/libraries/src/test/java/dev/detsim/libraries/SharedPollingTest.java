@@ -45,6 +45,7 @@ class SharedPollingTest {
         });
     }
 
+    @SuppressWarnings("DirectInvocationOnMock") // That call is the bug.
     private static void assertIsSeenAfter(Runnable wait) {
         for (int seed = 0; seed < 4; seed++) {
             var run = Simulator.seed(seed).delays(Delays.NONE).result(_ -> {
