@@ -39,6 +39,12 @@ final class StaleReads {
         }
     }
 
+    /** Returns whether an access is the read that {@link #beforeWrite} has added, and not one of the program. */
+    static boolean hasAdded(FieldInsnNode access) {
+        return access.getNext() instanceof MethodInsnNode call && call.owner.equals(HOOKS)
+                && call.name.equals("before");
+    }
+
     void beforeWrite(FieldInsnNode write) {
         Type type = Type.getType(write.desc);
         code.underValue(write,

@@ -63,7 +63,7 @@ record Replayer(Trial trial, Budget budget, RunFiles files) {
                         Optional.of(new Reproduction(new InProcessJvm(trial), "", watch(options)))));
     }
 
-    /** The spare's instrumentation can change a run, such as one that overflows its stack. Only an equal run counts, and others go to a new JVM. */
+    /** The spare's instrumentation can change a stack overflow, or the message of a {@code NullPointerException}. Only an equal run counts, and others go to a new JVM. */
     private Optional<ReplayedFailure> inSpareJvm(FoundFailure found, RunOptions options) {
         if (!conditions(found).equals(Conditions.SAME_BRIEFLY)) {
             return Optional.empty();
@@ -72,7 +72,8 @@ record Replayer(Trial trial, Budget budget, RunFiles files) {
             var replayed = SpareJvm.take(trial.subject().type())
                     .map(spare -> in(budget.count(() -> spare), found, options,
                             run -> Again.inFreshJvm(run, Optional.empty())));
-            if (replayed.flatMap(there -> there.replay().run()).filter(found.run()::isSameAs).isPresent()) {
+            if (replayed.flatMap(there -> there.replay().run()).filter(found.run()::isSameAs)
+                    .filter(run -> Failure.headline(run).equals(Failure.headline(found.run()))).isPresent()) {
                 return replayed;
             }
             replayed.ifPresent(ReplayedFailure::close);

@@ -6,7 +6,10 @@ import dev.detsim.agent.DetsimAgent;
 import dev.detsim.api.Detsim;
 import dev.detsim.junit.Simulation;
 import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -77,9 +80,38 @@ class ChildSamples {
         other.join();
     }
 
-    @Simulation(seeds = 2)
-    void alwaysFails() {
-        throw new AssertionError("on purpose");
+    private static final class Shop {
+        final int[] shelves = {0};
+        final List<Integer> orders = new ArrayList<>();
+        int sold;
+        @Nullable
+        String owner;
+
+        @SuppressWarnings("ThreadPriorityCheck") // The yield widens the race.
+        void sell() {
+            int before = sold;
+            shelves[0] = before;
+            Thread.yield();
+            sold = before + 1;
+            synchronized (this) {
+                orders.add(before);
+            }
+        }
+    }
+
+    @Simulation(seeds = 100, date = "2028-02-29")
+    void losesAnUpdate() throws InterruptedException {
+        var shop = new Shop();
+        var other = Thread.ofPlatform().start(shop::sell);
+        shop.sell();
+        other.join();
+        assertThat(shop.sold).isEqualTo(shop.orders.size());
+    }
+
+    @Simulation(seeds = 2, date = "2028-02-29")
+    @SuppressWarnings("NullAway")
+    void dereferencesNull() {
+        System.out.println(new Shop().owner.length());
     }
 
     @Simulation(seeds = 2)

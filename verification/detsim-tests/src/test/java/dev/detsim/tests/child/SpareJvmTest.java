@@ -9,6 +9,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The third JVM of a small test starts before the outcome is known. It must serve either outcome, verify no more than a new JVM, and end. */
 @Tag("slow")
@@ -16,12 +18,20 @@ class SpareJvmTest {
     private static final String VERIFIED = "Replay: verified in a fresh JVM";
 
     private record Build(String output, int jvms) {
+        String report() {
+            return output.substring(output.indexOf("reproduce:"), output.indexOf("Fingerprint:"));
+        }
+    }
+
+    private static Build run(String sample, Path logs) throws Exception {
+        return run(sample, logs, 2);
     }
 
     /** Each JVM inherits the option that writes a log file named after its process. */
-    private static Build run(String sample, Path logs) throws Exception {
-        var options = List.of("-XX:ActiveProcessorCount=2", "-XX:+UnlockDiagnosticVMOptions", "-XX:+LogVMOutput",
-                "-XX:LogFile=" + logs.resolve("%p"));
+    private static Build run(String sample, Path logs, int processors) throws Exception {
+        var options =
+                List.of("-XX:ActiveProcessorCount=" + processors, "-XX:+UnlockDiagnosticVMOptions", "-XX:+LogVMOutput",
+                        "-XX:LogFile=" + logs.resolve("%p"));
         var lines = AnotherJvm.run(options, ChildSamples.class, List.of(sample)).succeeded();
         try (var files = Files.list(logs)) {
             var pids = files.map(file -> Long.valueOf(file.getFileName().toString().replace("pid", ""))).toList();
@@ -38,12 +48,15 @@ class SpareJvmTest {
         assertThat(build.jvms()).isEqualTo(3);
     }
 
-    @Test
-    void verifiesAFailure(@TempDir Path logs) throws Exception {
-        var build = run("alwaysFails", logs);
+    /** With one processor, there is no spare. Its instrumentation changes the message of the second failure, so that needs a fourth JVM. */
+    @ParameterizedTest
+    @CsvSource({"losesAnUpdate, 3", "dereferencesNull, 4"})
+    void aReportIsTheSameAsWithoutIt(String sample, int jvms, @TempDir Path logs, @TempDir Path otherLogs)
+            throws Exception {
+        var build = run(sample, logs);
 
-        assertThat(build.output()).contains(VERIFIED);
-        assertThat(build.jvms()).isEqualTo(3);
+        assertThat(build.report()).contains(VERIFIED).isEqualTo(run(sample, otherLogs, 1).report());
+        assertThat(build.jvms()).isEqualTo(jvms);
     }
 
     @Test
