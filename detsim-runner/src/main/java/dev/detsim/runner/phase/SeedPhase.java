@@ -96,7 +96,6 @@ public final class SeedPhase implements Phase {
         try (var own = runs.of(trial)) {
             var result = source.sweep(own,
                     rules.needing(soFar -> time.endsSweep(runs.deadline(), soFar) && !overtime.isOver()
-                            && !time.limits().end().isOver()
                             && NeverHeld.needsMoreSeeds(soFar, trial.subject().type(), planned)));
             swept = Optional.of(new Swept(trial, result));
             if (!trial.isSingleSeed() && !trial.isFlakySearch() && runs.record().refusal().isEmpty()) {
