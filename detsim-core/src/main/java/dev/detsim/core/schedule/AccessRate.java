@@ -37,7 +37,7 @@ public final class AccessRate {
         }
         // The test's threads share objects with all nodes. The exit from a monitor can wake a thread without any hook.
         return thread.process.isOfTest ? thread.isInLongComputation() && !turns.isAnyReady() && !turns.isAnyAtMonitor()
-                : turns.isAloneInProcess(thread);
+                : turns.isAloneInProcess(thread) && !thread.process.isAnyEnteringMonitor();
     }
 
     /**

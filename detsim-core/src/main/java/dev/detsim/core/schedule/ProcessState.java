@@ -17,6 +17,7 @@ public final class ProcessState {
     boolean isOfTest;
     /** Whether it is a node's process, and the world has not been idle since it started. */
     boolean isStarting;
+    private final List<ThreadState> atMonitors = new ArrayList<>();
     private int pauses;
     private @Nullable Carriers carriers;
     /** Its threads, in the order in which they were made. */
@@ -80,6 +81,29 @@ public final class ProcessState {
         }
         t.previous = null;
         t.next = null;
+    }
+
+    void addAtMonitor(ThreadState t) {
+        t.monitorIndex = atMonitors.size();
+        atMonitors.add(t);
+    }
+
+    void removeAtMonitor(ThreadState t) {
+        ThreadState moved = atMonitors.getLast();
+        moved.monitorIndex = t.monitorIndex;
+        atMonitors.set(t.monitorIndex, moved);
+        atMonitors.removeLast();
+        t.monitorIndex = -1;
+    }
+
+    /** Returns whether the exit from a monitor could wake one of its threads. */
+    boolean isAnyEnteringMonitor() {
+        for (int i = 0; i < atMonitors.size(); i++) {
+            if (atMonitors.get(i).isEnteringMonitor()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Whether its threads are held back. */

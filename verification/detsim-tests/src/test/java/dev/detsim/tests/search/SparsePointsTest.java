@@ -10,11 +10,15 @@ import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.run.Worlds;
 import java.time.Duration;
+import java.util.Timer;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node's thread that computes alone is rarely preempted, but a second thread in its process brings the scheduling points back. */
 @SuppressWarnings({"UnnecessaryAsync", "ThreadPriorityCheck"}) // these calls provide scheduling points
@@ -32,7 +36,10 @@ class SparsePointsTest {
         var booted = new CountDownLatch(3);
         for (Node node : sim.nodes("n", 3)) {
             node.main(() -> {
+                var timer = new Timer(); // Its thread waits at a monitor, but only for a notification.
+                Thread.sleep(1);
                 compute(100_000);
+                timer.cancel();
                 booted.countDown();
             }).start();
         }
@@ -65,16 +72,51 @@ class SparsePointsTest {
     }
 
     /** Delays are off, so that only preemptions can find the race. */
-    private static long failingSeeds(boolean isFixed, int seeds) {
+    private static long failingSeeds(Node.Main main, int seeds) {
         return LongStream.range(0, seeds).filter(seed -> !Simulator.seed(seed).delays(Delays.NONE).result(sim -> {
-            Node node = sim.node("n").main(() -> publishLate(isFixed)).start();
+            Node node = sim.node("n").main(main).start();
             sim.eventually("the node's exit", Duration.ofMinutes(1), () -> !node.isRunning());
         }).passed()).count();
     }
 
     @Test
     void aRaceAfterALongComputationIsFound() {
-        assertThat(failingSeeds(false, 60)).isGreaterThanOrEqualTo(3);
-        assertThat(failingSeeds(true, 10)).isZero();
+        assertThat(failingSeeds(() -> publishLate(false), 60)).isGreaterThanOrEqualTo(3);
+        assertThat(failingSeeds(() -> publishLate(true), 10)).isZero();
+    }
+
+    /** Runs a task in two threads. The second one has waited for a monitor, in which the first one has computed. */
+    @SuppressWarnings("WaitNotInLoop") // An early wakeup only leaves out the race.
+    private static void afterMonitor(String waiter, Runnable task) throws Exception {
+        var monitor = new Object();
+        var other = new FutureTask<>(() -> {
+            Thread.sleep(waiter.equals("enters") ? 150 : 0);
+            synchronized (monitor) {
+                if (!waiter.equals("enters")) {
+                    monitor.wait(waiter.equals("times out") ? 150 : 10_000);
+                }
+            }
+            task.run();
+            return 0;
+        });
+        Thread.ofPlatform().start(other);
+        Thread.sleep(100);
+        synchronized (monitor) {
+            Thread.sleep(100);
+            monitor.notifyAll();
+            compute(10_000);
+        }
+        task.run();
+        other.get();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"enters", "is notified", "times out"})
+    void aRaceWithAThreadThatTheExitFromAMonitorWakesIsFound(String waiter) {
+        assertThat(failingSeeds(() -> {
+            var seats = new AtomicInteger(1);
+            afterMonitor(waiter, () -> seats.addAndGet(seats.get() > 0 ? -1 : 0));
+            assertThat(seats).hasValue(0);
+        }, 200)).isBetween(6L, 100L);
     }
 }
