@@ -62,6 +62,9 @@ public final class Lifecycle {
                 processes.checkDeadlocks();
                 outcome.fail(progress.timeLimitError());
             }
+            if (!isRunning()) {
+                end(); // The loop's next move could advance the clock, or run a thread.
+            }
         } else {
             end();
         }

@@ -33,6 +33,16 @@ class InvariantsTest {
     }
 
     @Test
+    void aViolationEndsTheRunBeforeTheNextTimer() {
+        var run = Worlds.run(RunOptions.of(1), sim -> {
+            sim.always("never", () -> false);
+            Thread.sleep(50_000);
+        });
+        assertThat(run.failure()).get().isInstanceOf(InvariantViolation.class);
+        assertThat(run.nanos()).isLessThan(1_000_000_000L);
+    }
+
+    @Test
     void theLastStepIsChecked() {
         assertViolated(sim -> {
             boolean[] ok = {true};
