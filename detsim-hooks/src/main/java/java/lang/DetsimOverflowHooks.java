@@ -1,5 +1,7 @@
 package java.lang;
 
+import dev.detsim.hooks.Nullable;
+import java.security.ProtectionDomain;
 import jdk.internal.vm.annotation.DontInline;
 
 /** The hooks that check a simulated thread's {@linkplain DetsimStack stack}, and that note the overflows which a program catches. */
@@ -71,10 +73,14 @@ public final class DetsimOverflowHooks {
     }
 
     /** Called before a class is defined. If the agent overflowed, the JVM would keep the class without rewriting it. */
-    public static void defining(Object loader) {
-        if (DetsimMode.active != 0 && Thread.currentCarrierThread() instanceof DetsimCarrier c && c.current != null
-                && c.real <= 1) {
-            DetsimStack.loaderProbe.run();
+    public static void defining(Object loader, @Nullable String name, @Nullable ProtectionDomain domain) {
+        if (DetsimMode.active != 0 && Thread.currentCarrierThread() instanceof DetsimCarrier c && c.current != null) {
+            // The simulator loads its own classes in the middle of operations, which have a smaller reserve.
+            if (name == null || !DetsimStartup.isNeverRewritten.test(name.replace('.', '/'))) {
+                DetsimStack.rewriterProbe.run();
+            } else if (c.real <= 1) {
+                DetsimStack.loaderProbe.run();
+            }
         }
     }
 

@@ -22,7 +22,9 @@ import jdk.internal.vm.annotation.Stable;
 public final class DetsimStack {
     /** The free stack that an operation of the simulator needs, including the classes that it loads. */
     private static final int RESERVE = 24 << 10;
-    /** The free stack that the agent needs to rewrite a class. */
+    /** The free stack that the agent needs to rewrite a class, including the classes that it loads for that. */
+    private static final int REWRITER_RESERVE = 40 << 10;
+    /** The free stack that the agent needs to leave a class as it is. */
     private static final int LOADER_RESERVE = 16 << 10;
     /** The free stack that a few calls need, such as those that enter and leave real mode. */
     private static final int SMALL_RESERVE = 4 << 10;
@@ -46,6 +48,9 @@ public final class DetsimStack {
     @Stable
     @SuppressWarnings("NullAway.Init")
     static Runnable loaderProbe;
+    @Stable
+    @SuppressWarnings("NullAway.Init")
+    static Runnable rewriterProbe;
     @Stable
     @SuppressWarnings("NullAway.Init")
     private static Runnable probe;
@@ -77,6 +82,7 @@ public final class DetsimStack {
         int page = U.pageSize(); // Compiled code checks whole pages only.
         probe = probes.apply(RESERVE + page);
         loaderProbe = probes.apply(LOADER_RESERVE + page);
+        rewriterProbe = probes.apply(REWRITER_RESERVE + page);
         smallProbe = probes.apply(SMALL_RESERVE + page);
     }
 

@@ -117,6 +117,12 @@ final class Rewriting implements ClassFileTransformer {
                     : withJnaBodies(redefined,
                             ofApplication(Origins.of(loader, domain, name), name, redefined != null, classFile),
                             classFile);
+        } catch (StackOverflowError e) {
+            // Any call could overflow again, and the JVM would swallow that too.
+            DetsimStartup.failure =
+                    "the stack overflowed while the class was being loaded. Raise -Xss, or load the class before the recursion";
+            Failure.record(name, e);
+            return null;
         } catch (Throwable e) {
             Failure.record(name, e);
             return null;

@@ -150,6 +150,7 @@ public final class Startup {
         DetsimOldObjects.loadedClasses = instrumentation::getAllLoadedClasses;
         DetsimHiddenClassHooks.rewriter = rewriting::hidden;
         Completion completion = new Completion(instrumentation, rewriting, retransformation);
+        DetsimStartup.isNeverRewritten = Exclusions::contains;
         DetsimStartup.completion = completion;
         WatchedFields watched = new WatchedFields(instrumentation, retransformation);
         rewriting.tell(watched);

@@ -60,6 +60,8 @@ final class JvmSetup {
             throw new IllegalStateException("this VM has no flag OmitStackTraceInFastThrow: detsim needs HotSpot");
         }
         inlineLess();
+        // The hook at a method's entry takes three bytes. A recursive method that C1 no longer inlines needs much more stack.
+        replaceDefault("C1MaxInlineSize", 35, 38);
         DetsimStack.install(StackProbe::define);
         DetsimAccessPoints.warmUp();
         WorldSurroundings.install();
@@ -92,11 +94,11 @@ final class JvmSetup {
      * bytes, is still one of them. Flags that somebody has set stay as they are.
      */
     private static void inlineLess() {
-        lower("InlineSmallCode", 2_500, 600);
-        lower("FreqInlineSize", 325, 70);
+        replaceDefault("InlineSmallCode", 2_500, 600);
+        replaceDefault("FreqInlineSize", 325, 70);
     }
 
-    private static void lower(String flag, int usual, int value) {
+    private static void replaceDefault(String flag, int usual, int value) {
         if (DetsimVm.number(flag) == usual) {
             DetsimVm.setNumber(flag, value);
         }

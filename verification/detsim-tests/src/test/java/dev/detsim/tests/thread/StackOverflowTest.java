@@ -29,6 +29,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -163,6 +164,25 @@ class StackOverflowTest {
         return () -> client.getOutputStream().write(1);
     }
 
+    @Test
+    @Tag("slow")
+    void aSmallMethodGoesAsDeepWithC1AsInAPlainInterpreter() throws Exception {
+        var options = Stream.concat(AnotherJvm.agent(), Stream.of("-XX:TieredStopAtLevel=1", "-Xbatch", "-Xss1m"));
+        assertThat(AnotherJvm.run(options.toList(), Compiled.class, List.of()).lines()).contains("overflows: false");
+    }
+
+    static final class Compiled {
+        public static void main(String[] args) {
+            var hasOverflowed = new AtomicBoolean();
+            Simulator.seed(0).run(_ -> {
+                for (int i = 0; i < 3; i++) {
+                    hasOverflowed.set(overflows(7_000, 10_000, Thread::currentThread));
+                }
+            });
+            System.out.println("overflows: " + hasOverflowed);
+        }
+    }
+
     private static boolean fallsBackAgain(int calls) {
         // JUnit would load a member class in advance.
         class Fallback {
@@ -179,6 +199,50 @@ class StackOverflowTest {
     void aClassThatTheDeepestHandlerLoadsIsRewritten() {
         for (int seed = 0; seed < 2; seed++) {
             Simulator.seed(seed).run(_ -> assertThat(fallsBackAgain(TOO_DEEP)).isFalse());
+        }
+    }
+
+    /** With an empty cache, the agent needs far more stack. */
+    @Test
+    @Tag("slow")
+    void soIsOneThatTheAgentHasNeverSeen(@TempDir Path directory) throws Exception {
+        assertThat(loadInHandler(directory, "simulated")).contains("passed");
+    }
+
+    @Test
+    @Tag("slow")
+    void noSimulationRunsAfterTheAgentHasOverflowedOutsideOfOne(@TempDir Path directory) throws Exception {
+        assertThat(loadInHandler(directory, "plain")).contains("no simulation can run").doesNotContain("passed");
+    }
+
+    private static String loadInHandler(Path cache, String mode) throws Exception {
+        var options = Stream.concat(AnotherJvm.agent(), Stream.of("-XX:CompileCommand=exclude,*::loadNearTheEnd"));
+        return String.join("\n", AnotherJvm.run(Map.of("DETSIM_AGENT_CACHE", cache.toString()), options.toList(),
+                LoadInHandler.class, List.of(mode), 600).lines());
+    }
+
+    static final class LoadInHandler {
+        public static void main(String[] args) {
+            if (args[0].equals("plain")) {
+                loadNearTheEnd();
+            }
+            Simulator.seed(0).run(_ -> fallsBackAgain(TOO_DEEP));
+            System.out.println("passed");
+        }
+
+        /** Leaves enough stack for the class loader, but not for the agent. Returns the number of frames to the overflow. */
+        @SuppressWarnings("InfiniteRecursion")
+        private static int loadNearTheEnd() {
+            int frames;
+            try {
+                frames = loadNearTheEnd() + 1;
+            } catch (StackOverflowError e) {
+                return 0;
+            }
+            if (frames == 120) {
+                var _ = Permits.class;
+            }
+            return frames;
         }
     }
 
