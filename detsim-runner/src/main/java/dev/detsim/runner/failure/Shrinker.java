@@ -80,6 +80,7 @@ record Shrinker(Trial trial, Budget budget, RunFiles files) {
                         budget.isSpent() ? minimal : minimize(found, classifier.worthShrinking(), reproduction, races);
                 status = budget.isSpent() ? Shrinking.OUT_OF_TIME : status;
                 if (budget.isLate()) {
+                    status = Shrinking.OUT_OF_BUDGET;
                     trial.say("shrinking has stopped, because " + Budget.LATE);
                 }
             } catch (RuntimeException e) {

@@ -28,6 +28,8 @@ public record Analysis(Shrinking shrinking, Map<String, DetailedRun> runs, Map<S
         ATTEMPTED,
         /** The CPU time for failing seeds ran out before shrinking had a result. */
         OUT_OF_TIME,
+        /** The same for the real time of {@code detsim.budget}. */
+        OUT_OF_BUDGET,
         /** Only one seed was to be run. */
         SINGLE_SEED,
         /** The run hangs, or ends its JVM. */

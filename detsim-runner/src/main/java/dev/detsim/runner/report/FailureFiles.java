@@ -37,7 +37,7 @@ public record FailureFiles(Path report, Path page, Path output) {
      */
     public static Replays destination(Replays replays, Mode mode, Analysis.Shrinking shrinking) {
         boolean isNew = switch (shrinking) {
-            case ATTEMPTED, OUT_OF_TIME, FAILED -> true;
+            case ATTEMPTED, OUT_OF_TIME, OUT_OF_BUDGET, FAILED -> true;
             case SINGLE_SEED, UNSAFE, NOT_REPLAYED -> false;
         };
         boolean isReplay = mode instanceof Mode.FixVerification || mode instanceof Mode.SingleSeed

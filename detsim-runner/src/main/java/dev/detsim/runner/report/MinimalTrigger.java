@@ -1,6 +1,7 @@
 package dev.detsim.runner.report;
 
 import dev.detsim.core.trace.Durations;
+import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.TraceEvent;
 import dev.detsim.runner.shrink.NeededFault;
@@ -32,6 +33,7 @@ final class MinimalTrigger {
                 "not computed for a single seed; to shrink it, run with -Ddetsim.base=%d -Ddetsim.seeds=2"
                         .formatted(failure.first().seed());
             case OUT_OF_TIME -> "not computed, because the CPU time for shrinking ran out; raise detsim.explain";
+            case OUT_OF_BUDGET -> "not computed, because the time for this report ran out; raise detsim.budget";
             case UNSAFE -> "not computed, because the run hangs or ends its JVM";
             case FAILED -> "not computed, because shrinking failed; see the warning before this report";
             case NOT_REPLAYED -> "not computed, because " + failure.again().remark()
@@ -52,13 +54,25 @@ final class MinimalTrigger {
         boolean isShrunk = minimal.needed() < minimal.all() || minimal.operations().size() < minimal.allOperations();
         var environment = minimal.cause().environment().isEmpty() ? "" : "the locale or date";
         var needed = Stream.of(injected, environment).filter(text -> !text.isEmpty()).collect(Collectors.joining(", "));
-        return (needed.isEmpty()
-                ? minimal.cause().pair().isPresent() ? "no injected fault or delay, but the seed's preemptions"
-                        : "no injected fault or delay; the seed also fails without them"
+        return (needed.isEmpty() ? withoutTrigger(minimal)
                 : needed + (isShrunk && minimal.all() + minimal.allOperations() > 1 ? " (shrunk from " + original + ")"
                         : ""))
                 + (minimal.isDone() ? ""
                         : "; shrinking ran out of time, so a smaller trigger may exist (raise detsim.explain)");
+    }
+
+    /** Shrinking removes only what the seed has injected, so any remaining fault is the test's own. */
+    private static String withoutTrigger(Reduction minimal) {
+        boolean hasOwnFaults = minimal.run().events().stream()
+                .anyMatch(
+                        event -> event.isDisturbance() && event.kind() != Kind.HOLD_UP && event.kind() != Kind.WAKE_UP);
+        boolean needsPreemptions = minimal.cause().pair().isPresent();
+        if (hasOwnFaults) {
+            return "no random fault or delay" + (needsPreemptions ? ", but the seed's preemptions" : "")
+                    + "; the run still has the faults that the test injects itself";
+        }
+        return needsPreemptions ? "no injected fault or delay, but the seed's preemptions"
+                : "no injected fault or delay; the seed also fails without them";
     }
 
     /** One line of a plan can preempt a thread more than once. */

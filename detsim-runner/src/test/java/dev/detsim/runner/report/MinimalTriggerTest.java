@@ -100,6 +100,7 @@ class MinimalTriggerTest {
             ATTEMPTED    | no injected fault or delay; the seed's interleaving or random values cause the failure
             SINGLE_SEED  | not computed for a single seed; to shrink it, run with -Ddetsim.base=8 -Ddetsim.seeds=2
             OUT_OF_TIME  | not computed, because the CPU time for shrinking ran out; raise detsim.explain
+            OUT_OF_BUDGET | not computed, because the time for this report ran out; raise detsim.budget
             UNSAFE       | not computed, because the run hangs or ends its JVM
             NOT_REPLAYED | not computed, because no fresh JVM reproduced the run
             """)
@@ -115,6 +116,10 @@ class MinimalTriggerTest {
         assertThat(MinimalTrigger.of(failure(run(List.of(crash)), Map.of(), Shrinking.ATTEMPTED), 4))
                 .isEqualTo(
                         "Minimal trigger: none found; shrinking could not isolate a randomly injected fault or delay");
+        var minimal = new Reduction(3, 0, 0, 0, List.of(), List.of(), List.of(), run(List.of(crash)), "", true,
+                Cause.UNKNOWN);
+        assertThat(section(minimal, 4)).isEqualTo(
+                "Minimal trigger: no random fault or delay; the run still has the faults that the test injects itself");
     }
 
     private static String section(Reduction minimal, int most) {
