@@ -81,7 +81,8 @@ final class SweepDriver implements Sweep.Control, Listener {
 
     private boolean isOutOfTime(Tally soFar) {
         return time.endsSweep(runs.deadline(), soFar)
-                || (runs.hasFailed() && time.isReportDue(runs.trial().settings().execution().explain()));
+                || (runs.hasFailed() && time.isReportDue(runs.trial().settings().execution().explain(),
+                        runs.record()::hasTestsWithoutFinding));
     }
 
     @Override

@@ -17,7 +17,6 @@ import dev.detsim.runner.verdict.TestRecord;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /** Runs the sweep, and keeps what later phases need of it. */
 public final class SeedPhase implements Phase {
@@ -72,15 +71,8 @@ public final class SeedPhase implements Phase {
     /** The other tests of a plain class still need their seeds. */
     @Override
     public boolean runsAfterFailure(TestRecord record) {
-        var subject = record.subject();
-        var findings = record.findings();
-        var failed =
-                findings.stream().flatMap(finding -> finding.failures().keySet().stream()).collect(Collectors.toSet());
-        boolean hasOthers = findings.stream().anyMatch(finding -> !finding.subject().equals(subject))
-                || record.evidence().entrySet().stream()
-                        .anyMatch(test -> !failed.contains(test.getKey()) && test.getValue().about()
-                                .flatMap(about -> subject.qualified(test.getKey(), about)).isPresent());
-        return hasOthers && findings.stream().noneMatch(finding -> Sweep.isHarmful(finding.run()));
+        return record.hasTestsWithoutFinding()
+                && record.findings().stream().noneMatch(finding -> Sweep.isHarmful(finding.run()));
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -49,9 +50,10 @@ public record TimeShare(Deadline deadline, Limits limits, FirstSeeds first, Vari
         return Collections.min(List.of(USUAL_REPORT, explain));
     }
 
-    /** Returns whether a sweep that continues after a failure has to leave time for the report. It gives up at most half of its share. */
-    public boolean isReportDue(Duration explain) {
-        return 2 * deadline.usedShare() >= 1 && limits.overrun().get().remaining().compareTo(ofReport(explain)) < 0;
+    /** Returns whether a sweep that continues after a failure has to leave time for the report. It keeps half of its share for the tests that have not failed. */
+    public boolean isReportDue(Duration explain, BooleanSupplier hasOtherTests) {
+        return limits.overrun().get().remaining().compareTo(ofReport(explain)) < 0
+                && (2 * deadline.usedShare() >= 1 || !hasOtherTests.getAsBoolean());
     }
 
     /** Returns whether a new JVM is expected to finish a run of the subject before a deadline. */

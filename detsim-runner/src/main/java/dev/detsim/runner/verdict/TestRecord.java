@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -162,6 +163,16 @@ public final class TestRecord {
     public synchronized List<Finding> findings() {
         return findings.stream().sorted(Comparator.comparing((Finding finding) -> LostSeed.is(finding.run()))
                 .thenComparing(Finding::check).thenComparingInt(Finding::order)).toList();
+    }
+
+    /** Returns whether the subject may have a test that has not failed. */
+    public synchronized boolean hasTestsWithoutFinding() {
+        var failed =
+                findings.stream().flatMap(finding -> finding.failures().keySet().stream()).collect(Collectors.toSet());
+        return findings.stream().anyMatch(finding -> !finding.subject().equals(subject))
+                || evidence.entrySet().stream().anyMatch(test -> !failed.contains(test.getKey())
+                        && test.getValue().about().flatMap(about -> subject.qualified(test.getKey(), about))
+                                .isPresent());
     }
 
     /** Returns the number of findings and errors. */

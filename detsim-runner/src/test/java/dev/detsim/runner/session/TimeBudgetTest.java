@@ -87,10 +87,10 @@ class TimeBudgetTest {
     void aFailingSweepLeavesUpToHalfOfItsShareToItsReport() {
         budget.spend(a, 1, time -> {
             seconds.addAndGet(14);
-            assertThat(time.isReportDue(Duration.ofMinutes(5))).isFalse();
+            assertThat(time.isReportDue(Duration.ofMinutes(5), () -> true)).isFalse();
             seconds.addAndGet(2);
-            assertThat(time.isReportDue(Duration.ofMinutes(5))).isTrue();
-            assertThat(time.isReportDue(Duration.ofSeconds(10))).isFalse();
+            assertThat(time.isReportDue(Duration.ofMinutes(5), () -> true)).isTrue();
+            assertThat(time.isReportDue(Duration.ofSeconds(10), () -> true)).isFalse();
         });
     }
 

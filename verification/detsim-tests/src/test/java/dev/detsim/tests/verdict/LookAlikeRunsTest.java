@@ -51,6 +51,16 @@ class LookAlikeRunsTest {
         assertThat(result.console()).contains("reproduce:").doesNotContain("shrinking seed", "verified in a fresh JVM");
     }
 
+    /** The budget is shorter than the time that is set aside for a report. */
+    @Test
+    void aClassWhoseTestsHaveAllFailedLeavesItsTimeToTheReport() throws Exception {
+        String seed = plain("randomValue").with("seeds=100").run().failures("randomValue").getFirst().text("seed");
+        var result = plain("randomValue").with("base=" + seed, "seeds=100000", "parallel=1", "budget=15s", "explain=5m")
+                .run()
+                .expect("randomValue", FAILED);
+        assertThat(result.check("randomValue", "seeds").text("runs")).asInt().isLessThan(20);
+    }
+
     @Test
     void theRaceDetectorRunsOnlyIfSomeSeedHasASecondThread() throws Exception {
         String test = "dataRaceInTheSecondSeed";
