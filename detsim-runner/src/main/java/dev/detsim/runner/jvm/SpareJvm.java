@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A JVM that starts while a small test runs its seeds, and has run no test when it is taken. It has the race detector's instrumentation, so
- * that it is needed in both outcomes: to detect races if the test passes, and to replay the seed if it fails.
+ * that it can detect races if the test passes, and replay the seed if it fails. It is wasted if the test passes with one thread.
  */
 public final class SpareJvm {
     private static final AtomicReference<@Nullable CompletableFuture<Optional<SpareJvm>>> WAITING =

@@ -73,7 +73,7 @@ public final class JvmTuning {
                 && simulations.stream().mapToLong(JvmTuning::smallSeeds).sum() <= SMALL_SEEDS;
     }
 
-    /** Returns whether {@linkplain #isSmall small} simulations need another JVM whatever their outcome, and a processor is free to start it. */
+    /** Returns whether {@linkplain #isSmall small} simulations will probably need another JVM, and a processor is free to start it. */
     static boolean wantsSpare(List<Method> small) throws ReflectiveOperationException {
         for (var simulation : small) {
             if (attribute(simulation.getAnnotations()[0], "races").toString().startsWith("notice")) {
