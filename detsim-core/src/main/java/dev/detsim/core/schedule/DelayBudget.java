@@ -11,7 +11,8 @@ public final class DelayBudget {
     static final long SHORTEST = 16_000;
     /** The longest ordinary delay is {@link #SHORTEST} doubled this many times, 32 ms. */
     private static final int DOUBLINGS = 11;
-    private static final long CAPACITY = 340_000_000;
+    /** The size of the bucket, and so the longest delay, in nanoseconds. */
+    public static final long CAPACITY = 340_000_000;
     /** The bucket gains one nanosecond in this many during which no thread is delayed. */
     private static final int REFILL_PERIOD = 5;
     /** An ordinary delay may use a full bucket divided by this, and a smaller part of an emptier one. */

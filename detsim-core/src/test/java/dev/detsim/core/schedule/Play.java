@@ -41,7 +41,8 @@ final class Play {
 
     /** What a thread does. */
     enum Verb {
-        POINT, YIELD, SLEEP, PARK, UNPARK, LOCK, UNLOCK, WORK, POLL, PAUSE, HOLD_UP, PIN, UNPIN, CALL, RETURN
+        POINT, YIELD, SLEEP, PARK, UNPARK, LOCK, UNLOCK, WORK, POLL, PAUSE, HOLD_UP, CANCEL_DELAYS, PIN, UNPIN, CALL,
+        RETURN
     }
 
     /** An act, with a number of microseconds, of hundreds of reads of the clock, or of a process. */
@@ -156,6 +157,10 @@ final class Play {
                 yield true;
             }
             case PAUSE -> pauses(a, processes.get(act.amount % processes.size()), act.amount);
+            case CANCEL_DELAYS -> {
+                actors.forEach(turns::cancelDelay);
+                yield true;
+            }
             case HOLD_UP -> {
                 a.holdUp(act.amount * MICRO);
                 yield leaves(a);

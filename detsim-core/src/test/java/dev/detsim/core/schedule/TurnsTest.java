@@ -62,6 +62,13 @@ class TurnsTest {
         assertThat(time(play, 1, Verb.YIELD)).isBetween(10_000L, 110_000L);
     }
 
+    @Test
+    void theTimerOfACanceledDelayDoesNotEndTheNext() {
+        Play play = Play.of(1).with(List.of(new Act(Verb.HOLD_UP, 500), new Act(Verb.HOLD_UP, 2_000), Act.YIELD))
+                .with(List.of(new Act(Verb.SLEEP, 100), new Act(Verb.CANCEL_DELAYS, 0))).run();
+        assertThat(time(play, 0, Verb.YIELD)).isBetween(2_100_000L, 2_400_000L);
+    }
+
     private static long time(Play play, int thread, Verb verb) {
         return play.done.stream().filter(done -> done.thread() == thread && done.act().verb() == verb).findFirst()
                 .orElseThrow().nanos();

@@ -1,5 +1,6 @@
 package dev.detsim.core.world.injection;
 
+import dev.detsim.core.schedule.DelayBudget;
 import dev.detsim.core.trace.Handover;
 import dev.detsim.core.trace.Point;
 import dev.detsim.core.trace.Site;
@@ -143,9 +144,11 @@ public final class Handovers {
         if (coming.indexOf(own) > 0) {
             choices.waits(thread, () -> Math.max(1, released.getOrDefault(own, stepper.clock.now() + GRACE) - start));
         }
+        // A longer delay than a seed can inject could make a correct program time out too.
+        long due = Math.min(own.nanos(), start + DelayBudget.CAPACITY);
         while (coming.indexOf(own) > 0 && !thread.dead) {
             int left = coming.size();
-            long end = Math.max(stepper.clock.now(), own.nanos()) + GRACE;
+            long end = Math.max(stepper.clock.now(), due) + GRACE;
             stepper.putOff(thread, end - stepper.clock.now());
             if (coming.size() == left && stepper.clock.now() >= end) {
                 coming.subList(0, (int) coming.stream().takeWhile(each -> !waiting.containsKey(each)).count()).clear();

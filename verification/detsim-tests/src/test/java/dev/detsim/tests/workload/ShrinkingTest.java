@@ -16,6 +16,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Workloads shrink to the operations that race, and their checkers take no part in the run. */
 class ShrinkingTest {
@@ -64,6 +66,32 @@ class ShrinkingTest {
             value.set(old + 1);
             return old;
         }
+    }
+
+    /** A lock that its owner fails to release if another thread has overtaken it. */
+    private record LeakyLock(AtomicBoolean isHeld, AtomicLong uses) {
+        LeakyLock() {
+            this(new AtomicBoolean(), new AtomicLong());
+        }
+
+        void use() throws InterruptedException {
+            long seen = uses.get();
+            while (!isHeld.compareAndSet(false, true)) {
+                Thread.sleep(1_000);
+            }
+            isHeld.set(uses.getAndIncrement() != seen);
+        }
+    }
+
+    /** The bug needs two calls that race, and a third that hangs. A very long delay would exceed the time limit without the bug. */
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1_600})
+    void aHangIsNotReplacedByADelayUntilTheTimeLimit(int firstSeed) {
+        assertThatThrownBy(() -> SeedSweep.seeds(firstSeed, 100).run(
+                sim -> new ObjectWorkload<>(new LeakyLock(), LeakyLock::new).action("use", LeakyLock::use).run(sim)))
+                .asString().containsPattern("Minimal trigger: .*, [3-9] operations")
+                .doesNotContainPattern("delayed for [\\d.]+ s");
     }
 
     private static void count(Sim sim, int accessesOfModel) throws Exception {
