@@ -81,8 +81,14 @@ final class SweepDriver implements Sweep.Control, Listener {
 
     private boolean isOutOfTime(Tally soFar) {
         return time.endsSweep(runs.deadline(), soFar)
-                || (runs.hasFailed() && time.isReportDue(runs.trial().settings().execution().explain(),
-                        runs.record()::hasTestsWithoutFinding));
+                || (runs.hasFailed()
+                        && time.isReportDue(runs.trial().settings().execution().explain(), this::mayReportMore));
+    }
+
+    /** A simulation continues after a failure only if the user has asked for several. */
+    private boolean mayReportMore() {
+        return !runs.trial().subject().isOrdinary() || runs.trial().settings().overrides().failures().orElse(1) > 1
+                || runs.record().hasTestsWithoutFinding();
     }
 
     @Override

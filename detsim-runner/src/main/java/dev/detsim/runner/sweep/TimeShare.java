@@ -50,10 +50,10 @@ public record TimeShare(Deadline deadline, Limits limits, FirstSeeds first, Vari
         return Collections.min(List.of(USUAL_REPORT, explain));
     }
 
-    /** Returns whether a sweep that continues after a failure has to leave time for the report. It keeps half of its share for the tests that have not failed. */
-    public boolean isReportDue(Duration explain, BooleanSupplier hasOtherTests) {
+    /** Returns whether a sweep that continues after a failure has to leave time for the report. It keeps half of its share if more seeds may add a report. */
+    public boolean isReportDue(Duration explain, BooleanSupplier mayReportMore) {
         return limits.overrun().get().remaining().compareTo(ofReport(explain)) < 0
-                && (2 * deadline.usedShare() >= 1 || !hasOtherTests.getAsBoolean());
+                && (2 * deadline.usedShare() >= 1 || !mayReportMore.getAsBoolean());
     }
 
     /** Returns whether a new JVM is expected to finish a run of the subject before a deadline. */

@@ -55,10 +55,10 @@ class LookAlikeRunsTest {
     @Test
     void aClassWhoseTestsHaveAllFailedLeavesItsTimeToTheReport() throws Exception {
         String seed = plain("randomValue").with("seeds=100").run().failures("randomValue").getFirst().text("seed");
-        var result = plain("randomValue").with("base=" + seed, "seeds=100000", "parallel=1", "budget=15s", "explain=5m")
-                .run()
-                .expect("randomValue", FAILED);
-        assertThat(result.check("randomValue", "seeds").text("runs")).asInt().isLessThan(20);
+        var build = plain("randomValue").with("base=" + seed, "seeds=20", "parallel=1", "budget=15s", "explain=5m");
+        assertThat(build.run().expect("randomValue", FAILED).check("randomValue", "seeds").text("runs")).asInt()
+                .isLessThan(20);
+        assertThat(build.with("failures=all").run().check("randomValue", "seeds").text("runs")).isEqualTo("20");
     }
 
     @Test
