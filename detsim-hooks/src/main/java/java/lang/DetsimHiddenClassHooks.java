@@ -31,6 +31,9 @@ public final class DetsimHiddenClassHooks {
     public static Class<?> define(JavaLangAccess access, ClassLoader loader, Class<?> lookup, String name,
             byte[] classFile,
             ProtectionDomain domain, boolean initialize, int flags, Object data) {
+        if (loader != null && !isOfJdk(name)) {
+            DetsimOverflowHooks.defining(loader, name, domain);
+        }
         Class<?> made;
         if ((flags & HIDDEN) == 0) {
             made = DetsimDefinedClassHooks.made(loader, name.replace('/', '.'), classFile,

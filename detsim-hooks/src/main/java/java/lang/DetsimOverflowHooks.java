@@ -84,6 +84,21 @@ public final class DetsimOverflowHooks {
         }
     }
 
+    /** Called before the boot loader is asked for a class. The JVM's own requests bypass this hook, and are checked after the run. */
+    public static void loadingBootClass(@Nullable String name) {
+        if (name != null && DetsimMode.active != 0 && Thread.currentCarrierThread() instanceof DetsimCarrier c
+                && c.current != null) {
+            DetsimMode.enterReal();
+            try {
+                if (DetsimStartup.isPendingJdkClass.test(name.replace('.', '/'))) {
+                    DetsimStack.loaderProbe.run();
+                }
+            } finally {
+                DetsimMode.exitReal();
+            }
+        }
+    }
+
     /** Called by the stack probe, because compiled code checks its stack only if it makes a call. */
     @DontInline
     static void probed() {

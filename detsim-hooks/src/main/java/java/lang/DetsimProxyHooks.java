@@ -19,6 +19,7 @@ public final class DetsimProxyHooks {
 
     /** Head of {@code Proxy$ProxyBuilder.defineProxyClass}. Interfaces of one loader differ in their names. */
     public static void defining(Object context, List<Class<?>> interfaces) {
+        DetsimOverflowHooks.defining(context, null, null);
         StringBuilder names = new StringBuilder();
         for (Class<?> type : interfaces) {
             names.append(type.getName()).append(',');

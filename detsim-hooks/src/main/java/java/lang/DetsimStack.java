@@ -24,7 +24,7 @@ public final class DetsimStack {
     private static final int RESERVE = 24 << 10;
     /** The free stack that the agent needs to rewrite a class, including the classes that it loads for that. */
     private static final int REWRITER_RESERVE = 40 << 10;
-    /** The free stack that the agent needs to leave a class as it is. */
+    /** The free stack that the agent needs to leave a class as it is, or to take a JDK class from its cache. */
     private static final int LOADER_RESERVE = 16 << 10;
     /** The free stack that a few calls need, such as those that enter and leave real mode. */
     private static final int SMALL_RESERVE = 4 << 10;

@@ -22,14 +22,26 @@ final class Completion implements Runnable {
 
     @Override
     public void run() {
+        List<Class<?>> slipped = missedClasses();
+        if (!slipped.isEmpty()) {
+            rewriting.own(() -> retransformation.retransform(slipped));
+        }
+    }
+
+    /** Records a failure if a class was missed since {@link #run}. A simulation may have used it, so it is too late to rewrite it. */
+    void checkAfterOverflow() {
+        for (Class<?> missed : missedClasses()) {
+            Failure.record("[" + missed.getName() + "]: " + Failure.OVERFLOW);
+        }
+    }
+
+    private List<Class<?>> missedClasses() {
         List<Class<?>> slipped = new ArrayList<>();
         for (Class<?> loaded : instrumentation.getAllLoadedClasses()) {
             if (rewriting.hasMissed(loaded) && instrumentation.isModifiableClass(loaded)) {
                 slipped.add(loaded);
             }
         }
-        if (!slipped.isEmpty()) {
-            rewriting.own(() -> retransformation.retransform(slipped));
-        }
+        return slipped;
     }
 }

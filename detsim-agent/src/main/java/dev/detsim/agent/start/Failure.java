@@ -8,6 +8,9 @@ import dev.detsim.agent.rewrite.RewriteException;
  * was, which would be silent nondeterminism: so the failure is kept, and no simulation runs after it.
  */
 final class Failure {
+    static final String OVERFLOW =
+            "the stack overflowed while the class was being loaded. Raise -Xss, or load the class before the recursion";
+
     private Failure() {
     }
 
@@ -21,7 +24,7 @@ final class Failure {
         record(String.valueOf(mistake.getMessage()));
     }
 
-    private static void record(String message) {
+    static void record(String message) {
         System.err.println("detsim: " + message);
         if (DetsimStartup.failure == null) {
             DetsimStartup.failure = message;

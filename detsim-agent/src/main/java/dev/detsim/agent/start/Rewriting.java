@@ -104,6 +104,9 @@ final class Rewriting implements ClassFileTransformer {
                 return rewrite(module, loader, ClassOutline.of(classFile).name(), redefined, domain, classFile);
             } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
                 return null; // The JVM rejects the class file too.
+            } catch (StackOverflowError e) {
+                DetsimStartup.failure = Failure.OVERFLOW;
+                return null;
             } catch (Throwable e) {
                 Failure.record("a class without a name", e);
                 return null;
@@ -119,8 +122,7 @@ final class Rewriting implements ClassFileTransformer {
                             classFile);
         } catch (StackOverflowError e) {
             // Any call could overflow again, and the JVM would swallow that too.
-            DetsimStartup.failure =
-                    "the stack overflowed while the class was being loaded. Raise -Xss, or load the class before the recursion";
+            DetsimStartup.failure = Failure.OVERFLOW;
             Failure.record(name, e);
             return null;
         } catch (Throwable e) {
@@ -131,8 +133,13 @@ final class Rewriting implements ClassFileTransformer {
 
     /** Whether the class should have been rewritten, but was loaded by a thread that was in here. */
     boolean hasMissed(Class<?> loaded) {
-        String name = loaded.getName().replace('.', '/');
-        return CachedModules.contains(loaded.getModule()) && cache.knows(name) && !seen.contains(name);
+        return !loaded.isHidden() && !loaded.isArray() && CachedModules.contains(loaded.getModule())
+                && isPending(loaded.getName().replace('.', '/'));
+    }
+
+    /** Returns whether this is the internal name of a JDK class that still has to be rewritten. */
+    boolean isPending(String name) {
+        return cache.knows(name) && !seen.contains(name);
     }
 
     /** Whether a class that is being loaded has not been rewritten yet. Two threads may load it at once, one of them in here. */
@@ -151,6 +158,8 @@ final class Rewriting implements ClassFileTransformer {
             byte[] changed = own == null ? byTableAlone(name, classFile, relevance.concerns(name, classFile))
                     : own.rewriteHidden(loader, name, classFile);
             return changed == null ? null : log.changed(name, changed);
+        } catch (StackOverflowError e) {
+            throw e; // The caller defines no class.
         } catch (Throwable e) {
             Failure.record(name, e);
             return null;

@@ -151,7 +151,9 @@ public final class Startup {
         DetsimHiddenClassHooks.rewriter = rewriting::hidden;
         Completion completion = new Completion(instrumentation, rewriting, retransformation);
         DetsimStartup.isNeverRewritten = Exclusions::contains;
+        DetsimStartup.isPendingJdkClass = rewriting::isPending;
         DetsimStartup.completion = completion;
+        DetsimStartup.checkAfterOverflow = completion::checkAfterOverflow;
         WatchedFields watched = new WatchedFields(instrumentation, retransformation);
         rewriting.tell(watched);
         DetsimWrites.watch = watched::watch;

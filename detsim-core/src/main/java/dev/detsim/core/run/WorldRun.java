@@ -163,6 +163,9 @@ final class WorldRun {
 
     /** A class that was not rewritten comes first: whatever else happened may have come of it. */
     private @Nullable Throwable failure(@Nullable Stuck stuck) {
+        if (world.threads.overflow().isPresent()) {
+            DetsimStartup.checkAfterOverflow.run();
+        }
         Throwable broken = JvmSetup.broken();
         if (broken != null) {
             return broken;

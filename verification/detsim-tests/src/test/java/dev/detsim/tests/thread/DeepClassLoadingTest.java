@@ -1,0 +1,100 @@
+package dev.detsim.tests.thread;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.detsim.Simulator;
+import dev.detsim.tests.jvm.AnotherJvm;
+import java.lang.invoke.MethodHandles;
+import java.nio.file.Path;
+import java.util.GregorianCalendar;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A class that is loaded at the end of the stack must not keep the real clock. Each test needs a JVM that has not loaded it. */
+@Tag("slow")
+class DeepClassLoadingTest {
+    @TempDir
+    static Path cache;
+
+    @Test
+    void eachWayToLoadAClassLeavesRoomForTheAgent() throws Exception {
+        assertThat(outputOf(EachWay.class)).contains("passed");
+    }
+
+    @Test
+    void aJdkClassThatTheAgentHasMissedFailsTheRun() throws Exception {
+        assertThat(outputOf(LoadedByTheJdk.class)).contains("no simulation can run", "the stack overflowed")
+                .doesNotContain("passed");
+    }
+
+    /** The interpreter gives each frame the same size in every run. */
+    private static String outputOf(Class<?> main) throws Exception {
+        var options = Stream.concat(AnotherJvm.agent(), Stream.of("-XX:CompileCommand=exclude,*::atTheEnd")).toList();
+        return String.join("\n",
+                AnotherJvm.run(Map.of("DETSIM_AGENT_CACHE", cache.toString()), options, main, List.of(), 600).lines());
+    }
+
+    /** Calls the task in the deepest frame in which it does not overflow. */
+    @SuppressWarnings("InfiniteRecursion")
+    private static <T> T atTheEnd(Callable<T> task) throws Exception {
+        try {
+            return atTheEnd(task);
+        } catch (StackOverflowError e) {
+            return task.call();
+        }
+    }
+
+    public static final class WallClock implements LongSupplier {
+        @Override
+        public long getAsLong() {
+            return System.currentTimeMillis();
+        }
+    }
+
+    private static final class UnnamedLoader extends ClassLoader {
+        Class<?> define(byte[] classFile) {
+            return defineClass(null, classFile, 0, classFile.length);
+        }
+    }
+
+    static final class EachWay {
+        public static void main(String[] args) throws Exception {
+            try (var in = EachWay.class.getResourceAsStream("DeepClassLoadingTest$WallClock.class")) {
+                byte[] classFile = in.readAllBytes();
+                Simulator.seed(0).run(_ -> load(classFile));
+            }
+            System.out.println("passed");
+        }
+
+        private static void load(byte[] classFile) throws Exception {
+            var lookup = MethodHandles.lookup();
+            var loader = new UnnamedLoader();
+            for (var way : List.<Callable<Class<?>>>of(() -> lookup.defineHiddenClass(classFile, false).lookupClass(),
+                    () -> lookup.defineClass(classFile), () -> loader.define(classFile))) {
+                assertVirtual((LongSupplier) atTheEnd(way).getConstructor().newInstance());
+            }
+            var calendar = atTheEnd(() -> GregorianCalendar.class);
+            assertVirtual(calendar.getConstructor().newInstance()::getTimeInMillis);
+        }
+
+        private static void assertVirtual(LongSupplier clock) {
+            assertThat(clock.getAsLong() - System.currentTimeMillis()).isBetween(-1_000L, 0L);
+        }
+    }
+
+    static final class LoadedByTheJdk {
+        public static void main(String[] args) {
+            Simulator.seed(0).run(_ -> {
+                Class.forName("java.lang.String", false, null);
+                atTheEnd(() -> Class.forName("java.util.GregorianCalendar", false, null));
+            });
+            System.out.println("passed");
+        }
+    }
+}
