@@ -23,6 +23,7 @@ public final class DelayBudget {
     private long level = CAPACITY;
     /** The virtual time at which the last of the current delays ends. */
     private long delayedUntil;
+    private long largestExcess;
 
     DelayBudget() {
     }
@@ -64,6 +65,17 @@ public final class DelayBudget {
         level = levelAt(now) - Math.max(0, end - Math.max(now, delayedUntil));
         delayedUntil = Math.max(delayedUntil, end);
         return nanos;
+    }
+
+    /** Pays for a delay that a plan lists, which may exceed the budget. */
+    public void spendListed(long now, long nanos) {
+        spend(now, nanos);
+        largestExcess = Math.max(largestExcess, -level);
+    }
+
+    /** Returns how many more nanoseconds the bucket would have to hold for the listed delays so far. */
+    public long largestExcess() {
+        return largestExcess;
     }
 
     /** Fills the bucket for a new test or episode. */

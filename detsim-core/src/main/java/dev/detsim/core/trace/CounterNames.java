@@ -53,6 +53,8 @@ public final class CounterNames {
     public static final String DISK_REREADS = "disk rereads";
     /** The milliseconds by which the clock was sped up for busy threads; absent if that is less than one. */
     public static final String SPED_UP_MILLIS = "milliseconds sped up";
+    /** The nanoseconds by which the delays that a plan lists have exceeded the limit for a seed's delays; absent if they have not. */
+    public static final String EXCESS_DELAY_NANOS = "nanoseconds of excess delay";
     /** The number of episodes that have started. */
     public static final String EPISODES = "episodes";
     /** The number of the episode during which the run ended; absent if it ended outside of episodes. */

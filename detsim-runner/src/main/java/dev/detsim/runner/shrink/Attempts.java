@@ -3,6 +3,7 @@ package dev.detsim.runner.shrink;
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.Delay;
 import dev.detsim.core.plan.RunPlan;
+import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.DeviceCall;
 import dev.detsim.core.trace.Handover;
 import dev.detsim.core.trace.Recording;
@@ -38,6 +39,8 @@ final class Attempts {
     private final Set<Map.Entry<RunPlan, Handover.Script>> rejectedScripts = new HashSet<>();
     /** The number of steps of each plan's run. */
     private final Map<RunPlan, Long> steps = new HashMap<>();
+    private final Set<RunPlan> overDelayed = new HashSet<>();
+    private long allowedExcessDelay;
     private double deadline = 1;
     private double lastCost = 1;
     /** The cost of the cheaper of the last two runs. One candidate that spins must not end the search. */
@@ -49,6 +52,15 @@ final class Attempts {
         this.isAlike = isAlike;
         this.usedTime = usedTime;
         timeout = failedAfter.plusSeconds(1).multipliedBy(TIMEOUT_FACTOR);
+    }
+
+    /** Lets candidates exceed the delay budget as far as the run of the original plan does. */
+    void allowDelaysOf(RunResult original) {
+        allowedExcessDelay = excessDelay(original);
+    }
+
+    private static long excessDelay(RunResult run) {
+        return run.counters().getOrDefault(CounterNames.EXCESS_DELAY_NANOS, 0L);
     }
 
     /** Runs a search that may use this share of the time that is left. */
@@ -79,7 +91,18 @@ final class Attempts {
         return !isOver() && fails(trigger.toPlan());
     }
 
+    /** Returns whether a plan fails, and its delays are no worse than those of a seed or the original run. Worse ones can fail a correct program. */
     boolean fails(RunPlan plan) {
+        return !overDelayed.contains(plan) && failsWithAnyDelays(plan) && !overDelayed.contains(plan);
+    }
+
+    /** Returns whether a trigger that has run meets the condition of {@link #fails(RunPlan)} on delays. */
+    boolean hasPlausibleDelays(Trigger trigger) {
+        return !overDelayed.contains(trigger.toPlan());
+    }
+
+    /** Returns whether a plan fails. This suits only an intermediate step of a pass. */
+    boolean failsWithAnyDelays(RunPlan plan) {
         if (rejected.contains(plan) || isOver()) {
             return false;
         }
@@ -117,6 +140,9 @@ final class Attempts {
     private RunResult run(RunPlan plan, Optional<RecordingPlan> recording) {
         var run = runner.run(isShortened(plan) ? plan.limited(timeout) : plan, recording);
         steps.put(plan, run.steps());
+        if (excessDelay(run) > allowedExcessDelay) {
+            overDelayed.add(plan);
+        }
         return run;
     }
 

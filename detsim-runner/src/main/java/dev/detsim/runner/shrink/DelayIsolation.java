@@ -65,8 +65,11 @@ final class DelayIsolation {
         }
         var durations = suspect.nanos() == 0 ? Stream.of(SHORT_NANOS, LONG_NANOS)
                 : Stream.of(suspect.nanos(), suspect.nanos() < SHORT_SUSPECT_NANOS ? LONG_NANOS : SHORT_NANOS);
-        return attempts.firstFailing(durations.map(nanos -> alone(failing, atEveryVisit(suspect, nanos))))
-                .map(every -> atOneVisit(every, attempts).orElse(every));
+        return durations.map(nanos -> alone(failing, atEveryVisit(suspect, nanos)))
+                .filter(every -> attempts.failsWithAnyDelays(every.toPlan()))
+                .flatMap(every -> atOneVisit(every, attempts)
+                        .or(() -> Optional.of(every).filter(attempts::hasPlausibleDelays)).stream())
+                .findFirst();
     }
 
     static Delay atEveryVisit(Delay delay, long nanos) {
@@ -76,7 +79,9 @@ final class DelayIsolation {
 
     /** One visit makes a shorter timeline than all of them. */
     private static Optional<Trigger> atOneVisit(Trigger every, Attempts attempts) {
-        var visits = Passes.shortestPrefix(attempts.delaysOf(every.toPlan()), every::withDelays, attempts).delays();
+        var all = attempts.delaysOf(every.toPlan());
+        var visits = all.subList(0, (int) Attempts.bisect(-1, all.size(),
+                n -> attempts.failsWithAnyDelays(every.withDelays(all.subList(0, (int) n)).toPlan())));
         return attempts
                 .firstFailing(visits.reversed().stream().limit(MAX_VISITS).map(visit -> alone(every, visit)));
     }

@@ -96,7 +96,7 @@ final class Passes {
         return Optional.of(shortestPrefix(early.delays(), early::withDelays, attempts));
     }
 
-    static <T> Trigger shortestPrefix(List<T> all, Function<List<T>, Trigger> triggerWith, Attempts attempts) {
+    private static <T> Trigger shortestPrefix(List<T> all, Function<List<T>, Trigger> triggerWith, Attempts attempts) {
         long length = Attempts.bisect(-1, all.size(), n -> attempts.fails(triggerWith.apply(all.subList(0, (int) n))));
         return triggerWith.apply(all.subList(0, (int) length));
     }

@@ -63,10 +63,12 @@ public final class Reducer {
     public Optional<Reduction> of(RunResult failed, String planText) {
         var original = triggerOf(planText);
         var isAlike = alike(failed);
-        if (!isAlike.test(runner.run(original.toPlan(), Optional.empty()))) {
+        var repeated = runner.run(original.toPlan(), Optional.empty());
+        if (!isAlike.test(repeated)) {
             return Optional.empty();
         }
         var attempts = new Attempts(runner, isAlike, Duration.ofNanos(failed.nanos()), usedTime);
+        attempts.allowDelaysOf(repeated);
         var smallest = attempts.within(SHARE_OF_PASSES, () -> Passes.shrink(original, Passes.all(), attempts));
         var recording = new RecordingPlan(Math.max(0, failed.steps() - LOCATED_STEPS), Optional.empty()).withSwitches();
         return Optional.of(runner.run(smallest.toPlan(), Optional.of(recording)))
@@ -78,9 +80,10 @@ public final class Reducer {
     public Optional<RacingPair> raceOf(RunResult failed, String planText) {
         var original = triggerOf(planText);
         var attempts = new Attempts(runner, alike(failed), Duration.ofNanos(failed.nanos()), usedTime);
-        return original.faults().isEmpty() && attempts.fails(original)
-                ? new ExactRace(original, attempts).pair()
-                : Optional.empty();
+        var repeated = original.faults().isEmpty() ? attempts.result(original.toPlan()) : Optional.<RunResult>empty();
+        repeated.ifPresent(attempts::allowDelaysOf);
+        return repeated.filter(run -> attempts.isAlike(run, original.toPlan()))
+                .flatMap(_ -> new ExactRace(original, attempts).pair());
     }
 
     /**

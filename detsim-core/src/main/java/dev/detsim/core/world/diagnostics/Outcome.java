@@ -21,6 +21,7 @@ public final class Outcome {
     private final RunLog log;
     private final Waiting waiting;
     private final LongSupplier spedUpNanos;
+    private final LongSupplier excessDelayNanos;
     private @Nullable Throwable failure;
     private List<String> blockedThreads = List.of();
     private @Nullable TestFailure testFailure;
@@ -41,11 +42,12 @@ public final class Outcome {
     }
 
     /** Creates the outcome of a run that has neither failed nor ended. */
-    public Outcome(Clock clock, RunLog log, Waiting waiting, LongSupplier spedUpNanos) {
+    public Outcome(Clock clock, RunLog log, Waiting waiting, LongSupplier spedUpNanos, LongSupplier excessDelayNanos) {
         this.clock = clock;
         this.log = log;
         this.waiting = waiting;
         this.spedUpNanos = spedUpNanos;
+        this.excessDelayNanos = excessDelayNanos;
     }
 
     /** Fails the run, unless it has already failed or ended. */
@@ -124,6 +126,9 @@ public final class Outcome {
         long spedUp = TimeUnit.NANOSECONDS.toMillis(spedUpNanos.getAsLong());
         if (spedUp > 0) {
             counters.put(CounterNames.SPED_UP_MILLIS, spedUp);
+        }
+        if (excessDelayNanos.getAsLong() > 0) {
+            counters.put(CounterNames.EXCESS_DELAY_NANOS, excessDelayNanos.getAsLong());
         }
         return counters;
     }
