@@ -87,7 +87,7 @@ final class SweepDriver implements Sweep.Control, Listener {
 
     /** A simulation continues after a failure only if the user has asked for several. */
     private boolean mayReportMore() {
-        return !runs.trial().subject().isOrdinary() || runs.trial().settings().overrides().failures().orElse(1) > 1
+        return !runs.trial().subject().isOrdinary() || runs.trial().settings().overrides().wantsSeveralFailures()
                 || runs.record().hasTestsWithoutFinding();
     }
 

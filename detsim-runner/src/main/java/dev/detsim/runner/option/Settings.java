@@ -27,6 +27,10 @@ public record Settings(Mode mode, Overrides overrides, Execution execution, Outp
     public record Overrides(OptionalInt seeds, OptionalLong base, OptionalInt failures, Optional<Duration> timeLimit,
             Optional<StartTime> date, OptionalInt processors, Optional<Delays> delays, Optional<RaceRules> races,
             Optional<Sample> sample, Optional<String> faultRate, Optional<Searches> searches) {
+        /** Returns whether the user has asked for more than the first failure of a test. */
+        public boolean wantsSeveralFailures() {
+            return failures.orElse(1) > 1;
+        }
     }
 
     /**

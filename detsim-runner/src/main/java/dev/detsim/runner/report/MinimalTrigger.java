@@ -20,7 +20,8 @@ final class MinimalTrigger {
 
     /** Returns the section with at most {@code most} items. */
     static String of(Failure failure, int most) {
-        return LABEL + failure.reduction().map(minimal -> summary(minimal) + items(minimal, most))
+        return LABEL + failure.reduction()
+                .map(minimal -> summary(minimal) + unfinished(minimal, failure) + items(minimal, most))
                 .orElseGet(() -> whyNot(failure));
     }
 
@@ -54,11 +55,16 @@ final class MinimalTrigger {
         boolean isShrunk = minimal.needed() < minimal.all() || minimal.operations().size() < minimal.allOperations();
         var environment = minimal.cause().environment().isEmpty() ? "" : "the locale or date";
         var needed = Stream.of(injected, environment).filter(text -> !text.isEmpty()).collect(Collectors.joining(", "));
-        return (needed.isEmpty() ? withoutTrigger(minimal)
+        return needed.isEmpty() ? withoutTrigger(minimal)
                 : needed + (isShrunk && minimal.all() + minimal.allOperations() > 1 ? " (shrunk from " + original + ")"
-                        : ""))
-                + (minimal.isDone() ? ""
-                        : "; shrinking ran out of time, so a smaller trigger may exist (raise detsim.explain)");
+                        : "");
+    }
+
+    private static String unfinished(Reduction minimal, Failure failure) {
+        return minimal.isDone() ? ""
+                : "; shrinking ran out of time, so a smaller trigger may exist (raise detsim.%s)".formatted(
+                        failure.again().analysis().shrinking() == Analysis.Shrinking.OUT_OF_BUDGET ? "budget"
+                                : "explain");
     }
 
     /** Shrinking removes only what the seed has injected, so any remaining fault is the test's own. */

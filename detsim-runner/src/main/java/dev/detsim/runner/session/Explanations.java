@@ -93,7 +93,7 @@ final class Explanations {
     /** A search lists its further failures with their plans. A plain class continues after a failure without being asked to. */
     private boolean reportsEachFailure(Finding finding) {
         return isOfSweep(finding) && !LostSeed.is(finding.run())
-                && (finding.run().tests().isEmpty() || setup.trial().settings().overrides().failures().orElse(1) > 1);
+                && (finding.run().tests().isEmpty() || setup.trial().settings().overrides().wantsSeveralFailures());
     }
 
     private static boolean isOfSweep(Finding finding) {

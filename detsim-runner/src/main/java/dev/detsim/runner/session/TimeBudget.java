@@ -118,10 +118,8 @@ public final class TimeBudget {
 
     /** The reports of one subject leave half of the time to later subjects, which may fail too. */
     private TimeShare.Limits limits(boolean isLast) {
-        var rest = Duration.ofNanos(unspent);
-        var latest = Deadline.after(rest.plusNanos(overtime), clock);
-        return new TimeShare.Limits(Deadline.after(rest, clock),
-                () -> Deadline.after(latest.share(isLast ? 1 : 2), clock),
+        var latest = Deadline.after(Duration.ofNanos(unspent).plusNanos(overtime), clock);
+        return new TimeShare.Limits(true, () -> Deadline.after(latest.share(isLast ? 1 : 2), clock),
                 earliest.map(Claim::first).map(TimeBudget::startUp).orElse(Duration.ZERO));
     }
 

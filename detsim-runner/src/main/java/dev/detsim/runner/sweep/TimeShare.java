@@ -21,22 +21,22 @@ public record TimeShare(Deadline deadline, Limits limits, FirstSeeds first, Vari
     /**
      * The limits of a budget.
      *
-     * @param end     the end of the checks of all subjects
+     * @param isSet   whether there is a budget
      * @param overrun gives the latest end of a failure report or of a JVM's start-up that begins now
      * @param startUp the expected time until a new JVM can run seeds
      */
-    public record Limits(Deadline end, Supplier<Deadline> overrun, Duration startUp) {
+    public record Limits(boolean isSet, Supplier<Deadline> overrun, Duration startUp) {
     }
 
     /** Returns a share that is not part of a budget. */
     public static TimeShare until(Deadline deadline) {
-        return new TimeShare(deadline, new Limits(Deadline.NONE, () -> Deadline.NONE, Duration.ZERO), FirstSeeds.NONE,
+        return new TimeShare(deadline, new Limits(false, () -> Deadline.NONE, Duration.ZERO), FirstSeeds.NONE,
                 new Variety(), Map.of());
     }
 
     /** Returns whether it is part of a budget. */
     public boolean isBudgeted() {
-        return limits.end().isSet();
+        return limits.isSet();
     }
 
     /** Returns whether a sweep with this deadline has no time for more seeds. After the first seeds, one more batch is always running already. */

@@ -95,6 +95,13 @@ class MinimalTriggerTest {
                         + "shrinking ran out of time, so a smaller trigger may exist (raise detsim.explain)");
     }
 
+    @Test
+    void namesTheBudgetIfThatHasStoppedShrinking() {
+        var unfinished = new Reduction(9, 2, 0, 0, List.of(), List.of(), List.of(), RUN, "", false, Cause.UNKNOWN);
+        assertThat(MinimalTrigger.of(failure(RUN, Map.of(Failure.Again.WHOLE, unfinished), Shrinking.OUT_OF_BUDGET), 4))
+                .endsWith("(raise detsim.budget)");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             ATTEMPTED    | no injected fault or delay; the seed's interleaving or random values cause the failure

@@ -56,17 +56,17 @@ public final class Lifecycle {
             if (!stepper.unwinder.isPending()) {
                 stepper.finish();
             }
-        } else if (isRunning()) {
+            return;
+        }
+        if (isRunning()) {
             invariants.checkAfterStep();
             if (progress.isOverTime()) {
                 processes.checkDeadlocks();
                 outcome.fail(progress.timeLimitError());
             }
-            if (!isRunning()) {
-                end(); // The loop's next move could advance the clock, or run a thread.
-            }
-        } else {
-            end();
+        }
+        if (!isRunning()) {
+            end(); // The loop's next move could advance the clock, or run a thread.
         }
     }
 

@@ -113,10 +113,14 @@ class SparsePointsTest {
     @ParameterizedTest
     @ValueSource(strings = {"enters", "is notified", "times out"})
     void aRaceWithAThreadThatTheExitFromAMonitorWakesIsFound(String waiter) {
-        assertThat(failingSeeds(() -> {
-            var seats = new AtomicInteger(1);
-            afterMonitor(waiter, () -> seats.addAndGet(seats.get() > 0 ? -1 : 0));
-            assertThat(seats).hasValue(0);
-        }, 200)).isBetween(6L, 100L);
+        assertThat(failingSeeds(() -> sellLastSeat(waiter, false), 200)).isBetween(6L, 100L);
+        assertThat(failingSeeds(() -> sellLastSeat(waiter, true), 50)).isZero();
+    }
+
+    private static void sellLastSeat(String waiter, boolean isFixed) throws Exception {
+        var seats = new AtomicInteger(1);
+        afterMonitor(waiter,
+                isFixed ? () -> seats.compareAndSet(1, 0) : () -> seats.addAndGet(seats.get() > 0 ? -1 : 0));
+        assertThat(seats).hasValue(0);
     }
 }

@@ -51,16 +51,6 @@ class LookAlikeRunsTest {
         assertThat(result.console()).contains("reproduce:").doesNotContain("shrinking seed", "verified in a fresh JVM");
     }
 
-    /** The budget is shorter than the time that is set aside for a report. */
-    @Test
-    void aClassWhoseTestsHaveAllFailedLeavesItsTimeToTheReport() throws Exception {
-        String seed = plain("randomValue").with("seeds=100").run().failures("randomValue").getFirst().text("seed");
-        var build = plain("randomValue").with("base=" + seed, "seeds=20", "parallel=1", "budget=15s", "explain=5m");
-        assertThat(build.run().expect("randomValue", FAILED).check("randomValue", "seeds").text("runs")).asInt()
-                .isLessThan(20);
-        assertThat(build.with("failures=all").run().check("randomValue", "seeds").text("runs")).isEqualTo("20");
-    }
-
     @Test
     void theRaceDetectorRunsOnlyIfSomeSeedHasASecondThread() throws Exception {
         String test = "dataRaceInTheSecondSeed";

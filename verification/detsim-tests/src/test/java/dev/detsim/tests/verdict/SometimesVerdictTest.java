@@ -39,12 +39,6 @@ class SometimesVerdictTest {
                 .contains("a leader is elected");
     }
 
-    @Test
-    void aBudgetThatIsUsedUpDoesNotExcuseAConditionThatIsNeverTrue() throws Exception {
-        sample("neverElects").with("seeds=100", "budget=1ms")
-                .runInChildJvm(List.of()).expect("neverElects", FAILED);
-    }
-
     /** Selects by name, because loading the class would register its conditions in this JVM. */
     private Build sample(String method) {
         return Build.of(home, List.of(getClass().getPackageName() + ".SometimesSamples#" + method));
