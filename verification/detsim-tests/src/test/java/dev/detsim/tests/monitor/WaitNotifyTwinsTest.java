@@ -167,7 +167,8 @@ class WaitNotifyTwinsTest {
         Waiters waiters = new Waiters(2, 0);
         synchronized (waiters) {
             waiters.threads.get(0).interrupt();
-            Thread.sleep(1);
+            // Until it has left the wait set, it may take the notification and return normally.
+            Until.state(waiters.threads.get(0), Thread.State.BLOCKED);
             waiters.notify();
         }
         waiters.awaitWoken(2);
