@@ -38,6 +38,11 @@ class BodiesTest {
     }
 
     @Test
+    void theLongestBatchEndsWithinTheTimeLimit() throws Exception {
+        assertThat(Call.NODES_100.run(true)).isPositive();
+    }
+
+    @Test
     void baselineOfSwitchesEnds() {
         RawContinuations.run(4, FEW);
     }
