@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.detsim.Simulator;
 import dev.detsim.tests.jvm.AnotherJvm;
 import java.lang.invoke.MethodHandles;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.GregorianCalendar;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -79,6 +82,10 @@ class DeepClassLoadingTest {
                     () -> lookup.defineClass(classFile), () -> loader.define(classFile))) {
                 assertVirtual((LongSupplier) atTheEnd(way).getConstructor().newInstance());
             }
+            InvocationHandler handler = (_, _, _) -> System.currentTimeMillis();
+            var _ = Proxy.newProxyInstance(loader, new Class<?>[] {IntSupplier.class}, handler); // Links the JDK's lambdas.
+            Class<?>[] interfaces = {LongSupplier.class};
+            assertVirtual((LongSupplier) atTheEnd(() -> Proxy.newProxyInstance(loader, interfaces, handler)));
             var calendar = atTheEnd(() -> GregorianCalendar.class);
             assertVirtual(calendar.getConstructor().newInstance()::getTimeInMillis);
         }
