@@ -17,8 +17,9 @@ class TimeWaitTwinsTest {
     /** A server and its only client, whose connection is over. */
     private record Closed(int serverPort, int clientPort) {
         static Closed firstBy(boolean server) throws Exception {
+            // Linux may give an unbound client a port that another connection also holds.
             try (ServerSocket listener = new ServerSocket(0, 1, LOOPBACK);
-                    Socket client = new Socket(LOOPBACK, listener.getLocalPort());
+                    Socket client = new Socket(LOOPBACK, listener.getLocalPort(), LOOPBACK, 0);
                     Socket accepted = listener.accept()) {
                 (server ? accepted : client).close();
                 letItWait();
