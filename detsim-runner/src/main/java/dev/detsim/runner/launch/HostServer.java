@@ -51,6 +51,7 @@ public final class HostServer implements Runnable {
         }
     }
 
+    @SuppressWarnings("IfChainToSwitch") // This class is also compiled for Java 17, which has no pattern switch.
     private HostMessage.Done handle(HostMessage request) throws Throwable {
         if (request instanceof HostMessage.Open open) {
             open.properties().forEach(System::setProperty);
