@@ -60,12 +60,13 @@ class ReportTimeTest {
     }
 
     @Test
-    void mergingShardsKeepsTheFailureThatHasEndedOneEarly(@TempDir Path results) throws Exception {
+    void aShardRunsAllItsSeedsAfterAFailure(@TempDir Path results) throws Exception {
         options.putAll(Map.of("detsim.shards", "2", "detsim.results", results.toString()));
         for (String shard : List.of("0", "1")) {
             options.put("detsim.shard", shard);
             failuresOf(OneTest.class);
         }
+        assertThat(machine.printed()).contains("ran 30 of seeds 0 to 29", "the late bug");
         options.put("detsim.shard", "merge");
         assertThat(failuresOf(OneTest.class)).singleElement().asString().contains("the early bug");
     }

@@ -39,7 +39,8 @@ final class Attempts {
     private final Set<Map.Entry<RunPlan, Handover.Script>> rejectedScripts = new HashSet<>();
     /** The number of steps of each plan's run. */
     private final Map<RunPlan, Long> steps = new HashMap<>();
-    private final Set<RunPlan> overDelayed = new HashSet<>();
+    /** The nanoseconds by which each plan's run has exceeded the delay budget. */
+    private final Map<RunPlan, Long> excessDelays = new HashMap<>();
     private long allowedExcessDelay;
     private double deadline = 1;
     private double lastCost = 1;
@@ -93,12 +94,17 @@ final class Attempts {
 
     /** Returns whether a plan fails, and its delays are no worse than those of a seed or the original run. Worse ones can fail a correct program. */
     boolean fails(RunPlan plan) {
-        return !overDelayed.contains(plan) && failsWithAnyDelays(plan) && !overDelayed.contains(plan);
+        return !isOverDelayed(plan) && failsWithAnyDelays(plan) && !isOverDelayed(plan);
+    }
+
+    /** Returns false for a plan that has not run yet. */
+    private boolean isOverDelayed(RunPlan plan) {
+        return excessDelays.getOrDefault(plan, 0L) > allowedExcessDelay;
     }
 
     /** Returns whether a trigger that has run meets the condition of {@link #fails(RunPlan)} on delays. */
     boolean hasPlausibleDelays(Trigger trigger) {
-        return !overDelayed.contains(trigger.toPlan());
+        return !isOverDelayed(trigger.toPlan());
     }
 
     /** Returns whether a plan fails. This suits only an intermediate step of a pass. */
@@ -140,9 +146,7 @@ final class Attempts {
     private RunResult run(RunPlan plan, Optional<RecordingPlan> recording) {
         var run = runner.run(isShortened(plan) ? plan.limited(timeout) : plan, recording);
         steps.put(plan, run.steps());
-        if (excessDelay(run) > allowedExcessDelay) {
-            overDelayed.add(plan);
-        }
+        excessDelays.put(plan, excessDelay(run));
         return run;
     }
 
@@ -191,6 +195,11 @@ final class Attempts {
                 .flatMap(each -> each instanceof Delay delay && delay.position().isPresent() ? Stream.of(delay)
                         : Stream.empty())
                 .toList();
+    }
+
+    /** Returns the shortest prefix that bisection finds to meet a condition. The whole list is not tested. */
+    static <T> List<T> shortestPrefix(List<T> all, Predicate<List<T>> holds) {
+        return all.subList(0, (int) bisect(-1, all.size(), length -> holds.test(all.subList(0, (int) length))));
     }
 
     /** Returns a value in (low, high] for which the test holds, while it does not for the value before. The two ends are not tested. */

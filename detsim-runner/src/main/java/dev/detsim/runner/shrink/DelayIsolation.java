@@ -79,9 +79,8 @@ final class DelayIsolation {
 
     /** One visit makes a shorter timeline than all of them. */
     private static Optional<Trigger> atOneVisit(Trigger every, Attempts attempts) {
-        var all = attempts.delaysOf(every.toPlan());
-        var visits = all.subList(0, (int) Attempts.bisect(-1, all.size(),
-                n -> attempts.failsWithAnyDelays(every.withDelays(all.subList(0, (int) n)).toPlan())));
+        var visits = Attempts.shortestPrefix(attempts.delaysOf(every.toPlan()),
+                prefix -> attempts.failsWithAnyDelays(every.withDelays(prefix).toPlan()));
         return attempts
                 .firstFailing(visits.reversed().stream().limit(MAX_VISITS).map(visit -> alone(every, visit)));
     }

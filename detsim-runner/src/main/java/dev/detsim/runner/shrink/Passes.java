@@ -97,8 +97,7 @@ final class Passes {
     }
 
     private static <T> Trigger shortestPrefix(List<T> all, Function<List<T>, Trigger> triggerWith, Attempts attempts) {
-        long length = Attempts.bisect(-1, all.size(), n -> attempts.fails(triggerWith.apply(all.subList(0, (int) n))));
-        return triggerWith.apply(all.subList(0, (int) length));
+        return triggerWith.apply(Attempts.shortestPrefix(all, prefix -> attempts.fails(triggerWith.apply(prefix))));
     }
 
     /**

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.Delay;
 import dev.detsim.core.plan.PlanText;
+import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.Recording;
 import java.time.Duration;
 import java.util.List;
@@ -49,6 +50,32 @@ class DelayMergerTest {
                 "delay test at read a #1 in C.d() visit 1 for 300ns",
                 "delay test at read a #1 in C.d() visit 3 for 700ns",
                 "delay test at read b #1 in C.d() visit 1 for 5000ns");
+    }
+
+    /** Returns attempts in which each run fails, and exceeds the delay budget by one nanosecond for each delay fewer than five. */
+    private static Attempts excessiveWhenMerged() {
+        Reducer.Runner runner = (plan, _) -> new RunResult(0, Optional.of(new AssertionError()), 1, 1, 1,
+                Recording.NONE,
+                new TreeMap<>(
+                        Map.of(CounterNames.EXCESS_DELAY_NANOS, 5L - plan.threads().holdUps().orElseThrow().size())),
+                List.of(), Map.of());
+        return new Attempts(runner, run -> !run.passed(), Duration.ZERO, () -> 0);
+    }
+
+    @Test
+    void aMergedDelayMustNotExceedTheDelayBudget() {
+        var plan = PlanText.parse(PLAN);
+        assertThat(new DelayMerger(excessiveWhenMerged()).merge(new Trigger(plan, Part.allOf(plan))).delays())
+                .hasSize(5);
+    }
+
+    @Test
+    void theExcessOfTheOriginalRunIsAllowedEvenIfItsPlanHasAlreadyRun() {
+        var attempts = excessiveWhenMerged();
+        var plan = PlanText.parse(PLAN.substring(0, PLAN.lastIndexOf("delay test")));
+        attempts.allowDelaysOf(attempts.result(plan).orElseThrow());
+        assertThat(attempts.fails(plan)).isTrue();
+        assertThat(new DelayMerger(attempts).merge(new Trigger(plan, Part.allOf(plan))).delays()).hasSize(4);
     }
 
     @Test
