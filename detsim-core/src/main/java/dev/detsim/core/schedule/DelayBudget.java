@@ -59,7 +59,7 @@ public final class DelayBudget {
         return spend(now, Math.min(nanos, Math.max(delayedUntil - now, left * left / CAPACITY / PART_DIVISOR)));
     }
 
-    /** Pays for a delay that starts now and is at most {@link #available}, and returns its duration. */
+    /** Pays for a delay that starts now, and returns its duration. More than {@link #available} leaves the bucket in debt. */
     long spend(long now, long nanos) {
         long end = now + nanos;
         level = levelAt(now) - Math.max(0, end - Math.max(now, delayedUntil));

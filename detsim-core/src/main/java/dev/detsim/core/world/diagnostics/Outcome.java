@@ -6,13 +6,11 @@ import dev.detsim.TimeLimitError;
 import dev.detsim.UncaughtError;
 import dev.detsim.core.plan.StatedFailure;
 import dev.detsim.core.time.Clock;
-import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.Moment;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The outcome of a run: its first failure, if any, and its state when the test body ended. */
@@ -20,8 +18,7 @@ public final class Outcome {
     private final Clock clock;
     private final RunLog log;
     private final Waiting waiting;
-    private final LongSupplier spedUpNanos;
-    private final LongSupplier excessDelayNanos;
+    private final Supplier<Map<String, Long>> schedulerCounters;
     private @Nullable Throwable failure;
     private List<String> blockedThreads = List.of();
     private @Nullable TestFailure testFailure;
@@ -42,12 +39,11 @@ public final class Outcome {
     }
 
     /** Creates the outcome of a run that has neither failed nor ended. */
-    public Outcome(Clock clock, RunLog log, Waiting waiting, LongSupplier spedUpNanos, LongSupplier excessDelayNanos) {
+    public Outcome(Clock clock, RunLog log, Waiting waiting, Supplier<Map<String, Long>> schedulerCounters) {
         this.clock = clock;
         this.log = log;
         this.waiting = waiting;
-        this.spedUpNanos = spedUpNanos;
-        this.excessDelayNanos = excessDelayNanos;
+        this.schedulerCounters = schedulerCounters;
     }
 
     /** Fails the run, unless it has already failed or ended. */
@@ -123,13 +119,7 @@ public final class Outcome {
 
     private Map<String, Long> counters() {
         Map<String, Long> counters = log.counters();
-        long spedUp = TimeUnit.NANOSECONDS.toMillis(spedUpNanos.getAsLong());
-        if (spedUp > 0) {
-            counters.put(CounterNames.SPED_UP_MILLIS, spedUp);
-        }
-        if (excessDelayNanos.getAsLong() > 0) {
-            counters.put(CounterNames.EXCESS_DELAY_NANOS, excessDelayNanos.getAsLong());
-        }
+        counters.putAll(schedulerCounters.get());
         return counters;
     }
 }
