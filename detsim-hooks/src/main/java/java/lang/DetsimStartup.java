@@ -13,7 +13,7 @@ public final class DetsimStartup {
     /** Tells by its internal name whether the agent still has to rewrite a JDK class. */
     public static volatile Predicate<String> isPendingJdkClass;
     /** Sets {@link #failure} if the JVM has loaded a JDK class without enough stack to call the agent. */
-    public static volatile Runnable checkAfterOverflow;
+    public static volatile Runnable checkForMissedClasses;
     /** The class loader to which the agent has opened the JDK, besides that of the class path. */
     public static volatile ClassLoader loader;
 

@@ -29,7 +29,7 @@ final class Completion implements Runnable {
     }
 
     /** Records a failure if a class was missed since {@link #run}. A simulation may have used it, so it is too late to rewrite it. */
-    void checkAfterOverflow() {
+    void checkForMissedClasses() {
         for (Class<?> missed : missedClasses()) {
             Failure.record("[" + missed.getName() + "]: " + Failure.OVERFLOW);
         }

@@ -153,7 +153,7 @@ public final class Startup {
         DetsimStartup.isNeverRewritten = Exclusions::contains;
         DetsimStartup.isPendingJdkClass = rewriting::isPending;
         DetsimStartup.completion = completion;
-        DetsimStartup.checkAfterOverflow = completion::checkAfterOverflow;
+        DetsimStartup.checkForMissedClasses = completion::checkForMissedClasses;
         WatchedFields watched = new WatchedFields(instrumentation, retransformation);
         rewriting.tell(watched);
         DetsimWrites.watch = watched::watch;

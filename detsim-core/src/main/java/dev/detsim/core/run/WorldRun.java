@@ -40,6 +40,7 @@ final class WorldRun {
     private final WatchedWorld watched;
     private final Watchdog watchdog;
     private final HeapWatch heap = new HeapWatch();
+    private final MissedClasses missedClasses = new MissedClasses();
 
     private WorldRun(RunOptions options, @Nullable String host, Consumer<Node> prepare) {
         this.options = options;
@@ -163,9 +164,7 @@ final class WorldRun {
 
     /** A class that was not rewritten comes first: whatever else happened may have come of it. */
     private @Nullable Throwable failure(@Nullable Stuck stuck) {
-        if (world.threads.overflow().isPresent()) {
-            DetsimStartup.checkAfterOverflow.run();
-        }
+        missedClasses.check();
         Throwable broken = JvmSetup.broken();
         if (broken != null) {
             return broken;

@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A class that is loaded at the end of the stack must not keep the real clock. Each test needs a JVM that has not loaded it. */
 @Tag("slow")
@@ -36,9 +38,18 @@ class DeepClassLoadingTest {
                 .doesNotContain("passed");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"-XX:+UsePerfData", "-XX:-UsePerfData"})
+    void aJdkClassThatWasMissedBetweenTwoRunsFailsTheSecond(String option) throws Exception {
+        assertThat(outputOf(LoadedBetweenRuns.class, option))
+                .contains("the first run ended", "no simulation can run", "GregorianCalendar").doesNotContain("passed");
+    }
+
     /** The interpreter gives each frame the same size in every run. */
-    private static String outputOf(Class<?> main) throws Exception {
-        var options = Stream.concat(AnotherJvm.agent(), Stream.of("-XX:CompileCommand=exclude,*::atTheEnd")).toList();
+    private static String outputOf(Class<?> main, String... more) throws Exception {
+        var options =
+                Stream.of(AnotherJvm.agent(), Stream.of("-XX:CompileCommand=exclude,*::atTheEnd"), Stream.of(more))
+                        .flatMap(each -> each).toList();
         return String.join("\n",
                 AnotherJvm.run(Map.of("DETSIM_AGENT_CACHE", cache.toString()), options, main, List.of(), 600).lines());
     }
@@ -95,12 +106,24 @@ class DeepClassLoadingTest {
         }
     }
 
+    static final class LoadedBetweenRuns {
+        public static void main(String[] args) throws Exception {
+            Simulator.seed(0).run(_ -> Thread.yield());
+            System.out.println("the first run ended");
+            loadCalendarAtTheEnd();
+            Simulator.seed(0).run(_ -> Thread.yield());
+            System.out.println("passed");
+        }
+    }
+
+    private static void loadCalendarAtTheEnd() throws Exception {
+        Class.forName("java.lang.String", false, null);
+        atTheEnd(() -> Class.forName("java.util.GregorianCalendar", false, null));
+    }
+
     static final class LoadedByTheJdk {
         public static void main(String[] args) {
-            Simulator.seed(0).run(_ -> {
-                Class.forName("java.lang.String", false, null);
-                atTheEnd(() -> Class.forName("java.util.GregorianCalendar", false, null));
-            });
+            Simulator.seed(0).run(_ -> loadCalendarAtTheEnd());
             System.out.println("passed");
         }
     }
