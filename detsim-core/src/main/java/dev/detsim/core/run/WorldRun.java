@@ -8,6 +8,7 @@ import dev.detsim.StuckError;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
+import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.vm.Unblocker;
 import dev.detsim.core.world.World;
 import dev.detsim.core.world.diagnostics.HeapWatch;
@@ -20,6 +21,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
@@ -108,7 +110,8 @@ final class WorldRun {
         if (world.drivers.disks() != null) {
             options.disksTo().ifPresent(directory -> world.drivers.disks().writeTo(Path.of(directory)));
         }
-        Throwable failure = world.resources.close(failure(stuck));
+        var counters = new TreeMap<>(end.counters());
+        Throwable failure = world.resources.close(failure(stuck, counters));
         options.printing().file().ifPresent(file -> world.appendOutputTo(Path.of(file)));
         List<Leftover> leftovers = ended ? world.leftovers() : List.of(stuck.running);
         if (leftovers.isEmpty()) {
@@ -118,7 +121,7 @@ final class WorldRun {
             }
         }
         RunResult whole = new RunResult(options.seed(), Optional.ofNullable(failure), end.steps(), end.nanos(),
-                end.hash(), world.recording(), new TreeMap<>(end.counters()), leftovers, world.races.found(),
+                end.hash(), world.recording(), counters, leftovers, world.races.found(),
                 world.tests.verdicts(failure), missingServers(failure));
         asRun.ifPresent(plan -> write(options.planFile().orElseThrow(), PlanText.of(plan, whole)));
         return world.outcome.momentOf(failure).map(whole::until).orElse(whole);
@@ -163,10 +166,11 @@ final class WorldRun {
     }
 
     /** A class that was not rewritten comes first: whatever else happened may have come of it. */
-    private @Nullable Throwable failure(@Nullable Stuck stuck) {
+    private @Nullable Throwable failure(@Nullable Stuck stuck, Map<String, Long> counters) {
         missedClasses.check();
         Throwable broken = JvmSetup.broken();
         if (broken != null) {
+            counters.put(CounterNames.AGENT_FAILED, 1L);
             return broken;
         }
         return stuck == null ? world.outcome.failure() : stuck.error;

@@ -41,6 +41,8 @@ public final class CounterNames {
     public static final String WORKLOAD_EFFECTS = "workload effects: ";
     /** Prefix of the recursive method of the run's latest stack overflow. */
     public static final String STACK_OVERFLOW = "stack overflow in ";
+    /** 1 if the agent has failed to instrument a class, so that the run's own result is unknown; absent otherwise. */
+    public static final String AGENT_FAILED = "agent failed";
     /** The number of packets sent. */
     public static final String PACKETS = "segments";
     /** The number of TCP connections opened. */

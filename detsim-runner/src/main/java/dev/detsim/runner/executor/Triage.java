@@ -5,6 +5,7 @@ import dev.detsim.RunResult;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.StatedFailure;
 import dev.detsim.core.race.RaceRules;
+import dev.detsim.core.trace.CounterNames;
 import dev.detsim.runner.baseline.Baseline;
 import dev.detsim.runner.baseline.BaselineEntry;
 import dev.detsim.runner.baseline.FailureIds;
@@ -56,9 +57,9 @@ public record Triage(Subject selection, Baseline baseline, FailureIds ids) {
                         .filter(part -> baseline.excusing(name, thrown, part).isEmpty()).toList();
     }
 
-    /** More runs like these would end their JVMs, wait for the watchdog or leave threads behind. */
+    /** More runs like these would end their JVMs, wait for the watchdog or leave threads behind. A failure of the agent hides the run's own. */
     private static boolean canBeExcused(RunResult run) {
-        return !Sweep.isHarmful(run);
+        return !Sweep.isHarmful(run) && !run.counters().containsKey(CounterNames.AGENT_FAILED);
     }
 
     /** The classification of one run. */

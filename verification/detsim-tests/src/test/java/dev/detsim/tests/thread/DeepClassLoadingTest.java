@@ -7,6 +7,7 @@ import dev.detsim.tests.jvm.AnotherJvm;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.GregorianCalendar;
 import java.util.List;
@@ -20,6 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
 
 /** A class that is loaded at the end of the stack must not keep the real clock. Each test needs a JVM that has not loaded it. */
 @Tag("slow")
@@ -43,6 +47,15 @@ class DeepClassLoadingTest {
     void aJdkClassThatWasMissedBetweenTwoRunsFailsTheSecond(String option) throws Exception {
         assertThat(outputOf(LoadedBetweenRuns.class, option))
                 .contains("the first run ended", "no simulation can run", "GregorianCalendar").doesNotContain("passed");
+    }
+
+    @Test
+    void aBaselineDoesNotExcuseAMissedClass(@TempDir Path directory) throws Exception {
+        Path baseline = Files.writeString(directory.resolve("baseline"),
+                PlainSample.class.getName() + " :: java.lang.IllegalStateException");
+        assertThat(outputOf(PlainSample.class, "-Ddetsim.all=true", "-Ddetsim.seeds=1", "-Ddetsim.explain=0",
+                "-Ddetsim.baseline=" + baseline))
+                .contains("the stack overflowed", "1 test simulated, 0 not simulated, 1 failed");
     }
 
     /** The interpreter gives each frame the same size in every run. */
@@ -103,6 +116,18 @@ class DeepClassLoadingTest {
 
         private static void assertVirtual(LongSupplier clock) {
             assertThat(clock.getAsLong() - System.currentTimeMillis()).isBetween(-1_000L, 0L);
+        }
+    }
+
+    static final class PlainSample {
+        @Test
+        void loadsAClass() throws Exception {
+            loadCalendarAtTheEnd();
+        }
+
+        public static void main(String[] args) {
+            LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request()
+                    .selectors(DiscoverySelectors.selectClass(PlainSample.class)).build());
         }
     }
 
