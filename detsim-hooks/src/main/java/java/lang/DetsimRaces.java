@@ -43,11 +43,11 @@ public final class DetsimRaces {
         return c == null || c.dead || c.world.races == null ? null : awake(c);
     }
 
-    /** The monitor that a thread has waited on is its own again as soon as it does anything. */
+    /** Acquires the monitor of a wait once the thread holds it again. An interrupted thread is mounted, and runs hooks, before that. */
     private static DetsimRaceClock awake(DetsimContinuation c) {
         DetsimRaceClock me = c.world.races.clockOf(c);
         Object monitor = me.waitsOn;
-        if (monitor != null) {
+        if (monitor != null && Thread.holdsLock(monitor)) {
             me.waitsOn = null;
             c.world.races.acquire(me, monitor, DetsimRaceTable.MONITOR);
         }

@@ -27,7 +27,7 @@ class RacesTest {
                 .selectors(selectClass(SevenRaces.class), selectClass(OrderedPrograms.class),
                         selectClass(StaleReads.class), selectClass(OrderInTheJdk.class),
                         selectClass(OrderOfInitializers.class), selectClass(MixedAccesses.class),
-                        selectClass(DistinctElements.class))
+                        selectClass(DistinctElements.class), selectClass(OrderAroundWait.class))
                 .build();
         var listener = new SummaryGeneratingListener();
         LauncherFactory.create().execute(programs, listener);

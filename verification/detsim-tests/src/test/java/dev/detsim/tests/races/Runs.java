@@ -13,7 +13,8 @@ import java.util.stream.IntStream;
 
 /** Runs programs under seeds that look for data races. */
 final class Runs {
-    private static final int SEEDS = 12;
+    /** Enough to include the rare kinds of seeds, such as the one in 16 with spurious wakeups. */
+    static final int SEEDS = 100;
 
     private Runs() {
     }
@@ -23,7 +24,7 @@ final class Runs {
         return run(0, body).races();
     }
 
-    /** Twelve seeds accuse nobody. */
+    /** Checks that no seed reports a race. */
     static void assertRight(SimBody body) {
         assertThat(IntStream.range(0, SEEDS).mapToObj(i -> run(i, body).races())).allSatisfy(
                 races -> assertThat(races).isEmpty());
