@@ -133,10 +133,10 @@ class DeepClassLoadingTest {
 
     static final class LoadedBetweenRuns {
         public static void main(String[] args) throws Exception {
-            Simulator.seed(0).run(_ -> Thread.yield());
+            Simulator.seed(0).run(_ -> {});
             System.out.println("the first run ended");
             loadCalendarAtTheEnd();
-            Simulator.seed(0).run(_ -> Thread.yield());
+            Simulator.seed(0).run(_ -> {});
             System.out.println("passed");
         }
     }
