@@ -21,7 +21,8 @@ import redis.clients.jedis.exceptions.JedisDataException;
 
 @Tag("proof")
 class RedisTest {
-    private static final int TIMEOUT_MILLIS = 120_000;
+    /** TCP backs off for minutes if each retransmission falls into another partition. */
+    private static final int TIMEOUT_MILLIS = 600_000;
 
     private static Node start(Sim sim) throws InterruptedException {
         Node redis = sim.node("redis")
@@ -35,7 +36,7 @@ class RedisTest {
     void jedisAndLettuceCountTogetherUnderPauses(Sim sim) throws Exception {
         sim.faults(Faults.swarm().only(FaultKind.PAUSE, FaultKind.PARTITION).quorum(0), List.of(start(sim)));
         try (var jedis = new Jedis("redis", 6379, TIMEOUT_MILLIS);
-                var lettuce = RedisClient.create("redis://redis:6379")) {
+                var lettuce = RedisClient.create("redis://redis:6379?timeout=10m")) {
             var other = new FutureTask<>(() -> {
                 var commands = lettuce.connect().sync();
                 for (int i = 0; i < 10; i++) {
