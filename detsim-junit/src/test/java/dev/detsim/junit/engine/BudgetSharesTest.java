@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Events;
@@ -41,6 +42,18 @@ class BudgetSharesTest {
     void aTestWhoseLaterSeedsInterleaveGetsTheLargerShare() {
         run("failsLate", "interleaves").assertStatistics(tests -> tests.failed(1).succeeded(1));
         assertThat(machine.printed()).containsPattern("failsLate +201 of 1,000,000 seeds  found a failure");
+    }
+
+    @Test
+    @Tag("slow")
+    void aLargerShareStillLeavesTimeForLaterChecks() {
+        options.putAll(Map.of("detsim.budget", "300s", "detsim.check", "all"));
+
+        run("failsLate", "interleaves").assertStatistics(tests -> tests.succeeded(2));
+
+        assertThat(seedsOf("failsLate")).isBetween(60L, 110L);
+        assertThat(machine.printed()).containsPattern("failsLate: replayed (\\d+) of \\1 seeds")
+                .doesNotContain("Incomplete checks");
     }
 
     @Test

@@ -32,6 +32,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -57,13 +58,13 @@ public final class Runs implements AutoCloseable {
     /** The state of a check, which may run several trials. */
     private static final class State {
         private final Check check;
-        private final Deadline deadline;
+        private final Supplier<Deadline> deadline;
         private final int earlierFailures;
         private volatile StopReason stop = StopReason.COMPLETE;
         private volatile Optional<String> refusal = Optional.empty();
         private @Nullable Deadline nextLine;
 
-        State(Check check, Deadline deadline, int earlierFailures) {
+        State(Check check, Supplier<Deadline> deadline, int earlierFailures) {
             this.check = check;
             this.deadline = deadline;
             this.earlierFailures = earlierFailures;
@@ -71,7 +72,7 @@ public final class Runs implements AutoCloseable {
     }
 
     /** Creates the executor of a check. */
-    public Runs(RunContext context, Trial trial, Check check, Deadline deadline) {
+    public Runs(RunContext context, Trial trial, Check check, Supplier<Deadline> deadline) {
         this(context, trial, new State(check, deadline, context.record().failures()), Integer.MAX_VALUE);
     }
 
@@ -99,8 +100,9 @@ public final class Runs implements AutoCloseable {
         return context.record();
     }
 
+    /** Returns the current deadline of the check. That of a sweep moves with the weight of its test. */
     public Deadline deadline() {
-        return state.deadline;
+        return state.deadline.get();
     }
 
     /** Returns the number of recorded runs. */
@@ -254,7 +256,7 @@ public final class Runs implements AutoCloseable {
     public Progress progress(String label, int seeds) {
         var progress = new Progress(label, seeds, trial.settings().output().progress(), trial.around().clocks()::nanos,
                 trial.around().console().err());
-        progress.endBy(() -> state.deadline.remaining().toNanos());
+        progress.endBy(() -> deadline().remaining().toNanos());
         return progress;
     }
 
@@ -277,7 +279,7 @@ public final class Runs implements AutoCloseable {
 
     /** Returns whether the check has to stop. Call it only if work remains, because the check counts as incomplete once it returns true. */
     public boolean isOver() {
-        if (!isCanceled() && state.deadline.isOver()) {
+        if (!isCanceled() && deadline().isOver()) {
             state.stop = StopReason.OUT_OF_TIME;
         }
         return wasStopped();

@@ -52,6 +52,11 @@ public record Searches(int faults, boolean diskStates, boolean errorReplies, int
         });
     }
 
+    /** Returns whether there is any search. */
+    public boolean hasAny() {
+        return hasFaults() || schedules.isPresent();
+    }
+
     /** Returns whether faults or disk states are enumerated. */
     public boolean hasFaults() {
         return faults > 0 || diskStates;

@@ -7,6 +7,7 @@ import dev.detsim.runner.executor.SeedRules;
 import dev.detsim.runner.report.IneffectiveFaults;
 import dev.detsim.runner.report.NeverHeld;
 import dev.detsim.runner.report.Summary;
+import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.sweep.StopReason;
 import dev.detsim.runner.sweep.Sweep;
 import dev.detsim.runner.sweep.SweepResult;
@@ -84,10 +85,11 @@ public final class SeedPhase implements Phase {
         var trial = chosen.get();
         int planned = trial.plan().seeds().count();
         var time = runs.context().time();
-        var overtime = runs.deadline().reserving(OVERTIME.negated());
+        var initial = runs.deadline();
         try (var own = runs.of(trial)) {
             var result = source.sweep(own,
-                    rules.needing(soFar -> time.endsSweep(runs.deadline(), soFar) && !overtime.isOver()
+                    rules.needing(soFar -> time.endsSweep(runs.deadline(), soFar)
+                            && (allowsOvertime(initial) || allowsOvertime(runs.deadline()))
                             && NeverHeld.needsMoreSeeds(soFar, trial.subject().type(), planned)));
             swept = Optional.of(new Swept(trial, result));
             if (!trial.isSingleSeed() && !trial.isFlakySearch() && runs.record().refusal().isEmpty()) {
@@ -105,6 +107,10 @@ public final class SeedPhase implements Phase {
                     .formatted(result.tally().seeds(), planned, result.passed() ? ", none of which failed" : ""))
                     : runs.coverage();
         }
+    }
+
+    private static boolean allowsOvertime(Deadline deadline) {
+        return deadline.remaining().plus(OVERTIME).isPositive();
     }
 
     private static void printSummary(Trial trial, SweepResult sweep, boolean isLast) {

@@ -164,7 +164,7 @@ final class Explanations {
     /** A search makes its runs without output, and may steer them in ways that a plan only imitates. */
     private RunResult repeated(Finding finding, Trial trial) {
         try (var runs = new Runs(context, trial.with(trial.plan().with(Seeds.of(List.of(finding.run().seed())), 1)),
-                finding.check(), Deadline.NONE)) {
+                finding.check(), () -> Deadline.NONE)) {
             return runs.show().run();
         }
     }

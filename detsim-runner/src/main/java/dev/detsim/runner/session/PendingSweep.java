@@ -94,7 +94,7 @@ final class PendingSweep implements TimeBudget.Claim {
 
     @Override
     public boolean hasSearches() {
-        return trial != null && (trial.searches().hasFaults() || trial.searches().schedules().isPresent());
+        return trial != null && trial.searches().hasAny();
     }
 
     @Override

@@ -36,7 +36,7 @@ public final class Probes {
         var context = new RunContext(new TestRecord(subject, false), setup.triage(), runner.resources().jvms(),
                 new LiveLog(setup.trial(), List.of(), () -> {}), () -> false, Set.of(), TimeShare.until(Deadline.NONE));
         try (var _ = Interrupts.suspend();
-                var runs = new Runs(context, setup.trial(), Check.TEST_ORDER, Deadline.NONE)) {
+                var runs = new Runs(context, setup.trial(), Check.TEST_ORDER, () -> Deadline.NONE)) {
             runs.forEach(1, _ -> {
                 search.run();
                 return true;

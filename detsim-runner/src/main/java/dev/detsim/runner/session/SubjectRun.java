@@ -14,19 +14,15 @@ import dev.detsim.runner.verdict.Check;
 import dev.detsim.runner.verdict.Coverage;
 import dev.detsim.runner.verdict.Refusal;
 import dev.detsim.runner.verdict.TestRecord;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Runs the phases of one subject in order, and then writes the reports on what they have found. */
 final class SubjectRun {
-    /** Race detection reserves this part of an equal share beyond its expected time, because a sweep can end late. */
-    private static final int MARGIN_DIVISOR = 5;
-
     private final Setup setup;
     private final List<Phase> phases;
     private final TestRecord record;
@@ -47,8 +43,8 @@ final class SubjectRun {
     }
 
     void run() {
-        var deadline = time().deadline();
         var trial = setup.trial();
+        var deadlines = new PhaseDeadlines(time(), trial.searches().hasAny());
         trial.settings().output().fingerprint().flatMap(earlier -> trial.fingerprint().differenceFrom(earlier))
                 .ifPresent(difference -> trial.print("detsim: " + difference));
         Worlds.prefixOutput(trial.settings().output().nodes() == Settings.NodeOutput.PREFIXED);
@@ -63,7 +59,7 @@ final class SubjectRun {
             var phase = phases.get(index);
             var skipped = whySkipped(phase, record.checks().subList(0, index));
             record.add(skipped.isPresent() ? new Coverage(phase.check(), StopReason.NOT_RUN, 0, skipped)
-                    : run(phase, reserving(deadline, phases.subList(index + 1, phases.size()))));
+                    : run(phase, deadlines.of(phase, phases.subList(index + 1, phases.size()))));
         }
         if (!record.isShard()) {
             explanations.write();
@@ -72,7 +68,7 @@ final class SubjectRun {
         phases.forEach(phase -> phase.conclude(record));
     }
 
-    private Coverage run(Phase phase, Deadline deadline) {
+    private Coverage run(Phase phase, Supplier<Deadline> deadline) {
         try (var runs = new Runs(context, setup.trial(), phase.check(), deadline)) {
             var coverage = phase.run(runs);
             if (coverage.isIncomplete() && phase.check() != Check.SEEDS && !runs.hasFailed()) {
@@ -82,28 +78,6 @@ final class SubjectRun {
         } finally {
             log.flush();
         }
-    }
-
-    /** Time that a phase does not use goes to the next one. */
-    private Deadline reserving(Deadline deadline, List<Phase> later) {
-        var left = deadline.remaining();
-        if (!left.isPositive()) {
-            return deadline;
-        }
-        var share = deadline.share(1 + later.stream().filter(phase -> !reserve(phase, left).isZero()).count());
-        return deadline
-                .reserving(later.stream().map(phase -> reserve(phase, share)).reduce(Duration.ZERO, Duration::plus));
-    }
-
-    /** The first seeds show how much time the advisory race detection needs. */
-    private Duration reserve(Phase phase, Duration share) {
-        var first = time().first();
-        if (phase.check() != Check.RACES || phase.isRequested() || first.runs().isEmpty()) {
-            return phase.reserve(share);
-        }
-        return !time().variety().isConcurrent() ? Duration.ZERO
-                : Collections
-                        .min(List.of(phase.reserve(share), first.detectorTime().plus(share.dividedBy(MARGIN_DIVISOR))));
     }
 
     private Optional<String> whySkipped(Phase phase, List<Coverage> earlier) {

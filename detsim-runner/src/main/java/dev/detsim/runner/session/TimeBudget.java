@@ -107,13 +107,13 @@ public final class TimeBudget {
                 : Collections.nCopies(Math.toIntExact(Math.max(0, left - 1)),
                         new Demand(Level.INTERLEAVINGS.weight(), Double.POSITIVE_INFINITY));
         var share = share(claim.map(TimeBudget::levelOf).orElse(Level.INTERLEAVINGS), others);
-        var shifts = new EnumMap<Level, Duration>(Level.class);
-        if (earliest.isPresent() && claim.filter(Claim::hasSearches).isEmpty()) {
-            Stream.of(Level.values()).forEach(level -> shifts.put(level, share(level, others).minus(share)));
+        var byLevel = new EnumMap<Level, Deadline>(Level.class);
+        if (earliest.isPresent()) {
+            Stream.of(Level.values()).forEach(level -> byLevel.put(level, Deadline.after(share(level, others), clock)));
         }
         charge(() -> checks.accept(new TimeShare(Deadline.after(share, clock), limits(others.isEmpty()),
                 claim.map(Claim::first).orElse(FirstSeeds.NONE), claim.map(Claim::variety).orElseGet(Variety::new),
-                shifts)));
+                byLevel)));
     }
 
     /** The reports of one subject leave half of the time to later subjects, which may fail too. */

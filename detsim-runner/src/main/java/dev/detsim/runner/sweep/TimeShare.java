@@ -10,12 +10,12 @@ import java.util.function.Supplier;
 /**
  * The real time that one subject gets.
  *
- * @param deadline the end of its checks
+ * @param deadline the end of its checks, given the variety at their start
  * @param variety  how its runs have differed so far, including the first seeds
- * @param shifts   how far the end of the sweep moves if that variety changes to another level
+ * @param byLevel  the end of its checks for each level of that variety; empty if the level does not matter
  */
 public record TimeShare(Deadline deadline, Limits limits, FirstSeeds first, Variety variety,
-        Map<Variety.Level, Duration> shifts) {
+        Map<Variety.Level, Deadline> byLevel) {
     private static final Duration USUAL_REPORT = Duration.ofSeconds(20);
 
     /**
@@ -34,6 +34,11 @@ public record TimeShare(Deadline deadline, Limits limits, FirstSeeds first, Vari
                 new Variety(), Map.of());
     }
 
+    /** Returns the end of its checks if its variety has this level. */
+    public Deadline deadlineAt(Variety.Level level) {
+        return byLevel.getOrDefault(level, deadline);
+    }
+
     /** Returns whether it is part of a budget. */
     public boolean isBudgeted() {
         return limits.isSet();
@@ -42,7 +47,7 @@ public record TimeShare(Deadline deadline, Limits limits, FirstSeeds first, Vari
     /** Returns whether a sweep with this deadline has no time for more seeds. After the first seeds, one more batch is always running already. */
     public boolean endsSweep(Deadline ofSweep, Tally soFar) {
         var needed = first.warmTime().multipliedBy(soFar.seeds() > first.runs().size() ? 2 : 1);
-        return ofSweep.remaining().plus(shifts.getOrDefault(variety.level(), Duration.ZERO)).compareTo(needed) <= 0;
+        return ofSweep.remaining().compareTo(needed) <= 0;
     }
 
     /** Returns the time that is set aside for replaying and shrinking a failure, given {@code detsim.explain}. */
