@@ -21,7 +21,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
@@ -111,7 +110,12 @@ final class WorldRun {
             options.disksTo().ifPresent(directory -> world.drivers.disks().writeTo(Path.of(directory)));
         }
         var counters = new TreeMap<>(end.counters());
-        Throwable failure = world.resources.close(failure(stuck, counters));
+        missedClasses.check();
+        Throwable broken = JvmSetup.broken();
+        if (broken != null) {
+            counters.put(CounterNames.AGENT_FAILED, 1L);
+        }
+        Throwable failure = world.resources.close(failure(broken, stuck));
         options.printing().file().ifPresent(file -> world.appendOutputTo(Path.of(file)));
         List<Leftover> leftovers = ended ? world.leftovers() : List.of(stuck.running);
         if (leftovers.isEmpty()) {
@@ -166,11 +170,8 @@ final class WorldRun {
     }
 
     /** A class that was not rewritten comes first: whatever else happened may have come of it. */
-    private @Nullable Throwable failure(@Nullable Stuck stuck, Map<String, Long> counters) {
-        missedClasses.check();
-        Throwable broken = JvmSetup.broken();
+    private @Nullable Throwable failure(@Nullable Throwable broken, @Nullable Stuck stuck) {
         if (broken != null) {
-            counters.put(CounterNames.AGENT_FAILED, 1L);
             return broken;
         }
         return stuck == null ? world.outcome.failure() : stuck.error;

@@ -36,6 +36,8 @@ import org.opentest4j.TestAbortedException;
  * <li>It belongs to a test that is not selected, and that ran only because a saved plan needs it.
  * </ul>
  *
+ * <p>None of them lets a run pass after a failure of the agent.
+ *
  * @param selection the subject that the build has asked for
  */
 public record Triage(Subject selection, Baseline baseline, FailureIds ids) {
@@ -59,7 +61,11 @@ public record Triage(Subject selection, Baseline baseline, FailureIds ids) {
 
     /** More runs like these would end their JVMs, wait for the watchdog or leave threads behind. A failure of the agent hides the run's own. */
     private static boolean canBeExcused(RunResult run) {
-        return !Sweep.isHarmful(run) && !run.counters().containsKey(CounterNames.AGENT_FAILED);
+        return !Sweep.isHarmful(run) && !hasAgentFailed(run);
+    }
+
+    private static boolean hasAgentFailed(RunResult run) {
+        return run.counters().containsKey(CounterNames.AGENT_FAILED);
     }
 
     /** The classification of one run. */
@@ -90,6 +96,9 @@ public record Triage(Subject selection, Baseline baseline, FailureIds ids) {
                     test.about(), test.moment()));
             var whole =
                     raw.failure().filter(thrown -> !isOfTest(thrown)).map(thrown -> counted(TestRecord.WHOLE, thrown));
+            if (hasAgentFailed(raw) && failures.isEmpty()) {
+                raw.failure().ifPresent(thrown -> failures.put(TestRecord.WHOLE, thrown));
+            }
             if (racesFail && !raw.races().isEmpty() && failures.isEmpty()) {
                 var _ = excused(TestRecord.WHOLE, DataRaceError.of(raw.races()));
             }
