@@ -209,7 +209,7 @@ public final class DetsimRaces {
     /** The caller lets go of a monitor and waits; it has it back when it goes on. */
     static void waiting(Object monitor) {
         DetsimRaceClock me = looking == 0 ? null : me();
-        if (me != null) {
+        if (me != null && Thread.holdsLock(monitor)) {
             me.thread.world.races.release(me, monitor, DetsimRaceTable.MONITOR);
             me.waitsOn = monitor;
         }

@@ -2,7 +2,9 @@ package dev.detsim.tests.races;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.SimBody;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -27,6 +29,18 @@ class OrderAroundWait {
             return unguarded;
         }
 
+        /** Returns whether the wait was allowed. */
+        @SuppressWarnings("WaitNotInLoop")
+        boolean writeAndWaitWithoutMonitor() throws InterruptedException {
+            unguarded = 1;
+            try {
+                wait();
+                return true;
+            } catch (IllegalMonitorStateException e) {
+                return false;
+            }
+        }
+
         /** Writes after the wakeup, so that only the monitor orders the write. */
         synchronized void finish(Ending ending, Thread waiter) {
             if (ending == Ending.NOTIFY) {
@@ -38,10 +52,10 @@ class OrderAroundWait {
         }
     }
 
-    private static void run(Ending ending, boolean writesUnguarded) throws Exception {
+    private static void run(Thread.Builder threads, Ending ending, boolean writesUnguarded) throws Exception {
         var exchange = new Exchange();
         var result = new FutureTask<>(() -> exchange.await(ending));
-        Thread waiter = Thread.ofPlatform().start(result);
+        Thread waiter = threads.start(result);
         Thread.sleep(50);
         exchange.finish(ending, waiter);
         if (writesUnguarded) {
@@ -53,14 +67,34 @@ class OrderAroundWait {
     @ParameterizedTest
     @EnumSource
     void aWriteUnderTheMonitorIsNoRace(Ending ending) {
-        Runs.assertRight(_ -> run(ending, false));
+        Runs.assertRight(_ -> run(Thread.ofPlatform(), ending, false));
+        Runs.assertRight(_ -> run(Thread.ofVirtual(), ending, false));
     }
 
     @ParameterizedTest
     @EnumSource
     void aWriteAfterTheMonitorIsARace(Ending ending) {
+        assertRace(_ -> run(Thread.ofPlatform(), ending, true));
+        assertRace(_ -> run(Thread.ofVirtual(), ending, true));
+    }
+
+    @Test
+    void aWaitWithoutTheMonitorOrdersNothing() {
+        assertRace(_ -> {
+            var exchange = new Exchange();
+            var writer = new FutureTask<>(exchange::writeAndWaitWithoutMonitor);
+            Thread.ofPlatform().start(writer);
+            Thread.sleep(50);
+            synchronized (exchange) {
+                exchange.unguarded = 2;
+            }
+            assertThat(writer.get()).isFalse();
+        });
+    }
+
+    private static void assertRace(SimBody body) {
         for (int seed = 0; seed < Runs.SEEDS; seed++) {
-            assertThat(Runs.run(seed, _ -> run(ending, true)).races()).singleElement().asString().contains("unguarded");
+            assertThat(Runs.run(seed, body).races()).singleElement().asString().contains("unguarded");
         }
     }
 }
