@@ -1,14 +1,13 @@
 package java.lang;
 
 import dev.detsim.hooks.Nullable;
-import jdk.internal.vm.Continuation;
 
 /**
  * Lets a class loader of a simulated process read its node's disk when it is called in real mode. The JVM loads classes while it links,
  * reflects or transforms, and real mode sees only the host's files.
  *
  * <p>The thread returns to its world for the call, but leaves no trace there, as in a class initializer: the caller may hold a lock of the
- * whole JVM, and whether it makes the call can depend on the JVM's caches. The same holds when the JVM resolves a class for running code.
+ * whole JVM, and whether it makes the call can depend on the JVM's caches. The same holds for each call of {@code loadClass(String)} in a world.
  */
 public final class DetsimLoaderCall {
     /** The initializer's name. One with a slash and a dot uses the process's own static fields of the JDK, such as its open jars. */
@@ -33,7 +32,7 @@ public final class DetsimLoaderCall {
         }
         DetsimContinuation thread = carrier.current;
         if (carrier.real > 0 ? carrier.outer != null && DetsimLoaders.isMadeInWorld(receiver)
-                : thread.loaderCall == null && isCalledByJvm(receiver, thread)) {
+                : thread.loaderCall == null && isLoaderOfProcess(receiver)) {
             thread.loaderCall = new DetsimLoaderCall(thread.loaderCall, carrier.real);
             while (carrier.real > 0) {
                 DetsimMode.exitReal();
@@ -46,10 +45,9 @@ public final class DetsimLoaderCall {
         }
     }
 
-    /** Whether and when the JVM resolves a class also depends on its compilers. Its call has native frames, which pin the thread. */
-    private static boolean isCalledByJvm(Object receiver, DetsimContinuation thread) {
-        return receiver instanceof ClassLoader && DetsimMode.inWorld() && DetsimLoaders.isMadeInWorld(receiver)
-                && Continuation.isPinned(thread.getScope());
+    /** When the JVM resolves a class depends on its compilers, and decides how much work is left for the program's own calls. */
+    private static boolean isLoaderOfProcess(Object receiver) {
+        return receiver instanceof ClassLoader && DetsimMode.inWorld() && DetsimLoaders.isMadeInWorld(receiver);
     }
 
     /** Undoes {@link #enter}. */

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import jdk.internal.misc.Unsafe;
-import jdk.internal.vm.Continuation;
 
 /**
  * The monitors of the class loaders that a world's processes have created. When the JVM loads a class, it has native frames on the
@@ -49,12 +48,15 @@ public final class LoadingLocks {
         }
     }
 
-    /** Notes that the running thread is about to enter a lock. If the thread cannot leave its carrier, it first waits for the owner. */
+    /**
+     * Notes that the running thread is about to enter a lock. It first waits for the owner, because it may be unable to leave its carrier.
+     * {@code Continuation.isPinned} cannot decide that: its result depends on which frames are compiled.
+     */
     public void claim(SimThread running, Object lock) {
         if (lock instanceof ClassLoader) {
             return; // It is among the loaders, and the JVM enters its monitor before any Java code runs.
         }
-        while (isHeldByOther(running, lock) && Continuation.isPinned(running.getScope())) {
+        while (isHeldByOther(running, lock)) {
             LockSupport.parkNanos(lock, POLL_NANOS);
         }
         claims.removeIf(claim -> !claim.thread.linked || (claim.thread == running && !holds(claim.lock)));
