@@ -66,7 +66,10 @@ public final class DetsimLoaderCall {
     /** Prepares for the agent's calls of a loader that defines a class. The thread may block in them, because it leaves real mode. */
     static void beforeDefining(@Nullable ClassLoader loader) {
         DetsimContinuation thread = loader != null && DetsimLoaders.isMadeInWorld(loader) ? mounted() : null;
-        if (thread != null) {
+        if (loader != null && thread != null) {
+            if (thread.loaderCall != null && DetsimMode.inWorld()) {
+                thread.world.runtime.definesWhileLoading(loader);
+            }
             DetsimVirtualThreads.get().announce(thread);
         }
     }

@@ -42,6 +42,9 @@ public abstract class DetsimRuntime {
     /** Notes that the caller is about to enter the lock with which such a loader loads a class. */
     public abstract void beforeLoading(Object lock);
 
+    /** Notes that such a loader defines a class during a {@link DetsimLoaderCall}, which has no scheduling points. */
+    public abstract void definesWhileLoading(ClassLoader loader);
+
     /** Implements {@code ProcessBuilder.start}. For a library that {@code expectsNone}, a program without an answer is missing. */
     public abstract Process start(ProcessBuilder builder, boolean expectsNone) throws IOException;
 

@@ -17,6 +17,11 @@ public final class LoadingLocks {
     private static final int LOCK_BITS = 3;
     private static final int UNLOCKED = 1;
     private static final long POLL_NANOS = 1_000_000;
+    /** The warning in the form of {@code DetsimClasses.gaps}, without the name of the loader's class. */
+    private static final String UNLOCKED_LOADER = """
+            no scheduling points in loadClass of %s, which defines classes without its class loading lock: races there \
+            cannot be found. Synchronize on getClassLoadingLock(name), or call loadClass(name, false) in the test
+            """;
 
     private final Threads threads;
     /** The loaders that the JVM or their own code may lock. */
@@ -62,6 +67,19 @@ public final class LoadingLocks {
         claims.removeIf(claim -> !claim.thread.linked || (claim.thread == running && !holds(claim.lock)));
         areInUse = true;
         claims.add(new Claim(running, lock));
+    }
+
+    /** Warns about a loader that defines a class while no lock keeps other threads from defining it too. */
+    public void warnIfUnlocked(ClassLoader loader) {
+        SimThread running = threads.running();
+        if (running != null && !holdsAny(running)) {
+            DetsimMode.enterReal(); // All worlds share the set.
+            try {
+                DetsimClasses.gaps.add(UNLOCKED_LOADER + loader.getClass().getName());
+            } finally {
+                DetsimMode.exitReal();
+            }
+        }
     }
 
     /** The owner has blocked while it loads the class, for example to download it. */

@@ -128,6 +128,11 @@ final class ProcessRuntime extends DetsimRuntime {
     }
 
     @Override
+    public void definesWhileLoading(ClassLoader loader) {
+        threads.loadingLocks.warnIfUnlocked(loader);
+    }
+
+    @Override
     public Process start(ProcessBuilder builder, boolean expectsNone) throws IOException {
         SimProcess process = processes.current();
         events.add(Kind.PROCESS, process.host().name(), () -> "runs " + String.join(" ", builder.command()));

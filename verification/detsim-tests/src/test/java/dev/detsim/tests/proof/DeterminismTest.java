@@ -61,6 +61,13 @@ class DeterminismTest {
                 "-XX:+TieredCompilation -XX:+UseParallelGC -XX:+UseCompactObjectHeaders -XX:ActiveProcessorCount=1");
     }
 
+    /** A short test never compiles the frames at the bottom of a thread, but a long sweep does. */
+    @Tag("slow")
+    @Test
+    void aJvmThatCompilesEveryMethod() throws Exception {
+        assertSameInAJvmWith("-Xcomp -XX:TieredStopAtLevel=1");
+    }
+
     @Tag("proof")
     @ParameterizedTest
     @ValueSource(strings = {"-Xint", "-XX:TieredStopAtLevel=1", "-XX:+TieredCompilation -XX:+UseSerialGC"})

@@ -1,0 +1,87 @@
+package dev.detsim.tests.jvm;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.detsim.Simulator;
+import dev.detsim.core.run.RewriteGaps;
+import java.io.IOException;
+import java.util.concurrent.FutureTask;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** A call of {@code loadClass(String)} has no scheduling points, so a loader that may have a race condition there gets a warning. */
+class UnlockedLoaderTest {
+    private static final String PLUGIN = Plugin.class.getName();
+
+    @Test
+    void onlyALoaderWithoutALockGetsAWarning() {
+        Simulator.seed(0).run(_ -> {
+            new Unlocked().loadClass(PLUGIN);
+            new Serial().loadClass(PLUGIN);
+            new Parallel().loadClass(PLUGIN);
+        });
+
+        assertThat(RewriteGaps.all()).filteredOn(gap -> gap.contains(getClass().getName())).singleElement().asString()
+                .contains("without its class loading lock").endsWith("\n" + Unlocked.class.getName());
+    }
+
+    @Test
+    void theCallThatTheWarningAdvisesFindsTheRace() {
+        assertThat(LongStream.range(0, 30).mapToObj(seed -> Simulator.seed(seed).result(_ -> {
+            var loader = new Unlocked();
+            var other = new FutureTask<>(() -> loader.loadClass(PLUGIN, false));
+            Thread.ofPlatform().start(other);
+            loader.loadClass(PLUGIN, false);
+            other.get();
+        }))).anyMatch(run -> run.failure().toString().contains("duplicate class definition"));
+    }
+
+    static final class Plugin {
+    }
+
+    private static class Unlocked extends ClassLoader {
+        static {
+            registerAsParallelCapable();
+        }
+
+        @Override
+        protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+            if (!name.equals(PLUGIN)) {
+                return super.loadClass(name, resolve);
+            }
+            Class<?> loaded = findLoadedClass(name);
+            return loaded != null ? loaded : findClass(name);
+        }
+
+        @Override
+        protected Class<?> findClass(String name) throws ClassNotFoundException {
+            try (var in = requireNonNull(Plugin.class.getResourceAsStream("UnlockedLoaderTest$Plugin.class"))) {
+                byte[] bytes = in.readAllBytes();
+                return defineClass(name, bytes, 0, bytes.length);
+            } catch (IOException e) {
+                throw new ClassNotFoundException(name, e);
+            }
+        }
+    }
+
+    private static final class Serial extends Unlocked {
+        @Override
+        protected synchronized Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+            return super.loadClass(name, resolve);
+        }
+    }
+
+    private static final class Parallel extends Unlocked {
+        static {
+            registerAsParallelCapable();
+        }
+
+        @Override
+        protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+            synchronized (getClassLoadingLock(name)) {
+                return super.loadClass(name, resolve);
+            }
+        }
+    }
+}
