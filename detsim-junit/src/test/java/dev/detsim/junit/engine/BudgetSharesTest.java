@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Events;
 
@@ -44,15 +46,16 @@ class BudgetSharesTest {
         assertThat(machine.printed()).containsPattern("failsLate +201 of 1,000,000 seeds  found a failure");
     }
 
-    @Test
+    @ParameterizedTest
+    @CsvSource({"failsLate, 140, 190", "firstInterleavesThenRepeats, 101, 125"})
     @Tag("slow")
-    void aLargerShareStillLeavesTimeForLaterChecks() {
-        options.putAll(Map.of("detsim.budget", "300s", "detsim.check", "all"));
+    void aChangingWeightLeavesTimeForLaterChecks(String test, long fewestSeeds, long mostSeeds) {
+        options.put("detsim.check", "all");
 
-        run("failsLate", "interleaves").assertStatistics(tests -> tests.succeeded(2));
+        run(test, "interleaves").assertStatistics(tests -> tests.succeeded(2));
 
-        assertThat(seedsOf("failsLate")).isBetween(60L, 110L);
-        assertThat(machine.printed()).containsPattern("failsLate: replayed (\\d+) of \\1 seeds")
+        assertThat(seedsOf(test)).isBetween(fewestSeeds, mostSeeds);
+        assertThat(machine.printed()).containsPattern(test + ": replayed (\\d+) of \\1 seeds")
                 .doesNotContain("Incomplete checks");
     }
 

@@ -29,6 +29,14 @@ public final class BudgetSamples {
         other.join();
     }
 
+    /** Its weight rises after the first seeds, and drops after 100. */
+    @Simulation
+    void firstInterleavesThenRepeats(Sim sim) throws InterruptedException {
+        if (sim.seed() == 2) {
+            interleaves(sim);
+        }
+    }
+
     /** Its first seeds have one thread, and its bug lies beyond the share of such a test. */
     @Simulation
     void failsLate(Sim sim) throws InterruptedException {

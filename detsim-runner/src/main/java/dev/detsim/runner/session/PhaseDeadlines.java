@@ -1,5 +1,6 @@
 package dev.detsim.runner.session;
 
+import dev.detsim.runner.option.Searches;
 import dev.detsim.runner.phase.Phase;
 import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.sweep.TimeShare;
@@ -8,29 +9,36 @@ import dev.detsim.runner.verdict.Check;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
 import java.util.function.Supplier;
 
-/**
- * Divides a subject's share of the time among its phases. Time that a phase does not use goes to the next one.
- *
- * @param hasSearches whether the subject has an exhaustive search, which keeps its weight whatever its seeds look like
- */
-record PhaseDeadlines(TimeShare time, boolean hasSearches) {
+/** Divides a subject's share of the time among its phases. Time that a phase does not use goes to the next one. */
+final class PhaseDeadlines {
     /** Race detection reserves this part of an equal share beyond its expected time, because a sweep can end late. */
     private static final int MARGIN_DIVISOR = 5;
 
+    private final TimeShare time;
+    /** A subject with an exhaustive search keeps its weight, whatever its seeds look like. */
+    private final boolean hasFixedWeight;
+    /** The deadline of the sweep for each level that it has had. */
+    private final Map<Variety.Level, Deadline> ofSweep = new EnumMap<>(Variety.Level.class);
+
+    PhaseDeadlines(TimeShare time, Searches searches) {
+        this.time = time;
+        hasFixedWeight = searches.hasAny() || time.byLevel().isEmpty();
+    }
+
     /** Returns the deadline of a phase that starts now. During a sweep, each new weight gives a new share, which is divided again. */
     Supplier<Deadline> of(Phase phase, List<Phase> later) {
-        if (phase.check() == Check.SEEDS && !hasSearches && !time.byLevel().isEmpty()) {
-            var deadlines = new ConcurrentHashMap<Variety.Level, Deadline>();
-            return () -> deadlines.computeIfAbsent(time.variety().level(),
+        if (phase.check() == Check.SEEDS && !hasFixedWeight) {
+            return () -> ofSweep.computeIfAbsent(time.variety().level(),
                     level -> reserving(time.deadlineAt(level), later));
         }
-        // A sweep may have exceeded a smaller share before its weight dropped. That must not cost later phases their time.
-        var fixed = reserving(Collections.max(List.of(time.deadline(), time.deadlineAt(time.variety().level())),
-                Comparator.comparing(Deadline::remaining)), later);
+        // When its weight drops, a sweep may have exceeded the smaller share already. Later phases therefore use the largest one.
+        var latest = ofSweep.keySet().stream().map(time::deadlineAt).max(Comparator.comparing(Deadline::remaining));
+        var fixed = reserving(latest.orElse(time.deadline()), later);
         return () -> fixed;
     }
 

@@ -44,7 +44,7 @@ final class SubjectRun {
 
     void run() {
         var trial = setup.trial();
-        var deadlines = new PhaseDeadlines(time(), trial.searches().hasAny());
+        var deadlines = new PhaseDeadlines(time(), trial.searches());
         trial.settings().output().fingerprint().flatMap(earlier -> trial.fingerprint().differenceFrom(earlier))
                 .ifPresent(difference -> trial.print("detsim: " + difference));
         Worlds.prefixOutput(trial.settings().output().nodes() == Settings.NodeOutput.PREFIXED);

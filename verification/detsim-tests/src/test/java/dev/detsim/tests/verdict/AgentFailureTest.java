@@ -22,7 +22,7 @@ class AgentFailureTest {
     Path home;
 
     @ParameterizedTest
-    @ValueSource(classes = {AfterARefusal.class, BeforeARefusal.class})
+    @ValueSource(classes = {WithNativeCode.class, WithATool.class})
     void aFallbackDoesNotHideIt(Class<?> sample) throws Exception {
         assertFails(build(sample));
     }
@@ -69,8 +69,8 @@ class AgentFailureTest {
         }
     }
 
-    /** The run continues after this refusal, and no test is left for another simulation, which would fail. */
-    static class AfterARefusal {
+    /** Passes without simulation. It has no second test, whose simulation would reveal the failure of the agent. */
+    static class WithNativeCode {
         @Test
         void needsNativeCode() throws Exception {
             if (breakTheAgent()) {
@@ -80,7 +80,7 @@ class AgentFailureTest {
     }
 
     @TestMethodOrder(MethodOrderer.MethodName.class)
-    static class BeforeARefusal extends Alone {
+    static class WithATool extends Alone {
         @Test
         void callsATool() throws Exception {
             Triggers.startProcess();
