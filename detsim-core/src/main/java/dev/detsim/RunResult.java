@@ -26,16 +26,10 @@ import java.util.SortedMap;
 public record RunResult(long seed, Optional<Throwable> failure, long steps, long nanos, long hash,
         Recording recording, SortedMap<String, Long> counters, List<Leftover> leftovers,
         List<Race> races, Map<String, Verdict> tests, List<String> missingServers) {
-    /** A run without missing servers. Result files of earlier versions are read with this constructor. */
-    public RunResult(long seed, Optional<Throwable> failure, long steps, long nanos, long hash, Recording recording,
-            SortedMap<String, Long> counters, List<Leftover> leftovers, List<Race> races, Map<String, Verdict> tests) {
-        this(seed, failure, steps, nanos, hash, recording, counters, leftovers, races, tests, List.of());
-    }
-
     /** A run that has shown no data race. */
     public RunResult(long seed, Optional<Throwable> failure, long steps, long nanos, long hash, Recording recording,
             SortedMap<String, Long> counters, List<Leftover> leftovers, Map<String, Verdict> tests) {
-        this(seed, failure, steps, nanos, hash, recording, counters, leftovers, List.of(), tests);
+        this(seed, failure, steps, nanos, hash, recording, counters, leftovers, List.of(), tests, List.of());
     }
 
     /**

@@ -14,10 +14,6 @@ public record Evidence(List<TraceEvent> history, CutResult cut, Survey survey, L
         List<DeviceCall> calls,
         List<Handover> handovers) {
     /** No evidence. */
-    public static final Evidence NONE = new Evidence(List.of(), CutResult.NONE, Survey.NONE);
-
-    /** Creates evidence without the parts for shrinking. Result files of earlier versions are read with this constructor. */
-    public Evidence(List<TraceEvent> history, CutResult cut, Survey survey) {
-        this(history, cut, survey, List.of(), List.of(), List.of());
-    }
+    public static final Evidence NONE =
+            new Evidence(List.of(), CutResult.NONE, Survey.NONE, List.of(), List.of(), List.of());
 }

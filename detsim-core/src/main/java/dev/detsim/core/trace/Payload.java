@@ -321,24 +321,6 @@ public sealed interface Payload {
         public record Call(String method, List<String> arguments, Optional<String> result) {
         }
 
-        /** Creates an access that is not a call. Result files of earlier versions are read with this constructor. */
-        public Access(boolean isWrite, String variable, Optional<String> source, String action, StackTraceElement frame,
-                String name, List<String> objects, boolean isOpaque) {
-            this(isWrite, variable, source, action, frame, name, objects, isOpaque, Optional.empty());
-        }
-
-        /** Creates an access to a known variable. Result files of earlier versions are read with this constructor. */
-        public Access(boolean isWrite, String variable, Optional<String> source, String action, StackTraceElement frame,
-                String name, List<String> objects) {
-            this(isWrite, variable, source, action, frame, name, objects, false);
-        }
-
-        /** Creates an access without objects. Result files of earlier versions are read with this constructor. */
-        public Access(boolean isWrite, String variable, Optional<String> source, String action,
-                StackTraceElement frame) {
-            this(isWrite, variable, source, action, frame, variable, List.of());
-        }
-
         @Override
         public String text() {
             return action + " at " + Location.brief(frame);

@@ -34,10 +34,6 @@ public record Recording(List<TraceEvent> events, long count, Folds folds, List<P
      * @param text   their names and values; empty if the property has no generated parameter
      */
     public record Input(String sample, String text, Statistics statistics) {
-        /** Creates an input without statistics. Result files of earlier versions are read with this constructor. */
-        public Input(String sample, String text) {
-            this(sample, text, Statistics.NONE);
-        }
     }
 
     /**
@@ -49,26 +45,6 @@ public record Recording(List<TraceEvent> events, long count, Folds folds, List<P
     public record Statistics(Map<String, Integer> counts, boolean hasChecks) {
         /** The statistics of a try that has used none. */
         public static final Statistics NONE = new Statistics(Map.of(), false);
-    }
-
-    /** Creates a recording without an input. Result files of earlier versions are read with this constructor. */
-    public Recording(List<TraceEvent> events, long count, Folds folds, List<Printed> printed, List<String> waiting,
-            boolean dated, List<Strike> strikes, List<Disturbance> switches, List<FieldWrite> writes) {
-        this(events, count, folds, printed, waiting, dated, strikes, switches, writes, Optional.empty());
-    }
-
-    /** Creates a recording without sites. Result files of earlier versions are read with this constructor. */
-    public Recording(List<TraceEvent> events, long count, Folds folds, List<Printed> printed, List<String> waiting,
-            boolean dated, List<Strike> strikes, List<Disturbance> switches, List<FieldWrite> writes,
-            Optional<Input> input) {
-        this(events, count, folds, printed, waiting, dated, strikes, switches, writes, input, SiteCoverage.NONE);
-    }
-
-    /** Creates a recording without evidence. Result files of earlier versions are read with this constructor. */
-    public Recording(List<TraceEvent> events, long count, Folds folds, List<Printed> printed, List<String> waiting,
-            boolean dated, List<Strike> strikes, List<Disturbance> switches, List<FieldWrite> writes,
-            Optional<Input> input, SiteCoverage sites) {
-        this(events, count, folds, printed, waiting, dated, strikes, switches, writes, input, sites, Evidence.NONE);
     }
 
     /** Returns a copy with this evidence. */
@@ -91,7 +67,8 @@ public record Recording(List<TraceEvent> events, long count, Folds folds, List<P
 
     /** A record of a run that has printed nothing, or shown it at once. */
     public Recording(List<TraceEvent> events, long count, Folds folds) {
-        this(events, count, folds, List.of(), List.of(), false, List.of(), List.of(), List.of());
+        this(events, count, folds, List.of(), List.of(), false, List.of(), List.of(), List.of(), Optional.empty(),
+                SiteCoverage.NONE, Evidence.NONE);
     }
 
     /** The same, with what the nodes have printed. */

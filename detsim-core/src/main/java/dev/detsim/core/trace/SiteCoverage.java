@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 public record SiteCoverage(List<Integer> reached, List<Integer> delayed, String strategy, List<Visits> visits) {
     /** The coverage of a run about which nothing is known. */
-    public static final SiteCoverage NONE = new SiteCoverage(List.of(), List.of());
+    public static final SiteCoverage NONE = new SiteCoverage(List.of(), List.of(), "");
 
     /**
      * The number of times that a node has reached a site.
@@ -25,11 +25,6 @@ public record SiteCoverage(List<Integer> reached, List<Integer> delayed, String 
         public String methodName() {
             return after.orElse(site).methodName();
         }
-    }
-
-    /** Creates a coverage without a strategy. Result files of earlier versions are read with this constructor. */
-    public SiteCoverage(List<Integer> reached, List<Integer> delayed) {
-        this(reached, delayed, "");
     }
 
     /** Creates a coverage without visits. */

@@ -190,7 +190,8 @@ public final class SampleHook implements AroundPropertyHook, AroundTryHook, Reso
         }
         var sample = Worlds.settings().get(PlanSettings.Option.SAMPLE).orElse("");
         describe(context.targetMethod(), arguments)
-                .ifPresent(text -> Worlds.tests().noteInput(new Recording.Input(sample, text)));
+                .ifPresent(
+                        text -> Worlds.tests().noteInput(new Recording.Input(sample, text, Recording.Statistics.NONE)));
         walk.result = attempt.execute(arguments);
         if (!walk.sample.skips().isEmpty()) {
             throw new StopShrinking();

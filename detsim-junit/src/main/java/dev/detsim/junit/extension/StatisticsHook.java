@@ -50,7 +50,7 @@ public final class StatisticsHook implements AroundPropertyHook {
         // The one try of an example is the whole property, so jqwik's own check is right.
         if (!collectors.isEmpty() && context.attributes().tries().filter(tries -> tries == 1).isEmpty()) {
             var statistics = statistics(collectors);
-            var input = Worlds.tests().input().orElse(new Recording.Input("", ""));
+            var input = Worlds.tests().input().orElse(new Recording.Input("", "", Recording.Statistics.NONE));
             Worlds.tests().noteInput(new Recording.Input(input.sample(), input.text(), statistics));
             CoverageCheck.current().ifPresent(check -> check.evaluate(collectors, statistics));
             collectors.clear();

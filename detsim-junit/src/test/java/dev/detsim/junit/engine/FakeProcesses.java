@@ -41,7 +41,7 @@ class FakeProcesses implements SeedProcesses {
     private RunResult look(RunOptions options) throws ProcessDied {
         long seed = options.seed();
         return new RunResult(seed, failure(options), 1, 1, 1, Recording.NONE, new TreeMap<>(), List.of(), races(seed),
-                Map.of());
+                Map.of(), List.of());
     }
 
     /** How a run there ends. */

@@ -194,12 +194,14 @@ public final class Codec {
         @Override
         public Object value() throws ReflectiveOperationException {
             var record = named(type);
-            // A file from before a component was added has fewer values, for which the record keeps a constructor.
-            var types = Stream.of(record.getRecordComponents()).limit(values.length).map(RecordComponent::getType)
-                    .toArray(Class<?>[]::new);
+            var types = Stream.of(record.getRecordComponents()).map(RecordComponent::getType).toArray(Class<?>[]::new);
             var constructor = record.getDeclaredConstructor(types);
             constructor.setAccessible(true);
-            return constructor.newInstance(values);
+            try {
+                return constructor.newInstance(values);
+            } catch (IllegalArgumentException otherComponents) {
+                throw new NoSuchMethodException("the record [" + type + "] has other components");
+            }
         }
     }
 

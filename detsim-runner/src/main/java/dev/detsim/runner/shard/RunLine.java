@@ -112,8 +112,7 @@ final class RunLine {
                     ? Optional.of(Codec.storedResult(Base64.getDecoder().decode(line.split(" ")[3])))
                     : Optional.empty();
         } catch (IOException | ClassNotFoundException other) {
-            throw new IllegalArgumentException(
-                    "the result was not written by this version of detsim (" + other.getMessage() + ")", other);
+            throw UnitFile.ofAnotherVersion("the result", other);
         }
     }
 

@@ -30,8 +30,7 @@ public record StoredSearch(String name, Record results, Set<String> counted, Map
                     : Optional.of(Codec.stored(Base64.getDecoder().decode(line.substring(KEYWORD.length())),
                             StoredSearch.class));
         } catch (IOException | ClassNotFoundException e) {
-            throw new IllegalArgumentException(
-                    "the fault search was not written by this version of detsim (" + e.getMessage() + ")", e);
+            throw UnitFile.ofAnotherVersion("the fault search", e);
         }
     }
 }

@@ -34,7 +34,7 @@ public record SweepName(String sweep, String fingerprint, Instant date) {
         if (!fingerprint.equals(other.fingerprint)) {
             throw new IllegalArgumentException(
                     """
-                            detsim.results: [%s] has the environment fingerprint [%s], but other results have [%s]: run all shards with the same JDK and classes\
+                            detsim.results: [%s] has the environment fingerprint [%s], but other results have [%s]: run all shards and the merge step with the same JDK, classes and version of detsim\
                             """
                             .formatted(file, fingerprint, other.fingerprint));
         }

@@ -46,6 +46,14 @@ record UnitFile(Path path, SweepName name, Map<Long, Instant> dates, Ending endi
         }
     }
 
+    /** Returns the error for a part of a file that cannot be decoded. */
+    static IllegalArgumentException ofAnotherVersion(String part, Exception cause) {
+        return new IllegalArgumentException(
+                "%s was not written by this version of detsim (%s): all shards and the merge step need the same version"
+                        .formatted(part, cause.getMessage()),
+                cause);
+    }
+
     private static IllegalArgumentException damaged(Path path, RuntimeException cause) {
         return new IllegalArgumentException(
                 "detsim.results: [%s]: %s; delete the file and run its shard again".formatted(path, cause.getMessage()),

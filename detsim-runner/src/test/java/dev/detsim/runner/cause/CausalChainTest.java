@@ -30,7 +30,8 @@ class CausalChainTest {
         add(place, Kind.ACCESS,
                 new Payload.Access(verb.equals("writes"), variable, Optional.empty(),
                         verb + " " + variable + " = " + value,
-                        place.equals("test/main") ? CHECK : new StackTraceElement("Shop", "work", "Shop.java", 1)));
+                        place.equals("test/main") ? CHECK : new StackTraceElement("Shop", "work", "Shop.java", 1),
+                        variable, List.of(), false, Optional.empty()));
     }
 
     private void print(String place, String text) {

@@ -59,7 +59,7 @@ class ConflictTest {
     @Test
     void callsOnAQueueOfTheProgramNameNoVariable() {
         var poll = new Payload.Access(true, "Ring#1", Optional.empty(), "Ring#1.poll() returns 3",
-                new StackTraceElement("Shop", "run", "Shop.java", 1), "Ring#1", List.of(), true);
+                new StackTraceElement("Shop", "run", "Shop.java", 1), "Ring#1", List.of(), true, Optional.empty());
         var events = Stream.of("a", "b")
                 .map(thread -> new TraceEvent(2, 2, "test", thread, Kind.ACCESS, poll, TraceEvent.Reach.NONE)).toList();
 

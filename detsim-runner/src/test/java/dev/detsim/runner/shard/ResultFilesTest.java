@@ -1,10 +1,15 @@
 package dev.detsim.runner.shard;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.detsim.Leftover;
+import dev.detsim.Race;
+import dev.detsim.RunResult;
 import dev.detsim.Simulator;
 import dev.detsim.core.plan.EditedText;
+import dev.detsim.core.trace.Recording;
 import dev.detsim.runner.fix.EarlierReport;
 import dev.detsim.runner.jvm.Codec;
 import dev.detsim.runner.report.ReportFile;
@@ -16,11 +21,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Files that come from other machines, or that are not what their names say. */
 class ResultFilesTest {
@@ -96,6 +108,49 @@ class ResultFilesTest {
 
         assertThatThrownBy(() -> UnitFile.read(file, _ -> FIRST)).hasMessageContainingAll(file.toString(),
                 "not written by this version of detsim", "run its shard again");
+    }
+
+    /** The components that a {@link RunResult} had in an earlier version. */
+    private record WithFewerComponents(long seed, Optional<Throwable> failure, long steps, long nanos, long hash,
+            Recording recording, SortedMap<String, Long> counters, List<Leftover> leftovers, List<Race> races,
+            Map<String, RunResult.Verdict> tests) {
+    }
+
+    private record WithOtherComponents(String seed) {
+    }
+
+    static Stream<Record> resultsOfOtherVersions() {
+        return Stream.of(new WithOtherComponents("7"), new WithFewerComponents(7, Optional.of(new AssertionError()), 1,
+                1, 1, Recording.NONE, new TreeMap<>(), List.of(), List.of(), Map.of()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("resultsOfOtherVersions")
+    void aResultOfAnotherVersionIsRefusedWithAdvice(Record result) throws IOException {
+        String renamed = new String(Codec.encoded(result), ISO_8859_1).replace(serialized(result.getClass()),
+                serialized(RunResult.class));
+        String line =
+                "whole 7 %s %s%n".formatted(FIRST, Base64.getEncoder().encodeToString(renamed.getBytes(ISO_8859_1)));
+        Path file = Files.writeString(directory.resolve("shard.txt"),
+                new SweepName("sweep", "jdk", FIRST).text() + line + new Ending(Map.of(), FIRST, FIRST, 1).text());
+
+        assertThatThrownBy(() -> UnitFile.read(file, _ -> FIRST).forEachFailure(_ -> {})).hasMessageContainingAll(
+                file.toString(), "the record [dev.detsim.RunResult] has other components",
+                "all shards and the merge step need the same version", "run its shard again");
+    }
+
+    /** Returns a short name as the JDK serializes it, after its length. */
+    private static String serialized(Class<?> type) {
+        return (char) type.getName().length() + type.getName();
+    }
+
+    @Test
+    void shardsOfAnotherReleaseAreRefusedWithAdvice() {
+        var older = new SweepName("sweep", "detsim:0.1.0/jdk:25", FIRST);
+
+        assertThatThrownBy(() -> older.checkAgainst(new SweepName("sweep", "detsim:0.2.0/jdk:25", FIRST), directory))
+                .hasMessageContainingAll("[detsim:0.1.0/", "[detsim:0.2.0/",
+                        "the same JDK, classes and version of detsim");
     }
 
     @Test
