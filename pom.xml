@@ -37,6 +37,7 @@
     <module>integrations/junit-fallback/4</module>
     <module>integrations/junit-fallback/5</module>
     <module>raft-sample</module>
+    <module>verification/test-kit</module>
   </modules>
 
   <properties>
@@ -48,7 +49,12 @@
     <lint.phase>initialize</lint.phase>
     <format.phase>validate</format.phase>
     <quick.build>false</quick.build>
-    <test.forks>1C</test.forks>
+    <!-- Each further JVM has to load and compile the simulator again, so only the modules with many slow tests use one for each core. -->
+    <forkCount>1</forkCount>
+    <largeModule.forks>1</largeModule.forks>
+    <!-- A passing build is quiet. The output of the tests is in target/surefire-reports. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <test.quiet>true</test.quiet>
     <javac.archive>${maven.multiModuleProjectDirectory}/detsim-hooks/target/javac.jsa</javac.archive>
     <!-- Where LICENSE is. Modules in integrations/ are one level deeper. -->
     <license.directory>${project.basedir}/..</license.directory>
@@ -56,10 +62,15 @@
     <jdk.range>[25,28)</jdk.range>
     <!-- C2 and a collector with threads of its own pay only where a JVM lives long: in the profiles raft and proof. -->
     <jvm.options>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</jvm.options>
-    <!-- For every JVM that runs tests. Modules whose tests run with the agent put it after this. -->
-    <argLine>-Xmx2g ${jvm.options}</argLine>
-    <!-- .ci/run runs the slow tests in a second step. The proofs run for hours: see the profile of the same name. -->
+    <!-- For every JVM that runs tests. Modules whose tests run with the agent put it after this. Huge pages, which only Linux has, make
+         worlds an eighth faster. -->
+    <argLine>-Xmx2g ${jvm.options} -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</argLine>
+    <!-- The profiles "slow" and "proof" run the tests with those tags. -->
     <excludedGroups>slow,proof</excludedGroups>
+    <!-- A slow module sets "groups" to this, so that the profile "slow" also runs its tests without a tag. -->
+    <slowModule.groups/>
+    <!-- A slow module that "mvn verify" compiles sets "maven.test.skip" to this. -->
+    <slowModule.skip>true</slowModule.skip>
     <jacoco.version>0.8.15</jacoco.version>
     <asm.version>9.11.1</asm.version>
     <bytebuddy.version>1.18.17</bytebuddy.version>
@@ -109,7 +120,8 @@
       <dependency><groupId>dev.detsim</groupId><artifactId>detsim-junit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.detsim</groupId><artifactId>detsim-servers-common</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.detsim</groupId><artifactId>detsim-testcontainers</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.detsim</groupId><artifactId>detsim-tests</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.detsim</groupId><artifactId>test-kit</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.detsim</groupId><artifactId>world-tests</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.detsim</groupId><artifactId>raft-sample</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.detsim</groupId><artifactId>libraries</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><version>${asm.version}</version></dependency>
@@ -132,6 +144,15 @@
   </dependencyManagement>
 
   <build>
+    <!-- In every profile, so that a change of profile changes no jar and compiles nothing. -->
+    <resources>
+      <resource><directory>src/main/resources</directory></resource>
+      <resource>
+        <directory>${license.directory}</directory>
+        <includes><include>LICENSE</include></includes>
+        <targetPath>META-INF</targetPath>
+      </resource>
+    </resources>
     <pluginManagement>
       <plugins>
         <plugin>
@@ -201,6 +222,7 @@
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
           <configuration>
+            <skipIfEmpty>true</skipIfEmpty>
             <archive>
               <!-- The fingerprint of a failure names the version. -->
               <manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest>
@@ -217,8 +239,8 @@
           <version>3.6.1</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
-            <!-- A world runs in one thread: each processor can have a JVM with tests. -->
-            <forkCount>${test.forks}</forkCount>
+            <!-- It prints two lines for each class. Failures and totals are printed without it. -->
+            <statelessTestsetInfoReporter><disable>${test.quiet}</disable></statelessTestsetInfoReporter>
           </configuration>
         </plugin>
       </plugins>
@@ -259,7 +281,7 @@
                     exempt = new StringBuilder(module + "target/generated-sources/annotations/.*");
                     hooks = new StringBuilder();
                     for (file : older) {
-                      // detsim-tests also compiles the sources of the example.
+                      // runner-tests also compiles the sources of the example.
                       if (file.startsWith(module) || file.startsWith("example/")) exempt.append("|" + file);
                       if (file.startsWith(module) && module.equals("detsim-hooks/")) {
                         hooks.append(file.replaceAll("^.*?/java/|.java$", "").replace('/', '.') + ",");
@@ -275,23 +297,30 @@
             </configuration>
           </execution>
           <execution>
-            <!-- After the profile "quick", the next full build must compile and lint the module again, although its classes are up to date. -->
+            <!-- After the profile "quick", the next full build must lint the module again if that profile has compiled any of its classes. -->
             <id>recompile-after-quick</id>
             <phase>initialize</phase>
             <goals><goal>bsh-property</goal></goals>
             <configuration>
               <source><![CDATA[
                 target = new File(project.getBuild().getDirectory());
+                // Without this directory, the compiler plugin compiles the tests of a module without main classes in every build.
+                if (project.getPackaging().equals("jar")) new File(target, "classes").mkdirs();
                 marker = new File(target, "compiled-without-lint");
                 delete(file) {
                   if (file.isDirectory()) for (each : file.listFiles()) delete(each);
                   file.delete();
                 }
+                hasCompiled(file) {
+                  if (file.isDirectory()) for (each : file.listFiles()) if (hasCompiled(each)) return true;
+                  return file.getName().equals("createdFiles.lst") && file.lastModified() >= marker.lastModified();
+                }
                 if ("${quick.build}".equals("true")) {
                   target.mkdirs();
                   marker.createNewFile();
                 } else if (marker.exists()) {
-                  delete(new File(target, "maven-status"));
+                  status = new File(target, "maven-status");
+                  if (hasCompiled(status)) delete(status);
                   marker.delete();
                 }
               ]]></source>
@@ -358,64 +387,55 @@
 
   <profiles>
     <profile>
-      <!-- What stands on the modules above. Each profile below that needs them names them again, as it switches this one off.
-           The plugin for Gradle is not here: the API that it is compiled against is a download of 158 MB. -->
+      <!-- The further modules of "mvn verify". Any other profile switches this one off. The plugin for Gradle is not here: the API that
+           it is compiled against is a download of 158 MB. -->
       <id>all</id>
       <activation><activeByDefault>true</activeByDefault></activation>
       <modules>
         <module>integrations/detsim-maven-plugin</module>
         <module>integrations/with-c-compiler</module>
         <module>integrations/detsim-kafka</module>
-        <module>verification/detsim-tests</module>
-        <module>verification/libraries</module>
-        <module>verification/programs</module>
-        <module>verification/benchmarks</module>
+        <module>verification/world-tests</module>
+        <module>verification/runner-tests</module>
+        <module>verification/repository-tests</module>
       </modules>
     </profile>
     <profile>
-      <!-- mvn -Pquick: the default modules for the edit loop. It compiles only changed files, without the linters and the format check. -->
+      <!-- mvn -Pquick -pl MODULE -am test -Dtest=NAME: runs any test but a long one. It compiles only changed files, without the linters
+           and the format check. -->
       <id>quick</id>
       <modules>
-        <module>integrations/detsim-maven-plugin</module>
-        <module>integrations/with-c-compiler</module>
-        <module>integrations/detsim-kafka</module>
-        <module>verification/detsim-tests</module>
-        <module>verification/libraries</module>
-        <module>verification/programs</module>
-        <module>verification/benchmarks</module>
+        <module>verification</module>
       </modules>
       <properties>
         <quick.build>true</quick.build>
         <lint>-XDlint=off</lint>
         <lint.phase>none</lint.phase>
         <format.phase>none</format.phase>
-        <test.forks>1</test.forks>
+        <excludedGroups>proof</excludedGroups>
+        <slowModule.skip>false</slowModule.skip>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+        <test.quiet>false</test.quiet>
         <!-- Despite its name, "true" compiles a whole module after any change. -->
         <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
       </properties>
     </profile>
     <profile>
-      <!-- mvn -Pothers: compiles, lints and checks the format of the modules that "mvn verify" leaves out. It runs no test. -->
-      <id>others</id>
+      <!-- mvn -Pslow: builds all modules, and runs every test that "mvn verify" leaves out, except the long ones. -->
+      <id>slow</id>
       <modules>
-        <module>integrations/detsim-gradle-plugin</module>
-        <module>integrations/detsim-gradle-plugin/marker</module>
-        <module>integrations/detsim-spark</module>
-        <module>verification/detsim-tests</module>
-        <module>verification/suites</module>
-        <module>verification/example-spring</module>
-        <module>verification/example-lint</module>
-        <module>verification/workloads</module>
-        <module>integrations/with-c-compiler</module>
-        <module>integrations/detsim-kafka</module>
-        <module>verification/services</module>
-        <module>verification/jepsen</module>
-        <module>verification/systems</module>
-        <module>verification/engines</module>
-        <module>verification/example-orders</module>
+        <module>verification</module>
       </modules>
+      <properties>
+        <groups>slow</groups>
+        <excludedGroups>proof</excludedGroups>
+        <slowModule.skip>false</slowModule.skip>
+        <largeModule.forks>1C</largeModule.forks>
+        <test.quiet>false</test.quiet>
+      </properties>
       <build>
-        <defaultGoal>test-compile</defaultGoal>
+        <defaultGoal>verify</defaultGoal>
       </build>
     </profile>
     <profile>
@@ -459,14 +479,6 @@
             </plugin>
           </plugins>
         </pluginManagement>
-        <resources>
-          <resource><directory>src/main/resources</directory></resource>
-          <resource>
-            <directory>${license.directory}</directory>
-            <includes><include>LICENSE</include></includes>
-            <targetPath>META-INF</targetPath>
-          </resource>
-        </resources>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
@@ -531,6 +543,8 @@
       <!-- mvn -Praft -Ddetsim.seeds=1000: the Raft sample under many seeds; no other test is compiled or run. -->
       <id>raft</id>
       <properties>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+        <test.quiet>false</test.quiet>
         <!-- Undone in raft-sample. -->
         <maven.test.skip>true</maven.test.skip>
         <!-- Users need no linters. As after the profile "quick", the next full build compiles and lints again. -->
@@ -553,42 +567,31 @@
       </build>
     </profile>
     <profile>
-      <!-- mvn -Pproof: the tests tagged "proof" and no others. -->
+      <!-- mvn -Pproof: the long tests, which have the tag "proof", and no others. -->
       <id>proof</id>
       <modules>
-        <module>integrations/detsim-gradle-plugin</module>
-        <module>integrations/detsim-spark</module>
-        <module>integrations/detsim-maven-plugin</module>
-        <module>verification/detsim-tests</module>
-        <module>verification/libraries</module>
-        <module>verification/programs</module>
-        <module>verification/suites</module>
-        <module>verification/example-spring</module>
-        <module>verification/benchmarks</module>
-        <module>integrations/with-c-compiler</module>
-        <module>integrations/detsim-kafka</module>
-        <module>verification/services</module>
-        <module>verification/jepsen</module>
-        <module>verification/systems</module>
-        <module>verification/engines</module>
-        <module>verification/example-orders</module>
+        <module>verification</module>
       </modules>
       <properties>
-        <detsim.proof>true</detsim.proof>
         <jvm.options/>
         <groups>proof</groups>
+        <slowModule.groups>proof</slowModule.groups>
+        <slowModule.skip>false</slowModule.skip>
+        <largeModule.forks>1C</largeModule.forks>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+        <test.quiet>false</test.quiet>
         <excludedGroups/>
         <spotless.check.skip>true</spotless.check.skip>
       </properties>
       <build>
-        <defaultGoal>test</defaultGoal>
+        <defaultGoal>verify</defaultGoal>
       </build>
     </profile>
     <profile>
       <!-- mvn -Pbenchmarks: builds without tests, then measures; see docs/contributing/benchmarks.md. -->
       <id>benchmarks</id>
       <modules>
-        <module>verification/detsim-tests</module>
+        <module>verification/world-tests</module>
         <module>verification/libraries</module>
         <module>verification/programs</module>
         <module>verification/benchmarks</module>
@@ -605,7 +608,7 @@
       <!-- mvn -Pprices: the same with what it costs to have detsim there, in pairs of JVMs. -->
       <id>prices</id>
       <modules>
-        <module>verification/detsim-tests</module>
+        <module>verification/world-tests</module>
         <module>verification/libraries</module>
         <module>verification/programs</module>
         <module>verification/benchmarks</module>

@@ -12,6 +12,7 @@
   <name>detsim-junit</name>
   <description>The JUnit engine for simulations</description>
   <properties>
+    <forkCount>${largeModule.forks}</forkCount>
     <!-- What users see. -->
     <javadoc.files>dev/detsim/junit/*.java</javadoc.files>
     <java17.sources>dev/detsim/junit/*.java,**/engine/*.java,**/entry/*.java,**/extension/*.java</java17.sources>
@@ -32,6 +33,7 @@
     <!-- For the converter in dev.detsim.junit.logback, which only Logback loads. -->
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>provided</scope><optional>true</optional></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>dev.detsim</groupId><artifactId>test-kit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>

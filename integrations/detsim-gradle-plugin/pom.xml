@@ -13,6 +13,7 @@
   <name>detsim-gradle-plugin</name>
   <description>Runs the tests of a Gradle project in a simulation</description>
   <properties>
+    <groups>${slowModule.groups}</groups>
     <!-- The JDK that Gradle itself runs on. -->
     <maven.compiler.release>17</maven.compiler.release>
     <!-- The oldest that the plugin runs in. -->
@@ -31,6 +32,7 @@
     <!-- In signatures of Gradle's that javac reads. -->
     <dependency><groupId>org.codehaus.groovy</groupId><artifactId>groovy</artifactId><version>3.0.13</version><scope>provided</scope></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>dev.detsim</groupId><artifactId>test-kit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>

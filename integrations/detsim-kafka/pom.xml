@@ -13,6 +13,8 @@
   <name>detsim-kafka</name>
   <description>Runs real Kafka brokers as nodes of a simulation</description>
   <properties>
+    <groups>${slowModule.groups}</groups>
+    <maven.test.skip>${slowModule.skip}</maven.test.skip>
     <license.directory>${project.basedir}/../..</license.directory>
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
@@ -32,6 +34,7 @@
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>${slf4j.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>dev.detsim</groupId><artifactId>detsim-junit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.detsim</groupId><artifactId>test-kit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers-kafka</artifactId><version>${testcontainers2.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers-junit-jupiter</artifactId><version>${testcontainers2.version}</version><scope>test</scope></dependency>
@@ -63,7 +66,6 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <argLine>@{argLine} -Dorg.slf4j.simpleLogger.defaultLogLevel=error "-javaagent:${project.basedir}/../../detsim-agent/target/detsim-agent.jar"</argLine>
-          <forkCount>1</forkCount>
         </configuration>
       </plugin>
     </plugins>

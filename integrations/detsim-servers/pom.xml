@@ -13,6 +13,8 @@
   <name>detsim-servers</name>
   <description>Runs Redis, MySQL and other native servers as nodes of a simulation</description>
   <properties>
+    <groups>${slowModule.groups}</groups>
+    <maven.test.skip>${slowModule.skip}</maven.test.skip>
     <license.directory>${project.basedir}/../..</license.directory>
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
@@ -28,6 +30,7 @@
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>dev.detsim</groupId><artifactId>detsim-junit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.detsim</groupId><artifactId>detsim-check</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.detsim</groupId><artifactId>test-kit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
@@ -64,8 +67,6 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <argLine>@{argLine} "-javaagent:${project.basedir}/../../detsim-agent/target/detsim-agent.jar"</argLine>
-          <!-- Each JVM creates each database once. -->
-          <forkCount>1</forkCount>
           <!-- ExampleOnJava17Test runs these if their servers are installed. -->
           <excludes><exclude>**/ReplicaTest.java</exclude><exclude>**/EtcdTest.java</exclude><exclude>**/*$*</exclude></excludes>
           <systemPropertyVariables><cc>${cc}</cc></systemPropertyVariables>

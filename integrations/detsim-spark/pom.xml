@@ -13,6 +13,7 @@
   <name>detsim-spark</name>
   <description>Runs the shards of a sweep on Apache Spark</description>
   <properties>
+    <groups>${slowModule.groups}</groups>
     <license.directory>${project.basedir}/../..</license.directory>
     <!-- The JDK that Spark itself runs on. -->
     <maven.compiler.release>17</maven.compiler.release>
@@ -24,6 +25,7 @@
     <dependency><groupId>org.apache.spark</groupId><artifactId>spark-core_2.13</artifactId><version>${spark.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>dev.detsim</groupId><artifactId>detsim-runner</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.detsim</groupId><artifactId>test-kit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -52,6 +52,11 @@
         <module>../detsim-postgres</module>
         <module>../detsim-servers</module>
       </modules>
+      <!-- A module that depends on this one is built after them. -->
+      <dependencies>
+        <dependency><groupId>dev.detsim</groupId><artifactId>detsim-postgres</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope></dependency>
+        <dependency><groupId>dev.detsim</groupId><artifactId>detsim-servers</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope></dependency>
+      </dependencies>
     </profile>
     <profile>
       <id>named-compiler</id>
@@ -63,6 +68,11 @@
         <module>../detsim-postgres</module>
         <module>../detsim-servers</module>
       </modules>
+      <!-- A module that depends on this one is built after them. -->
+      <dependencies>
+        <dependency><groupId>dev.detsim</groupId><artifactId>detsim-postgres</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope></dependency>
+        <dependency><groupId>dev.detsim</groupId><artifactId>detsim-servers</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope></dependency>
+      </dependencies>
     </profile>
   </profiles>
 </project>

@@ -14,6 +14,7 @@
   <description>Benchmarks that compare simulated code with a baseline</description>
 
   <properties>
+    <groups>${slowModule.groups}</groups>
     <agent.jar>${project.basedir}/../../detsim-agent/target/detsim-agent.jar</agent.jar>
     <!-- What is to be measured: a regular expression, as JMH takes it. -->
     <benchmarks.include>dev.detsim.benchmarks</benchmarks.include>

@@ -13,6 +13,7 @@
   <name>engines</name>
   <description>Runs the same tests with and without simulation, for each engine of the JUnit Platform</description>
   <properties>
+    <groups>${slowModule.groups}</groups>
     <maven.deploy.skip>true</maven.deploy.skip>
     <jvm.options>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</jvm.options>
     <kotlin.compiler.daemon>false</kotlin.compiler.daemon>
@@ -29,6 +30,7 @@
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><version>${slf4j.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>dev.detsim</groupId><artifactId>test-kit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.vintage</groupId><artifactId>junit-vintage-engine</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>

@@ -34,4 +34,15 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- The quick form that detsim's own CI runs. Leave this out of your project. -->
+      <id>slow</id>
+      <properties>
+        <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Ddetsim.seeds=1 -Ddetsim.races=off</argLine>
+        <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -13,6 +13,7 @@
   <name>jepsen</name>
   <description>Reproduces findings of Jepsen tests, and checks the releases that fix them</description>
   <properties>
+    <groups>${slowModule.groups}</groups>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
   <dependencies>

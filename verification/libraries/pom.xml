@@ -14,6 +14,9 @@
   <description>Tests that popular libraries work with separate static state in each simulated process</description>
 
   <properties>
+    <!-- With C2: some tests compute for minutes without it. -->
+    <jvm.options>-XX:+UseSerialGC</jvm.options>
+    <groups>${slowModule.groups}</groups>
     <!-- Otherwise its compiler would stay behind as a process of its own. -->
     <kotlin.compiler.daemon>false</kotlin.compiler.daemon>
     <!-- Used here only. -->
@@ -49,7 +52,8 @@
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>${snakeyaml.version}</version></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>${caffeine.version}</version></dependency>
     <dependency><groupId>dev.detsim</groupId><artifactId>detsim-junit</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.detsim</groupId><artifactId>detsim-tests</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.detsim</groupId><artifactId>world-tests</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.detsim</groupId><artifactId>test-kit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.mockito</groupId><artifactId>mockito-core</artifactId><version>${mockito.version}</version><scope>test</scope></dependency>

@@ -14,6 +14,8 @@
   <description>Tests that programs built on popular libraries give the same results with and without simulation</description>
 
   <properties>
+    <forkCount>${largeModule.forks}</forkCount>
+    <groups>${slowModule.groups}</groups>
     <!-- Used here only. -->
     <activemq.version>6.3.3</activemq.version>
     <awaitility.version>4.4.0</awaitility.version>
@@ -143,6 +145,7 @@
     <dependency><groupId>org.jetbrains.xodus</groupId><artifactId>xodus-environment</artifactId><version>${xodus.version}</version></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>dev.detsim</groupId><artifactId>detsim-junit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.detsim</groupId><artifactId>test-kit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot</artifactId><version>${spring-boot.version}</version><scope>test</scope></dependency>
     <dependency><groupId>cglib</groupId><artifactId>cglib</artifactId><version>${cglib.version}</version><scope>test</scope></dependency>
@@ -168,10 +171,6 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <argLine>@{argLine} "-javaagent:${project.basedir}/../../detsim-agent/target/detsim-agent.jar"</argLine>
-          <systemPropertyVariables>
-            <!-- For the JVMs that the tests start. -->
-            <agent>${project.basedir}/../../detsim-agent/target/detsim-agent.jar</agent>
-          </systemPropertyVariables>
         </configuration>
       </plugin>
     </plugins>

@@ -14,6 +14,7 @@
   <description>Runs unmodified test suites of other projects with and without simulation, and compares the results</description>
 
   <properties>
+    <groups>${slowModule.groups}</groups>
     <!-- Used here only. -->
     <ratis.version>3.2.2</ratis.version>
     <agroal.version>3.2.1</agroal.version>
@@ -51,7 +52,7 @@
 
   <dependencies>
     <dependency><groupId>dev.detsim</groupId><artifactId>detsim-junit</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.detsim</groupId><artifactId>detsim-tests</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.detsim</groupId><artifactId>test-kit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
@@ -117,16 +118,6 @@
             <!-- There are tests only, and so no folder of main classes. -->
             <arg>-Xlint:-path</arg>
           </compilerArgs>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <!-- For the JVMs that the test starts: it does without it. -->
-            <agent>${project.basedir}/../../detsim-agent/target/detsim-agent.jar</agent>
-          </systemPropertyVariables>
         </configuration>
       </plugin>
     </plugins>

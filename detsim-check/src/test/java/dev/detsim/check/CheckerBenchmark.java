@@ -1,10 +1,10 @@
 package dev.detsim.check;
 
 import com.sun.management.OperatingSystemMXBean;
+import dev.detsim.tests.jvm.AnotherJvm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -60,8 +60,8 @@ final class CheckerBenchmark {
     }
 
     private static double inNewJvm(String name, int size) {
-        var command = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
-                System.getProperty("java.class.path"), CheckerBenchmark.class.getName(), name, Integer.toString(size));
+        var command = AnotherJvm.of(CheckerBenchmark.class, name, Integer.toString(size)).untuned().builder()
+                .redirectErrorStream(false);
         try (var output = command.redirectError(ProcessBuilder.Redirect.INHERIT).start().inputReader()) {
             return Double.parseDouble(output.readAllAsString());
         } catch (IOException e) {

@@ -1,7 +1,9 @@
 package dev.detsim.agent.start;
 
+import static dev.detsim.agent.start.AgentJvms.assertEnds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.tests.jvm.ProcessResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
@@ -16,36 +18,31 @@ class AgentJvmTest {
     @TempDir
     static Path first;
 
-    @TempDir
-    Path temporary;
-
     @BeforeAll
     static void startOnce() throws Exception {
-        Jvm jvm = new Jvm().agent("cache=" + first);
-        assertThat(jvm.run(first, Hello.class)).isEqualTo(new Jvm.Outcome(0, HELLO));
+        assertEnds(AgentJvms.jvm(Hello.class, "cache=" + first).run(), 0, HELLO);
     }
 
     @Test
     void withoutASimulationNothingIsPrinted() throws Exception {
-        assertThat(hello("cache=" + first)).isEqualTo(new Jvm.Outcome(0, HELLO));
+        assertEnds(hello("cache=" + first), 0, HELLO);
     }
 
     @Test
     void whereNothingCanBeSimulatedItWaits() throws Exception {
-        Jvm jvm = new Jvm().waitingAgent("cache=" + first);
-        assertThat(jvm.run(temporary, Wake.class))
-                .isEqualTo(new Jvm.Outcome(0, "waits true, woken true, waits false, woken false\n"));
+        assertEnds(AgentJvms.waitingJvm(Wake.class, "cache=" + first).run(), 0,
+                "waits true, woken true, waits false, woken false\n");
     }
 
     @Test
     void whatItIsToldIsLookedAtBeforeItWaits() throws Exception {
-        Jvm jvm = new Jvm().waitingAgent("statics=maybe");
-        assertThat(jvm.run(temporary, Hello.class).output()).startsWith("detsim: agent argument [statics=maybe]");
+        assertThat(AgentJvms.waitingJvm(Hello.class, "statics=maybe").run().output())
+                .startsWith("detsim: agent argument [statics=maybe]");
     }
 
     @Test
     void anUnknownArgumentStopsTheRun() throws Exception {
-        Jvm.Outcome outcome = hello("cashe=x");
+        ProcessResult outcome = hello("cashe=x");
         assertThat(outcome.status()).isEqualTo(1);
         assertThat(outcome.output())
                 .isEqualTo("detsim: agent argument [cashe=x] is unknown; expected [cache=directory],"
@@ -55,15 +52,14 @@ class AgentJvmTest {
 
     @Test
     void everyRewrittenClassOfJavaBaseVerifies() throws Exception {
-        Jvm jvm = new Jvm().agent("cache=" + first)
-                .with("-XX:+UnlockDiagnosticVMOptions", "-XX:+BytecodeVerificationLocal");
-        assertThat(jvm.run(temporary, LinkAll.class))
-                .isEqualTo(new Jvm.Outcome(0, "linked all of java.base, 0 failed\n"));
+        assertEnds(AgentJvms.jvm(LinkAll.class, "cache=" + first)
+                .options("-XX:+UnlockDiagnosticVMOptions", "-XX:+BytecodeVerificationLocal").run(), 0,
+                "linked all of java.base, 0 failed\n");
     }
 
     @Test
     void aClassThatCannotBeRewrittenIsToldAndKept() throws Exception {
-        Jvm.Outcome outcome = new Jvm().agent("cache=" + first).run(temporary, BrokenClass.class);
+        ProcessResult outcome = AgentJvms.jvm(BrokenClass.class, "cache=" + first).run();
         String failure = "class [app/Broken] cannot be rewritten: java.lang.IllegalArgumentException: constant pool tag"
                 + " [99] is unknown";
         assertThat(outcome.output()).isEqualTo("detsim: " + failure + "\nkept: " + failure + "\n");
@@ -71,13 +67,13 @@ class AgentJvmTest {
 
     @Test
     void theAgentMayComeIntoARunningJvm() throws Exception {
-        Jvm jvm = new Jvm().with("-Djdk.attach.allowAttachSelf=true", "-XX:+EnableDynamicAgentLoading");
-        Jvm.Outcome outcome = jvm.run(temporary, Attach.class, Jvm.JAR.toString(), "cache=" + first);
+        ProcessResult outcome = AgentJvms.plainJvm(Attach.class, AgentJvms.JAR.toString(), "cache=" + first)
+                .options("-Djdk.attach.allowAttachSelf=true", "-XX:+EnableDynamicAgentLoading").run();
         assertThat(outcome.output()).isEqualTo("before 42\nafter 42, failure null\n");
         assertThat(outcome.status()).isZero();
     }
 
-    private Jvm.Outcome hello(String arguments) throws IOException, InterruptedException {
-        return new Jvm().agent(arguments).run(temporary, Hello.class);
+    private ProcessResult hello(String arguments) throws IOException, InterruptedException {
+        return AgentJvms.jvm(Hello.class, arguments).run();
     }
 }

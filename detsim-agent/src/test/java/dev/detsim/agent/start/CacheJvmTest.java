@@ -1,7 +1,9 @@
 package dev.detsim.agent.start;
 
+import static dev.detsim.agent.start.AgentJvms.assertEnds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.tests.jvm.ProcessResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where the agent keeps the JDK's classes that it has rewritten, seen from JVMs of their own. */
+@Tag("slow")
 class CacheJvmTest {
     private static final String HELLO = "hello true [5, 4, 3, 2, 1]\n";
     private static final String OWN = "detsim-" + System.getProperty("user.name");
@@ -31,9 +34,9 @@ class CacheJvmTest {
     @BeforeAll
     static void anUnusableHomeMeansAnotherPlaceAndNoWord() throws Exception {
         Path file = Files.createFile(first.resolve("file"));
-        Jvm jvm = new Jvm().agent("").environment(Map.of("XDG_CACHE_HOME", file.toString()))
-                .with("-Djava.io.tmpdir=" + first, "-Xlog:class+load:file=" + first.resolve(LOADED));
-        assertThat(jvm.run(first, Hello.class)).isEqualTo(new Jvm.Outcome(0, HELLO));
+        assertEnds(AgentJvms.jvm(Hello.class, "").environment(Map.of("XDG_CACHE_HOME", file.toString()))
+                .options("-Djava.io.tmpdir=" + first, "-Xlog:class+load:file=" + first.resolve(LOADED)).run(), 0,
+                HELLO);
         assertThat(onlyCache(first.resolve(OWN))).exists();
     }
 
@@ -60,22 +63,22 @@ class CacheJvmTest {
         byte[] bad = good.clone();
         bad[bad.length / 2] ^= 1;
         Files.write(onlyCache(temporary), bad);
-        assertThat(hello("cache=" + temporary)).isEqualTo(new Jvm.Outcome(0, HELLO));
+        assertEnds(hello("cache=" + temporary), 0, HELLO);
         assertThat(onlyCache(temporary)).hasBinaryContent(good);
     }
 
     @Test
     void theEnvironmentNamesTheCacheToo() throws Exception {
         withCache();
-        Jvm jvm = new Jvm().agent("").environment(
-                Map.of("DETSIM_AGENT_CACHE", temporary.toString(), "DETSIM_AGENT_DEBUG", "true"));
-        assertThat(jvm.run(temporary, Hello.class).output()).contains("classes in " + temporary);
+        assertThat(AgentJvms.jvm(Hello.class, "").environment(
+                Map.of("DETSIM_AGENT_CACHE", temporary.toString(), "DETSIM_AGENT_DEBUG", "true")).run().output())
+                .contains("classes in " + temporary);
     }
 
     @Test
     void aNamedDirectoryThatCannotBeWrittenStopsTheRun() throws Exception {
         Path file = Files.createFile(temporary.resolve("file"));
-        Jvm.Outcome outcome = hello("cache=" + file.resolve("below"));
+        ProcessResult outcome = hello("cache=" + file.resolve("below"));
         assertThat(outcome.status()).isEqualTo(1);
         assertThat(outcome.output()).isEqualTo("detsim: cache directory [" + file.resolve("below") + "] is not"
                 + " writable. Set a writable directory with the agent argument [cache=...] or with"
@@ -83,14 +86,12 @@ class CacheJvmTest {
     }
 
     /** Without the JDK's archive, more of the JDK has been initialised by then. */
-    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"-Xshare:auto", "-Xshare:off"})
     void withoutAnyPlaceTheCacheLivesInMemory(String archive) throws Exception {
         Path file = Files.createFile(temporary.resolve(OWN));
-        Jvm jvm = new Jvm().agent("").environment(Map.of("XDG_CACHE_HOME", file.toString()))
-                .with("-Djava.io.tmpdir=" + temporary, archive);
-        assertThat(jvm.run(temporary, Hello.class)).isEqualTo(new Jvm.Outcome(0, HELLO));
+        assertEnds(AgentJvms.jvm(Hello.class, "").environment(Map.of("XDG_CACHE_HOME", file.toString()))
+                .options("-Djava.io.tmpdir=" + temporary, archive).run(), 0, HELLO);
     }
 
     private void withCache() throws IOException {
@@ -98,8 +99,8 @@ class CacheJvmTest {
         Files.copy(cache, temporary.resolve(cache.getFileName()));
     }
 
-    private Jvm.Outcome hello(String arguments) throws IOException, InterruptedException {
-        return new Jvm().agent(arguments).run(temporary, Hello.class);
+    private ProcessResult hello(String arguments) throws IOException, InterruptedException {
+        return AgentJvms.jvm(Hello.class, arguments).run();
     }
 
     private static Path onlyCache(Path directory) throws IOException {

@@ -1,9 +1,10 @@
 package dev.detsim.agent.start;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static dev.detsim.agent.start.AgentJvms.assertEnds;
 
 import dev.detsim.agent.JdkVersion;
 import dev.detsim.agent.audit.Planted;
+import dev.detsim.tests.jvm.ProcessResult;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -33,26 +34,26 @@ class OtherJdkTest {
 
     @Test
     void aNewerJdkIsRefusedWithAllThatItLacks() throws Exception {
-        assertThat(start("dev/detsim/agent/JdkVersion.class", JdkVersion.RANGE, "[24,25)")).isEqualTo(new Jvm.Outcome(1,
+        assertEnds(start("dev/detsim/agent/JdkVersion.class", JdkVersion.RANGE, "[24,25)"), 1,
                 "detsim: detsim needs JDK 24, this is JDK [" + Runtime.version().feature() + "] in [" + HOME
                         + "]. Run the tests with JDK 24 (JAVA_HOME,"
                         + " or the toolchain of the build); the code under test may be compiled for an older release.\n"
-                        + LIST));
+                        + LIST);
     }
 
     @Test
     void theFirstStepThatFailsIsNotAllThatIsTold() throws Exception {
-        assertThat(start("dev/detsim/agent/start/JavaBase.class", "SALT32L", "SALT64L")).isEqualTo(new Jvm.Outcome(1,
+        assertEnds(start("dev/detsim/agent/start/JavaBase.class", "SALT32L", "SALT64L"), 1,
                 "detsim: this version of detsim does not support the JDK [" + System.getProperty("java.vm.version")
                         + "] in [" + HOME + "]. " + LIST
                         + "  (startup failed with: java.lang.NoSuchFieldException: SALT64L)\n"
                         + "Run with another JDK build in " + JdkVersion.RANGE
-                        + ", such as Eclipse Temurin, or update detsim.\n"));
+                        + ", such as Eclipse Temurin, or update detsim.\n");
     }
 
-    private Jvm.Outcome start(String entry, String right, String wrong) throws IOException, InterruptedException {
+    private ProcessResult start(String entry, String right, String wrong) throws IOException, InterruptedException {
         Path jar = temporary.resolve("other.jar");
-        try (JarFile own = new JarFile(Jvm.JAR.toFile());
+        try (JarFile own = new JarFile(AgentJvms.JAR.toFile());
                 OutputStream file = Files.newOutputStream(jar);
                 JarOutputStream other = new JarOutputStream(file)) {
             for (JarEntry each : (Iterable<JarEntry>) own.stream()::iterator) {
@@ -63,6 +64,6 @@ class OtherJdkTest {
                 other.closeEntry();
             }
         }
-        return new Jvm().with("-javaagent:" + jar + "=statics=off,cache=" + temporary).run(temporary, Hello.class);
+        return AgentJvms.plainJvm(Hello.class).options("-javaagent:" + jar + "=statics=off,cache=" + temporary).run();
     }
 }

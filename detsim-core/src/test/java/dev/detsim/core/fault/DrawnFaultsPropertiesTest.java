@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
 /** What holds for the faults of each seed. */
@@ -89,6 +90,7 @@ class DrawnFaultsPropertiesTest {
                 .doesNotContain(one, two);
     }
 
+    @Tag("slow")
     @Property(tries = 50)
     void withoutQuietThePlanStillAdvances(@ForAll long seed) {
         Faults restless = Faults.swarm().only(FaultKind.KILL).quorum(1).pace(Duration.ZERO, Duration.ofSeconds(1));

@@ -2,8 +2,8 @@ package dev.detsim.core.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.tests.jvm.AnotherJvm;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -34,11 +34,9 @@ class LargePlanTest {
         var file = Files.writeString(directory.resolve("large.txt"),
                 "test Shop.sells\nschedule listed\noperations listed\n" + (line + "\n").repeat(times));
 
-        var jvm = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx20m",
-                "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
-                LargePlanTest.class.getName(), file.toString()).redirectErrorStream(true).start();
+        var jvm = AnotherJvm.of(LargePlanTest.class, file.toString()).options("-Xmx20m").run();
 
-        assertThat(new String(jvm.getInputStream().readAllBytes(), StandardCharsets.UTF_8)).contains(expected);
-        assertThat(jvm.waitFor()).isZero();
+        assertThat(jvm.output()).contains(expected);
+        assertThat(jvm.status()).isZero();
     }
 }

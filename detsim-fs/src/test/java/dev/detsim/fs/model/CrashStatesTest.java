@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Each state in which a real file system was seen after a loss of power is one that a simulated disk may be in, after as many
  * calls. Left out are appends of a megabyte, which leave several gaps where a simulated disk has one.
  */
+@Tag("slow")
 class CrashStatesTest {
     private static final Pattern RUN = Pattern.compile("(old|new|zero|torn\\(([\\w,]+)\\)):\\d+");
     private final Map<String, String> scripts = new TreeMap<>();

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,7 @@ class JupiterTest {
         assertThat(ended.getLast().id()).endsWith("[method:sells(int, dev.detsim.Sim)]/[invocation:#2]");
     }
 
+    @Tag("slow")
     @Test
     void aLongSetUpDoesNotHideARace() {
         platform.run(selectClass(JupiterSamples.LongSetUp.class));

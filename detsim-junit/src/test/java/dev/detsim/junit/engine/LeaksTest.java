@@ -36,7 +36,9 @@ class LeaksTest {
                 selectMethod(Leaks.class, "realTimeThatIsSlept"), selectMethod(Leaks.class, "onceInAJvm"),
                 selectMethod(Leaks.class, "nothing"), selectMethod(Leaks.class, "failsAfterOtherSeeds", SIM),
                 selectMethod(Leaks.class, "failsHere"), selectMethod(Leaks.class, "onceEver"),
-                selectMethod(Leaks.class, "failsOnceEver"));
+                selectMethod(Leaks.class, "failsOnceEver"), selectMethod(Leaks.class, "orderOfAHashTable"),
+                selectMethod(Leaks.class, "idOfARealThread"), selectMethod(Leaks.class, "fileOutsideOfTheWorld"),
+                selectMethod(Leaks.class, "randomDrawnBefore"), selectMethod(Leaks.class, "freeMemory"));
     }
 
     /** What a check of these simulations says, by their names; nothing of those that pass. */
@@ -57,7 +59,8 @@ class LeaksTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"realTime", "staticCounter", "identityHashFromOutside", "processId",
-        "raceOfRealThreads"})
+        "raceOfRealThreads", "orderOfAHashTable", "idOfARealThread", "fileOutsideOfTheWorld", "randomDrawnBefore",
+        "freeMemory"})
     void bothValuesAndBothStacks(String leak) {
         assertHasBoth(reports, leak);
     }

@@ -6,6 +6,7 @@ import dev.detsim.core.run.AssertionPlaces;
 import dev.detsim.tests.junit.Asserting;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +27,7 @@ class NeverHeldTest {
     }
 
     /** Seed 40 alone shows one of them. */
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"", "2"})
     void seedsAddUpAndWhatNoneHasShownIsNamed(String forks) {

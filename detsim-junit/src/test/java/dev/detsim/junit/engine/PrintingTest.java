@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.TestExecutionResult;
@@ -52,6 +53,7 @@ class PrintingTest {
         return text;
     }
 
+    @Tag("slow")
     @Test
     void aSweepSavesThatOfTheFailingSeedOnce() throws IOException {
         assertThat(printed(Map.of("detsim.explain", "1s"))).isEmpty();

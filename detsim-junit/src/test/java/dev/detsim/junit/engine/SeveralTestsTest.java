@@ -16,10 +16,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A subject of several tests gets a verdict for each, on real worlds, in this JVM and in others. */
+@Tag("slow")
 class SeveralTestsTest {
     private static final int SEEDS = 6;
 

@@ -65,7 +65,7 @@ class TestReportsTest {
     /** What somebody kept is read by the tools of today. */
     @Test
     void theSchemaAllowsWhatItAlwaysHas() throws IOException {
-        var kept = Path.of("../verification/detsim-tests/src/test/resources/kept/format-1/report.json");
+        var kept = Path.of("../verification/runner-tests/src/test/resources/kept/format-1/report.json");
         assertThat(mistakes(Files.readString(SCHEMA), Files.readString(kept))).isEmpty();
     }
 

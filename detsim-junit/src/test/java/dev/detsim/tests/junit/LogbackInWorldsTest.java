@@ -15,10 +15,12 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Worlds that log through one appender, whose lock they share, are the same alone and side by side. */
+@Tag("slow")
 class LogbackInWorldsTest {
     private static final int SEEDS = 40;
     private static final String CONFIGURATION = """

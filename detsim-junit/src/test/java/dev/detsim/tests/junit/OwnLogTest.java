@@ -15,6 +15,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +28,7 @@ class OwnLogTest {
         ((Logger) LoggerFactory.getLogger("audit")).setAdditive(false);
     }
 
+    @Tag("slow")
     @Test
     void worldsSideBySideHearThemselves() throws Exception {
         var alone = listen(0);

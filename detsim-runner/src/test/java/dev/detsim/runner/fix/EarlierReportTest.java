@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 class EarlierReportTest {
     /** Written when the format was new. It opens for ever, and is never changed. */
     private static final Path KEPT =
-            Path.of("../verification/detsim-tests/src/test/resources/kept/format-1/report.json");
+            Path.of("../verification/runner-tests/src/test/resources/kept/format-1/report.json");
 
     @Test
     void aReportThatSomebodyKeptSaysWhatHadFailed() {

@@ -14,10 +14,12 @@ import java.util.Optional;
 import java.util.Properties;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Another JVM is like this one, whatever has been set since this one has started; and it starts wherever temporary files are. */
+@Tag("slow")
 class ChildProcessesTest {
     private static final String SET = "jdk.detsim.set";
     private static final ClassLoader LOADER = ChildProcessesTest.class.getClassLoader();

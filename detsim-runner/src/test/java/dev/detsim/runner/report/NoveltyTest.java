@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,6 +17,7 @@ class NoveltyTest {
     private static final int THINGS = 60;
 
     /** The steeper, the fewer things are rare: from news in nearly every sweep to news in two of five. */
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(doubles = {2, 3, 4, 5, 6})
     void whatItSaysComesTrueAsOften(double steepness) {

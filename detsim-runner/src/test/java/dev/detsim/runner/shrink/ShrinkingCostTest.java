@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,6 +45,7 @@ class ShrinkingCostTest {
                 .of(result("lost"), plan(delays)).orElseThrow();
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(ints = {25, 250, 1000})
     void stopsWithinTenPercentOfItsBudget(int budget) {
@@ -53,6 +55,7 @@ class ShrinkingCostTest {
     }
 
     /** No delay can be removed, so every pass takes its worst case. */
+    @Tag("slow")
     @Test
     void eightTimesTheEventsCostLessThanTwelveTimesTheRuns() {
         assertThat(shrink(40, Integer.MAX_VALUE, delays -> delays.size() == 40 ? "lost" : "").isDone()).isTrue();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests of the viewer's asynchronous loading and its error messages. Each one starts a browser. */
-@Tag("proof")
+@Tag("slow")
 class PageLoadingTest {
     private static final Pattern VERDICT = Pattern.compile("<div id=\"verdict\"[^>]*>(.*?)</div>");
     private static final String DAMAGED = "Cannot show this trace. The file is incomplete or damaged.";

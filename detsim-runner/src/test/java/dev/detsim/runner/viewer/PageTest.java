@@ -13,6 +13,7 @@ import dev.detsim.core.trace.Payload.FaultChange;
 import dev.detsim.core.trace.Payload.ProcessChange.Transition;
 import dev.detsim.core.trace.TraceEvent;
 import dev.detsim.core.trace.TraceEvent.Reach;
+import dev.detsim.tests.LongTest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What people see of a run, and what their clicks and keys do, in a real browser: a script joins the page, uses it, and writes down what
  * there is. Skipped where there is no Chromium.
  */
+@Tag("slow")
 class PageTest {
     private static final Pattern RESULT = Pattern.compile("<pre[^>]* id=\"result\">(.*?)</pre>", Pattern.DOTALL);
 
@@ -163,8 +165,12 @@ class PageTest {
     }
 
     @Test
-    @Tag("proof")
-    void aHundredThousandEventsAreReadyAtOnce() throws IOException, InterruptedException {
+    void aHundredThousandEventsLoad() throws IOException, InterruptedException {
+        loadAHundredThousandEvents();
+    }
+
+    /** Returns the lines of {@code page-speed.js}, after checking that the page has all events. */
+    private List<String> loadAHundredThousandEvents() throws IOException, InterruptedException {
         Stream<TraceEvent> events = IntStream.range(0, 100_000)
                 .mapToObj(i -> i % 3 == 0 ? sent(i, "n" + i % 5, "n" + i % 4, (i + 2) * 1_000_000L)
                         : event(i, "n" + i % 5, "t" + i % 50, Kind.OUTPUT, "line " + i / 10));
@@ -172,6 +178,14 @@ class PageTest {
         // The script needs the real clock. Chromium decompresses in microtasks, so the script ends before the load event.
         List<String> result = used(EventPictureTest.page(events, ending), "page-speed.js");
         assertThat(result).first().isEqualTo("events: 100000");
+        return result;
+    }
+
+    @Test
+    @LongTest(quickForm = "aHundredThousandEventsLoad")
+    void aHundredThousandEventsAreReadyAtOnce() throws IOException, InterruptedException {
+        List<String> result = loadAHundredThousandEvents();
+
         // The yardstick takes a seventh of a second on an idle machine, so that this is half a second; the start takes a tenth of that.
         assertThat(Double.parseDouble(result.get(1))).as("the start, in yardsticks").isLessThan(3.5);
         assertThat(Double.parseDouble(result.get(2))).as("another row, in yardsticks").isLessThan(0.5);

@@ -3,6 +3,7 @@ package dev.detsim.gradle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.detsim.tests.jvm.BuildShell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Real builds of a shop whose projects are on Java 17 and 25, on JUnit 4, 5 and 6, in Java and Kotlin, with build files in both languages
  * and both of Gradle's caches. The property {@code gradles} names other Gradles than that on the path: their files, with commas between.
  */
-@Tag("proof")
+@Tag("slow")
 class GradleBuildsTest {
     private static final Path MODULE = Path.of("").toAbsolutePath();
     /** Whether {@code mvn -Pinstall} has just installed this build into Maven's own local repository. */
@@ -40,13 +41,13 @@ class GradleBuildsTest {
 
     /** As users do it, in a local repository of its own. It builds a copy, because other modules are being tested meanwhile. */
     @BeforeAll
-    static void installDetsim(@TempDir Path copy) throws IOException {
-        assumeTrue(System.getProperty("gradles") != null || Shell.isThere("gradle"),
-                () -> Shell.say("No Gradle was tried: none is on the path, and -Dgradles=… names none."));
+    static void installDetsim(@TempDir Path copy) throws IOException, InterruptedException {
+        assumeTrue(System.getProperty("gradles") != null || BuildShell.has("gradle"),
+                "No Gradle was tried: none is on the path, and -Dgradles=… names none.");
         if (IS_INSTALLED) {
             return;
         }
-        assertThat(new Shell(MODULE.getParent().getParent())
+        assertThat(new BuildShell(MODULE.getParent().getParent())
                 .run("tar -c --exclude=target --exclude=.git . | tar -x -C '" + copy + "' && cd '" + copy + "'"
                         + " && mvn -B -Pinstall -Dmaven.javadoc.skip=true '-Dmaven.repo.local=" + REPOSITORY + "'"))
                 .contains("BUILD SUCCESS");
@@ -55,7 +56,7 @@ class GradleBuildsTest {
     @ParameterizedTest
     @MethodSource("gradles")
     void runsTestsInWorldsAndLeavesThemAsTheyAre(String gradle, @TempDir Path folder) throws Exception {
-        var shop = new Shell(copy("shop", folder, gradle));
+        var shop = new BuildShell(copy("shop", folder, gradle));
 
         // On its own JDK and JUnit; simulations run where the JDK allows it.
         assertThat(shop.run("./gradlew test")).contains("BUILD SUCCESSFUL")
@@ -83,7 +84,7 @@ class GradleBuildsTest {
     @ParameterizedTest
     @MethodSource("gradles")
     void noTestOfAnotherFrameworkIsDroppedInSilence(String gradle, @TempDir Path folder) throws Exception {
-        var build = new Shell(copy("frameworks", folder, gradle));
+        var build = new BuildShell(copy("frameworks", folder, gradle));
         var output =
                 build.run("./gradlew test :java17:detsimTest :testng:detsimTest :testnglistener:detsimTest --continue");
         for (var task : List.of("transitive/test", "old/test", "runtime/test", "files/test", "sourceset/test",
@@ -105,7 +106,7 @@ class GradleBuildsTest {
     @ParameterizedTest
     @MethodSource("gradles")
     void theSettingsOfTestApplyAndOtherToolchainsAreNotNeeded(String gradle, @TempDir Path folder) throws Exception {
-        var build = new Shell(copy("settings", folder, gradle));
+        var build = new BuildShell(copy("settings", folder, gradle));
 
         assertThat(build.run("./gradlew :configured:test :configured:detsimTest")).contains("BUILD SUCCESSFUL",
                 "SettingsTest.countsSeeds: ran 3 of 3 seeds", "SettingsTest: ran 3 of 3 seeds");
@@ -116,7 +117,7 @@ class GradleBuildsTest {
     @ParameterizedTest
     @MethodSource("gradles")
     void theCorpusAndTheOptionsOfTheBuildFileAreInputs(String gradle, @TempDir Path folder) throws Exception {
-        var build = new Shell(copy("inputs", folder, gradle));
+        var build = new BuildShell(copy("inputs", folder, gradle));
         assertThat(build.run("./gradlew test")).contains("seed 0 passed");
         assertThat(build.run("./gradlew test")).contains("Task :test UP-TO-DATE");
 
@@ -135,7 +136,7 @@ class GradleBuildsTest {
     @MethodSource("gradles")
     @EnabledOnOs(OS.LINUX)
     void aContainerGetsItsModule(String gradle, @TempDir Path folder) throws Exception {
-        assertThat(new Shell(copy("containers", folder, gradle))
+        assertThat(new BuildShell(copy("containers", folder, gradle))
                 .run("DETSIM_SEEDS=2 DETSIM_RACES=off ./gradlew detsimTest"))
                 .contains("DatabaseTest: ran 2 of 2 seeds", "BUILD SUCCESSFUL");
     }
@@ -143,7 +144,7 @@ class GradleBuildsTest {
     @ParameterizedTest
     @MethodSource("gradles")
     void theInitScriptRunsAnUneditedBuildAndAnUpgradeIsBlamed(String gradle, @TempDir Path folder) throws Exception {
-        var output = new Shell(copy("unedited", folder, gradle)).run(WITH_INIT_SCRIPT + "detsimTest");
+        var output = new BuildShell(copy("unedited", folder, gradle)).run(WITH_INIT_SCRIPT + "detsimTest");
 
         assertThat(output).contains("Byte Buddy 1.15.11 to 1.17.8", "JUnit 5.9.3 to 5.10.5", "JaCoCo 0.8.12 to 0.8.14")
                 .containsPattern("MockTest: ran 2 of 2 seeds .* 0 failed")
@@ -155,7 +156,7 @@ class GradleBuildsTest {
     @ParameterizedTest
     @MethodSource("gradles")
     void aBuildWithStrictDependencyRulesIsConfiguredOnDemand(String gradle, @TempDir Path folder) throws Exception {
-        var output = new Shell(copy("rules", folder, gradle))
+        var output = new BuildShell(copy("rules", folder, gradle))
                 .run(WITH_INIT_SCRIPT + ":enforced:detsimTest :reproducible:detsimTest");
 
         assertThat(output).contains("BUILD SUCCESSFUL")

@@ -7,6 +7,7 @@ import dev.detsim.Faults;
 import dev.detsim.Sim;
 import dev.detsim.Simulator;
 import dev.detsim.junit.Simulation;
+import dev.detsim.tests.LongTest;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -90,8 +91,13 @@ class KafkaTest {
                 .failure()).get().asString().contains("Kafka did not start: it exited with status [1]");
     }
 
+    @Simulation(seeds = 1, races = "off")
+    void keepsRecordsInOneSeedWithFaults(Sim sim) throws Exception {
+        keepsRecordsUnderKillsAndPartitions(sim);
+    }
+
     /** Run it with {@code -Ddetsim.check=all} to compare each seed with its replay in another JVM. */
-    @Tag("proof")
+    @LongTest(quickForm = "keepsRecordsInOneSeedWithFaults")
     @Simulation(seeds = 50, races = "off")
     void keepsRecordsUnderKillsAndPartitions(Sim sim) throws Exception {
         Kafka kafka = Kafka.start(sim, "kafka");
@@ -105,13 +111,22 @@ class KafkaTest {
         assertReadsAll(sim, kafka);
     }
 
-    /** Each broker process allocates 128 MB, so the margin is less than one more process that stays reachable. */
-    @Tag("proof")
     @Test
-    @SuppressWarnings("ExplicitGarbageCollection")
+    void aFewKilledBrokersLeaveNoMemoryBehind() {
+        assertNoMemoryIsLeft(2);
+    }
+
+    @LongTest(quickForm = "aFewKilledBrokersLeaveNoMemoryBehind")
+    @Test
     void killedBrokersLeaveNoMemoryBehind() {
+        assertNoMemoryIsLeft(Integer.getInteger("worlds", 100));
+    }
+
+    /** Each broker process allocates 128 MB, so the margin is less than one more process that stays reachable. */
+    @SuppressWarnings("ExplicitGarbageCollection")
+    private static void assertNoMemoryIsLeft(int worlds) {
         var used = new ArrayList<Long>();
-        for (long seed = 0; seed < Integer.getInteger("worlds", 100); seed++) {
+        for (long seed = 0; seed < worlds; seed++) {
             Simulator.seed(seed).run(sim -> sendAroundARestart(sim,
                     Kafka.start(sim, "kafka", 1, Map.of("log.cleaner.dedupe.buffer.size", DEFAULT_CLEANER_BUFFER))));
             System.gc();

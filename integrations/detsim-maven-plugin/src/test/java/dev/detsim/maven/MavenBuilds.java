@@ -1,13 +1,16 @@
 package dev.detsim.maven;
 
+import static dev.detsim.tests.jvm.ProcessResult.found;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.tests.jvm.BuildShell;
+import dev.detsim.tests.jvm.ProcessResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Runs Maven on copies of the test projects, against an installed detsim. */
@@ -22,14 +25,16 @@ final class MavenBuilds {
             IS_INSTALLED ? Path.of(System.getProperty("localRepository")) : MODULE.resolve("target/repository");
 
     private final Path folder;
+    private final Map<String, String> variables;
 
-    private MavenBuilds(Path folder) {
+    private MavenBuilds(Path folder, Map<String, String> variables) {
         this.folder = folder;
+        this.variables = variables;
     }
 
     /** Installs detsim if necessary. It builds a copy, because the modules of this build are in use. */
     static MavenBuilds in(Path folder) throws IOException, InterruptedException {
-        var builds = new MavenBuilds(folder);
+        var builds = new MavenBuilds(folder, Map.of("MAVEN_OPTS", BuildShell.SHORT_LIVED));
         if (!IS_INSTALLED) {
             copy(MODULE.resolve("../..").normalize(), folder.resolve("detsim"));
             assertThat(builds.maven(folder.resolve("detsim"), "-Pinstall", "-Dmaven.javadoc.skip=true",
@@ -37,6 +42,11 @@ final class MavenBuilds {
                     .contains("BUILD SUCCESS");
         }
         return builds;
+    }
+
+    /** Returns builds in which all JVMs use C1. Otherwise only Maven's own does, and detsim chooses the compiler for the tests. */
+    MavenBuilds withC1() {
+        return new MavenBuilds(folder, Map.of("JAVA_TOOL_OPTIONS", BuildShell.SHORT_LIVED));
     }
 
     /** Returns a new copy of a test project. */
@@ -57,18 +67,10 @@ final class MavenBuilds {
         return run(project, List.of("sh", "-c", MVN + found("reproduce: mvn( .*)", printed)));
     }
 
-    /** Returns the first group of a pattern that the text must contain. */
-    static String found(String pattern, String text) {
-        var matcher = Pattern.compile(pattern).matcher(text);
-        assertThat(matcher.find()).as(pattern).isTrue();
-        return matcher.group(1);
-    }
-
     private String run(Path project, List<String> command) throws IOException, InterruptedException {
-        var output = Files.createTempFile(folder, "maven", ".txt");
-        new ProcessBuilder(command).directory(project.toFile()).redirectErrorStream(true)
-                .redirectOutput(output.toFile()).start().waitFor();
-        return Files.readString(output);
+        var builder = new ProcessBuilder(command).directory(project.toFile());
+        builder.environment().putAll(variables);
+        return ProcessResult.of(builder).output();
     }
 
     private static void copy(Path from, Path to) throws IOException {

@@ -1,7 +1,7 @@
 package dev.detsim.maven;
 
 import static dev.detsim.maven.MavenBuilds.GOAL;
-import static dev.detsim.maven.MavenBuilds.found;
+import static dev.detsim.tests.jvm.ProcessResult.found;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -16,14 +16,16 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A build that knows nothing of detsim runs its tests in worlds as it runs them without, against an installed detsim. */
-@Tag("proof")
+@Tag("slow")
 class ProjectsTest {
+    private static MavenBuilds untuned;
     private static MavenBuilds builds;
     private static Path shop;
 
     @BeforeAll
     static void install(@TempDir Path folder) throws IOException, InterruptedException {
-        builds = MavenBuilds.in(folder);
+        untuned = MavenBuilds.in(folder);
+        builds = untuned.withC1();
         shop = builds.project("shop");
     }
 
@@ -103,7 +105,7 @@ class ProjectsTest {
 
     @Test
     void integrationTestsRunAlike() throws IOException, InterruptedException {
-        assertThat(builds.maven(shop, GOAL + "integration-test", "-Ddetsim.seeds=50"))
+        assertThat(untuned.maven(shop, GOAL + "integration-test", "-Ddetsim.seeds=50"))
                 .contains("StockIT: seed ").doesNotContain("StockTest").contains("BUILD FAILURE");
     }
 

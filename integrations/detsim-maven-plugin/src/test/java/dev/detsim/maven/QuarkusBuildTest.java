@@ -1,27 +1,32 @@
 package dev.detsim.maven;
 
 import static dev.detsim.maven.MavenBuilds.GOAL;
+import static dev.detsim.tests.jvm.ProcessResult.found;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A Quarkus project that does not depend on detsim has its application simulated. */
-@Tag("proof")
+@Tag("slow")
 class QuarkusBuildTest {
+    /** The JVMs of these builds end before C2 would pay. */
+    private static final String C1 = "-DargLine=-XX:TieredStopAtLevel=1";
+
+    /** The sweep selects only the method with the race, so that it ends at the first failing seed. */
     @Test
     void aRaceInABeanIsFoundAndReplaysAndPassesOnceItIsFixed(@TempDir Path folder)
             throws IOException, InterruptedException {
         var builds = MavenBuilds.in(folder);
         var project = builds.project("quarkus");
-        String sweep = builds.maven(project, GOAL + "test", "-Dtest=OrdersTest,StockTest", "-Ddetsim.seeds=100",
+        String sweep = builds.maven(project, GOAL + "test", C1, "-Dtest=OrdersTest#sellsTheLastItemOnce,StockTest",
+                "-Ddetsim.seeds=100",
                 "-Ddetsim.races=off", "-Ddetsim.explain=0");
-        assertThat(sweep).contains("expected: <0> but was: <-1>", "3 tests simulated, 0 not simulated, 1 failed",
+        assertThat(sweep).contains("expected: <0> but was: <-1>", "2 tests simulated, 0 not simulated, 1 failed",
                 "BUILD FAILURE");
         assertThat(builds.maven(project,
                 (found("reproduce: mvn (.*)", sweep) + " -Ddetsim.explain=0").replace("\"", "").split(" ", -1)))
@@ -30,16 +35,10 @@ class QuarkusBuildTest {
         var stock = project.resolve("src/main/java/shop/Stock.java");
         Files.writeString(stock,
                 Files.readString(stock).replace("public boolean take", "public synchronized boolean take"));
-        assertThat(builds.maven(project, GOAL + "test", "-Dtest=*Test", "-Ddetsim.seeds=2",
+        assertThat(builds.maven(project, GOAL + "test", C1, "-Dtest=*Test", "-Ddetsim.seeds=2",
                 "-Ddetsim.check=all", "-Ddetsim.races=off"))
                 .contains("ProcessTest runs without simulation: java.lang.ProcessBuilder.start()",
                         "5 tests simulated, 1 not simulated, 0 failed",
                         "Tests run: 6, Failures: 0, Errors: 0, Skipped: 0", "BUILD SUCCESS");
-    }
-
-    private static String found(String pattern, String text) {
-        var matcher = Pattern.compile(pattern).matcher(text);
-        assertThat(matcher.find()).as(pattern).isTrue();
-        return matcher.group(1);
     }
 }

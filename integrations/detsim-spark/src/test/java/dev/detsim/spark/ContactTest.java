@@ -3,11 +3,9 @@ package dev.detsim.spark;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("proof")
 class ContactTest {
     /** Spark's default of 1 GB applies to the sum of all shards' results, and would abort a large sweep. */
     @Test

@@ -1,5 +1,6 @@
 package dev.detsim.spark;
 
+import dev.detsim.tests.jvm.AnotherJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,15 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.apache.spark.launcher.JavaModuleOptions;
 
 /** A JVM with this class path, whose lines can be waited for. */
 final class Jvm implements AutoCloseable {
-    private static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    private static final String CLASSES = System.getProperty("java.class.path");
-    private static final String AGENT =
-            "-javaagent:" + Path.of("../../detsim-agent/target/detsim-agent.jar").toAbsolutePath();
     final Process process;
     private final BufferedReader lines;
     private final List<String> said = new ArrayList<>();
@@ -27,22 +23,17 @@ final class Jvm implements AutoCloseable {
     }
 
     /** One of Spark's own, which talks to this machine only. */
-    static Jvm spark(Path home, List<String> options, String... arguments) throws IOException {
-        var command = new ArrayList<>(List.of(JAVA, "-Xmx512m", "-XX:TieredStopAtLevel=1", "-cp", CLASSES));
-        command.addAll(List.of(JavaModuleOptions.defaultModuleOptionArray()));
-        command.addAll(options);
-        command.addAll(List.of(arguments));
-        var builder = new ProcessBuilder(command);
-        builder.environment().putAll(Map.of("SPARK_HOME", home.toString(), "SPARK_SCALA_VERSION", "2.13",
-                "SPARK_LOCAL_IP", "127.0.0.1"));
-        return new Jvm(builder);
+    static Jvm spark(Path home, List<String> options, String main, String... arguments) throws IOException {
+        return new Jvm(AnotherJvm.of(main, List.of(arguments)).options("-Xmx512m")
+                .options(JavaModuleOptions.defaultModuleOptionArray()).options(options)
+                .environment(Map.of("SPARK_HOME", home.toString(), "SPARK_SCALA_VERSION", "2.13", "SPARK_LOCAL_IP",
+                        "127.0.0.1"))
+                .builder());
     }
 
     /** The command that runs a simulation, as users start it. */
     static List<String> simulation(Class<?> test, String... options) {
-        return Stream.of(Stream.of(JAVA, "-XX:TieredStopAtLevel=1", AGENT, "-Ddetsim.failures=240"), Stream.of(options),
-                Stream.of("-cp", CLASSES, test.getName()))
-                .flatMap(words -> words).toList();
+        return AnotherJvm.of(test).withAgent().options("-Ddetsim.failures=240").options(options).command();
     }
 
     static Jvm of(List<String> command) throws IOException {

@@ -12,12 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a task does without a cluster. */
-@Tag("proof")
 class UnitTaskTest {
     private static UnitTask task(String script) {
         return new UnitTask(4, "2026-12-24T00:00:00Z", List.of("sh", "-c", script));

@@ -9,14 +9,12 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs twice: on the releases in which Jepsen found the bugs, and on those that fix them. Each test prints its seeds and CPU time. */
-@Tag("proof")
 class JepsenTest {
     private static final int MOST_SEEDS = 60;
     private static final Duration TIME_LIMIT = Duration.ofMinutes(HazelcastMember.HAS_DEFAULT_HEARTBEAT ? 60 : 10);

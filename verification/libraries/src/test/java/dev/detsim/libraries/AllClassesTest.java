@@ -2,11 +2,13 @@ package dev.detsim.libraries;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.tests.LongTest;
+import dev.detsim.tests.jvm.AnotherJvm;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
+import java.util.stream.Gatherers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,14 +23,26 @@ class AllClassesTest {
     @TempDir
     Path directory;
 
-    @Tag("proof")
+    @LongTest(quickForm = "everyTwentiethClassVerifies")
     @Test
     void rewrittenClassesVerify() throws Exception {
         List<File> jars = AllClasses.jars();
         List<String> names = jars.stream().flatMap(jar -> AllClasses.classes(jar).stream()).toList();
         assertThat(jars).hasSizeGreaterThan(JARS_AT_LEAST);
         assertThat(names).hasSizeGreaterThan(AT_LEAST);
-        List<String> failed = link(names, Jvm.agent());
+        assertVerified(names, jars);
+    }
+
+    @Test
+    void everyTwentiethClassVerifies() throws Exception {
+        List<File> jars = AllClasses.jars();
+        assertVerified(jars.stream().flatMap(jar -> AllClasses.classes(jar).stream()).gather(Gatherers.windowFixed(20))
+                .map(List::getFirst).toList(), jars);
+    }
+
+    private void assertVerified(List<String> names, List<File> jars) throws Exception {
+        assertThat(names).isNotEmpty();
+        List<String> failed = link(names, AnotherJvm.detsimAgent());
         assertThat(failed).isEqualTo(link(failed.stream().map(AllClassesTest::name).toList()));
         System.out.printf(
                 "%,d classes of %d jars verified after they were rewritten, %d as impossible to link as ever%n",
@@ -42,6 +56,6 @@ class AllClassesTest {
     /** The classes that cannot be linked, each with the kind of its error: which class is missed first may differ. */
     private List<String> link(List<String> names, String... options) throws Exception {
         Path file = Files.write(directory.resolve("names" + options.length), names);
-        return Jvm.lines(List.of(options), AllClasses.class, List.of(file.toString()));
+        return Plain.jvm(AllClasses.class, file.toString()).options(options).run().succeeded();
     }
 }

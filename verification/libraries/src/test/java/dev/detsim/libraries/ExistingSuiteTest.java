@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.run.Worlds;
+import dev.detsim.tests.LongTest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import org.apache.commons.lang3.AbstractLangTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,7 +35,7 @@ class ExistingSuiteTest {
         assertPassInWorlds("event");
     }
 
-    @Tag("proof")
+    @LongTest(quickForm = "testsOfAPackagePassInWorlds")
     @ParameterizedTest
     @ValueSource(strings = {"concurrent", "function", "math", "mutable", "reflect", "stream", "tuple"})
     void thoseOfOthersDoToo(String name) throws Exception {

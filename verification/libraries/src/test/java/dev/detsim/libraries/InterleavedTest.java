@@ -2,6 +2,7 @@ package dev.detsim.libraries;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.tests.LongTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +42,7 @@ class InterleavedTest {
         assertAsOnAPlainJvm(work);
     }
 
-    @Tag("proof")
+    @LongTest(quickForm = "digestsAreThoseOfAPlainJvm")
     @ParameterizedTest
     @EnumSource
     void allDigestsAreThoseOfAPlainJvm(Works work) {
@@ -80,7 +81,7 @@ class InterleavedTest {
         assertParallelAsAlone(QUICK);
     }
 
-    @Tag("proof")
+    @LongTest(quickForm = "parallelWorldsAreThoseThatRunAlone")
     @Test
     void parallelWorldsOfAllLibrariesAreThoseThatRunAlone() throws Exception {
         assertParallelAsAlone(List.of(Works.values()));

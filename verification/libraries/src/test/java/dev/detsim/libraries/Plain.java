@@ -1,5 +1,6 @@
 package dev.detsim.libraries;
 
+import dev.detsim.tests.jvm.AnotherJvm;
 import java.util.List;
 
 /** What the works come to in a JVM that has never heard of detsim. */
@@ -9,9 +10,14 @@ final class Plain {
     private Plain() {
     }
 
+    /** Returns a JVM without the agent, which does not warn of the memory access of Netty and Scala. */
+    static AnotherJvm jvm(Class<?> main, String... arguments) {
+        return AnotherJvm.of(main, arguments).options("--sun-misc-unsafe-memory-access=allow");
+    }
+
     private static List<String> lines() {
         try {
-            return Jvm.lines(List.of("-Dfile.encoding=UTF-8", "-Dstdout.encoding=UTF-8"), Digests.class, List.of());
+            return jvm(Digests.class).options("-Dfile.encoding=UTF-8", "-Dstdout.encoding=UTF-8").run().succeeded();
         } catch (Exception e) {
             throw new AssertionError("no plain JVM", e);
         }

@@ -3,14 +3,11 @@ package dev.detsim.libraries;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A process finds nothing of another's work in a library's static fields, and all of it where they are shared. */
-@Tag("proof")
 class SharedStateTest {
     static Iterable<Works> works() {
         return Footprints.WORKS;
@@ -28,7 +25,7 @@ class SharedStateTest {
     @Test
     void whatTheShareListNamesIsFound() {
         String share = "-Ddetsim.share=" + String.join(",", Footprints.PLACES);
-        assertThatThrownBy(() -> Jvm.lines(List.of(Jvm.agent(), share), Footprints.class, List.of()))
+        assertThatThrownBy(() -> Plain.jvm(Footprints.class).withAgent().options(share).run().succeeded())
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContainingAll(Footprints.WORKS.stream().map(work -> work + " shared").toArray(String[]::new))
                 .hasMessageContaining("Table \"ACCOUNT\" already exists")

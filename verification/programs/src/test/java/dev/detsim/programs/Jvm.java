@@ -1,9 +1,8 @@
 package dev.detsim.programs;
 
-import java.io.IOException;
+import dev.detsim.tests.jvm.AnotherJvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -17,7 +16,7 @@ import java.util.stream.Stream;
  * @param options what else it is started with
  */
 record Jvm(String java, int worlds, String... options) {
-    private static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    private static final String JAVA = AnotherJvm.tool("java");
 
     /** What the library of a program asks of memory, or of native code, is nothing to warn of here. */
     private static final List<String> NO_WARNINGS =
@@ -50,10 +49,7 @@ record Jvm(String java, int worlds, String... options) {
         return () -> {
             Path file = Files.createTempFile("programs", ".runs");
             try {
-                int status = start(file, programs, seeds).waitFor();
-                if (status != 0) {
-                    throw new AssertionError(this + " ended with [" + status + "]: see its standard error");
-                }
+                jvm(file, programs, seeds).run().succeeded();
                 return Files.readAllLines(file).stream().map(ProgramRun::parse).toList();
             } finally {
                 Files.delete(file);
@@ -61,22 +57,13 @@ record Jvm(String java, int worlds, String... options) {
         };
     }
 
-    private Process start(Path file, List<String> programs, int seeds) throws IOException {
-        List<String> command = new ArrayList<>();
-        command.add(java);
-        command.addAll(List.of("-Xmx2g", NO_HOST_NAMES));
-        command.addAll(NO_WARNINGS);
+    private AnotherJvm jvm(Path file, List<String> programs, int seeds) {
+        var settings = Stream.of(file.toString(), Integer.toString(seeds), Integer.toString(worlds));
+        var jvm = AnotherJvm.of(ProgramRuns.class, Stream.concat(settings, programs.stream()).toList()).launcher(java)
+                .options("-Xmx2g", NO_HOST_NAMES).options(NO_WARNINGS).options(options);
         if (worlds > 0) {
-            command.add("-javaagent:" + System.getProperty("agent"));
+            jvm.withAgent();
         }
-        if (seeds < MANY) {
-            command.add("-XX:TieredStopAtLevel=1");
-        }
-        command.addAll(List.of(options));
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), ProgramRuns.class.getName(),
-                file.toString(), Integer.toString(seeds), Integer.toString(worlds)));
-        command.addAll(programs);
-        return new ProcessBuilder(command).redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        return seeds < MANY ? jvm : jvm.untuned();
     }
 }

@@ -3,13 +3,11 @@ package dev.detsim.programs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.Simulator;
-import java.lang.management.ManagementFactory;
+import dev.detsim.tests.jvm.AnotherJvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,16 +19,8 @@ class LinkedTemporaryDirectoryTest {
     @Test
     void aNativeLibraryLoads(@TempDir Path folder) throws Exception {
         Path link = Files.createSymbolicLink(folder.resolve("link"), Files.createDirectory(folder.resolve("real")));
-        var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Djava.io.tmpdir=" + link, "-cp", System.getProperty("java.class.path")));
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(option -> option.startsWith("-javaagent:")).forEach(command::add);
-        command.add(Program.class.getName());
-        Process jvm = new ProcessBuilder(command).redirectErrorStream(true).start();
-        try (var output = jvm.inputReader()) {
-            assertThat(output.lines()).contains("answer: 42");
-        }
-        assertThat(jvm.waitFor()).isZero();
+        assertThat(AnotherJvm.of(Program.class).withAgent().options("-Djava.io.tmpdir=" + link).run().succeeded())
+                .contains("answer: 42");
     }
 
     /** Queries SQLite in a simulation. */

@@ -10,16 +10,15 @@ import dev.detsim.Faults;
 import dev.detsim.Node;
 import dev.detsim.Sim;
 import dev.detsim.junit.Simulation;
+import dev.detsim.tests.LongTest;
 import io.lettuce.core.RedisClient;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.concurrent.FutureTask;
-import org.junit.jupiter.api.Tag;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.StreamEntryID;
 import redis.clients.jedis.exceptions.JedisDataException;
 
-@Tag("proof")
 class RedisTest {
     /** TCP backs off for minutes if each retransmission falls into another partition. */
     private static final int TIMEOUT_MILLIS = 600_000;
@@ -31,7 +30,13 @@ class RedisTest {
         return redis;
     }
 
+    @Simulation(seeds = 2, races = "off")
+    void jedisAndLettuceCountTogetherInTwoSeeds(Sim sim) throws Exception {
+        jedisAndLettuceCountTogetherUnderPauses(sim);
+    }
+
     /** Run it with {@code -Ddetsim.check=all} to compare each seed with its replay in another JVM. */
+    @LongTest(quickForm = "jedisAndLettuceCountTogetherInTwoSeeds")
     @Simulation(seeds = 50, races = "off")
     void jedisAndLettuceCountTogetherUnderPauses(Sim sim) throws Exception {
         sim.faults(Faults.swarm().only(FaultKind.PAUSE, FaultKind.PARTITION).quorum(0), List.of(start(sim)));

@@ -8,6 +8,7 @@ import dev.detsim.Node;
 import dev.detsim.Sim;
 import dev.detsim.Simulator;
 import dev.detsim.junit.Simulation;
+import dev.detsim.tests.LongTest;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,6 @@ import java.util.stream.LongStream;
 import org.gaul.s3proxy.S3Proxy;
 import org.gaul.s3proxy.auth.AuthenticationType;
 import org.gaul.s3proxy.nio2blob.FilesystemNio2BlobStore;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
@@ -26,7 +26,6 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 
-@Tag("proof")
 class S3Test {
     private record Store(Node node, S3Client client) {
     }
@@ -69,7 +68,13 @@ class S3Test {
                         .isEqualTo(key));
     }
 
+    @Simulation(seeds = 1, races = "off")
+    void objectsSurviveTheFaultsOfOneSeed(Sim sim) throws Exception {
+        objectsSurviveKillsAndPartitions(sim);
+    }
+
     /** Run it with {@code -Ddetsim.check=all} to compare each seed with its replay in another JVM. */
+    @LongTest(quickForm = "objectsSurviveTheFaultsOfOneSeed")
     @Simulation(seeds = 50, races = "off")
     void objectsSurviveKillsAndPartitions(Sim sim) throws Exception {
         Store store = start(sim);

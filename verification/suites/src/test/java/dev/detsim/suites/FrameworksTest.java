@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What other frameworks add to Jupiter works in worlds, too: each test has the verdict of a plain JVM, in the same order. */
-@Tag("proof")
 class FrameworksTest {
     @ParameterizedTest
     @ValueSource(strings = {"WithSpring", "WithMockito"})

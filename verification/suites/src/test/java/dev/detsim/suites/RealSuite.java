@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -27,6 +28,18 @@ record RealSuite(String name, String classes) {
             new RealSuite("netty-transport", "io[.]netty[.]channel[.](nio|pool|group|embedded|Default|Sing).*"),
             new RealSuite("ratis-test",
                     ".*[.]simulation[.]Test(LeaderElection|RetryCache|GroupInfo|ServerPauseResume|RaftSnapshot).*"));
+
+    /**
+     * Curator's test has a race condition with ZooKeeper's {@code injectSessionExpiration}, which some seeds hit. It is confirmed on a plain
+     * JVM; see {@code docs/contributing/findings.md}.
+     */
+    private static final Pattern KNOWN_BUG = Pattern
+            .compile("FAILED .*\\.TestInterProcessSemaphoreMutex]/\\[method:testKilledSession\\(\\)]");
+
+    /** Returns whether a verdict is the expected result of a confirmed bug in the suite's project. */
+    static boolean isKnownBug(String verdict) {
+        return KNOWN_BUG.matcher(verdict).matches();
+    }
 
     /** Returns whether its tests depend on real timeouts, so that one of them can fail on a plain JVM even on an idle machine. */
     boolean isFlakyInRealTime() {

@@ -2,6 +2,7 @@ package dev.detsim.suites;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.tests.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,12 +11,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The tests of other projects come to the verdicts of a plain JVM in worlds, too, but for one in a hundred. */
-@Tag("proof")
 class RealSuitesTest {
     private static final Path TABLE = Path.of("target", "suites.md");
 
@@ -30,6 +31,30 @@ class RealSuitesTest {
                 .filter(suite -> named == null || List.of(named.split(",")).contains(suite.name()));
     }
 
+    /** No third-party test runs on a plain JVM here, where it could contact other hosts. All of these pass there. */
+    @ParameterizedTest
+    @CsvSource({"commons-lang3, .*", "curator-recipes, .*SemaphoreMutex"})
+    void passesInWorldsExceptForKnownBugs(String name, String classes) throws Exception {
+        var types = RealSuite.ALL.stream().filter(suite -> suite.name().equals(name)).findFirst().orElseThrow().types()
+                .stream().filter(type -> type.matches(classes)).toList();
+        var options = Stream.concat(SuiteJvm.IN_WORLDS.stream(), Stream.of("-Ddetsim.explain=0", "-Ddetsim.races=off"));
+
+        assertThat(SuiteJvm.verdicts(types, options.toList())).hasSizeGreaterThan(5)
+                .allMatch(verdict -> verdict.startsWith("SUCCESSFUL ") || RealSuite.isKnownBug(verdict));
+    }
+
+    @Test
+    void onlyTheConfirmedTestIsAKnownBug() {
+        String verdict =
+                "FAILED [engine:junit-jupiter]/[class:org.apache.curator.framework.recipes.locks.%s]/[method:%s()]";
+
+        assertThat(RealSuite.isKnownBug(verdict.formatted("TestInterProcessSemaphoreMutex", "testKilledSession")))
+                .isTrue();
+        assertThat(List.of(verdict.formatted("TestInterProcessMutex", "testKilledSession"),
+                verdict.formatted("TestInterProcessSemaphoreMutex", "testReentrant"))).noneMatch(RealSuite::isKnownBug);
+    }
+
+    @LongTest(quickForm = "passesInWorldsExceptForKnownBugs")
     @ParameterizedTest
     @MethodSource("suites")
     void hasTheVerdictsOfAPlainJvm(RealSuite suite) throws Exception {
@@ -43,7 +68,8 @@ class RealSuitesTest {
         if (suite.isFlakyInRealTime()) {
             assertThat(worlds.verdicts()).allMatch(verdict -> verdict.startsWith("SUCCESSFUL "));
         } else {
-            assertThat(others).hasSizeLessThanOrEqualTo(plain.verdicts().size() / 100);
+            assertThat(others).filteredOn(verdict -> !RealSuite.isKnownBug(verdict))
+                    .hasSizeLessThanOrEqualTo(plain.verdicts().size() / 100);
         }
     }
 

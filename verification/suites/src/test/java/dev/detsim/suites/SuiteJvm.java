@@ -22,7 +22,7 @@ final class SuiteJvm implements TestExecutionListener {
     private static final String OPEN = "--add-opens=java.base/java.lang=ALL-UNNAMED";
     /** The options for one world a class. */
     static final List<String> IN_WORLDS =
-            List.of("-javaagent:" + System.getProperty("agent"), "-Ddetsim.all=true", "-Ddetsim.seeds=1");
+            List.of(AnotherJvm.detsimAgent(), "-Ddetsim.all=true", "-Ddetsim.seeds=1");
     /** Tests that have a race condition of their own, so that one seed says nothing about them. The manual's findings describe each. */
     private static final List<String> FLAKY = List.of("testTransferLeaderTimeout",
             "TestInterProcessReadWriteLock]/[method:testGetParticipantNodes");

@@ -5,12 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.detsim.Simulator;
 import dev.detsim.api.Detsim;
 import dev.detsim.postgres.Postgres;
+import dev.detsim.tests.jvm.AnotherJvm;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -26,13 +25,8 @@ class CleanupTest {
     void nothingOutlivesTheJvm(String signal, String installation) throws Exception {
         Path temporary = Files.createTempDirectory("cleanup",
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-xr-x")));
-        var command = new ArrayList<>(List.of("setsid", "env", "--default-signal",
-                Path.of(System.getProperty("java.home"), "bin", "java").toString()));
-        command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-        command.addAll(List.of("-Djava.io.tmpdir=" + temporary, "-Ddetsim.postgres=" + installation, "-cp",
-                System.getProperty("java.class.path"),
-                CleanupTest.class.getName()));
-        Process jvm = new ProcessBuilder(command).redirectErrorStream(true).start();
+        Process jvm = AnotherJvm.of(CleanupTest.class).under("setsid", "env", "--default-signal").withOwnOptions()
+                .options("-Djava.io.tmpdir=" + temporary, "-Ddetsim.postgres=" + installation).start();
         assertThat(jvm.inputReader().lines().peek(System.out::println).anyMatch("connected"::equals)).isTrue();
         List<ProcessHandle> processes = jvm.descendants().toList();
         assertThat(processes).hasSizeGreaterThan(4);

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.detsim.tests.jvm.AnotherJvm;
+import dev.detsim.tests.jvm.ProcessResult;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -34,20 +34,15 @@ record ContainerJvm(String output, List<String> dockerRequests) {
         docker.createContext("/", exchange -> answer(exchange, requests));
         docker.start();
         try {
-            var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                    "-Duser.home=" + home, "-Ddetsim.all=true", "-Ddetsim.races=off", "-cp",
-                    System.getProperty("java.class.path")));
-            command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-            command.addAll(options);
-            command.add(ContainerJvm.class.getName());
-            Stream.of(tests).map(Class::getName).forEach(command::add);
-            var builder = new ProcessBuilder(command).directory(home.toFile()).redirectErrorStream(true);
+            var builder = AnotherJvm.of(ContainerJvm.class, Stream.of(tests).map(Class::getName).toList())
+                    .options("-Duser.home=" + home, "-Ddetsim.all=true", "-Ddetsim.races=off").withOwnOptions()
+                    .options(options).builder().directory(home.toFile());
+            // The new home hides the user's settings for Testcontainers. It must not hide the agent's cache, which takes seconds to fill.
+            builder.environment().putIfAbsent("XDG_CACHE_HOME",
+                    Path.of(System.getProperty("user.home"), ".cache").toString());
             builder.environment().put("DOCKER_HOST", "tcp://127.0.0.1:" + docker.getAddress().getPort());
             builder.environment().keySet().removeAll(Set.of("DOCKER_TLS_VERIFY", "DOCKER_CERT_PATH"));
-            Process jvm = builder.start();
-            String output = new String(jvm.getInputStream().readAllBytes(), UTF_8);
-            jvm.waitFor();
-            return new ContainerJvm(output, requests);
+            return new ContainerJvm(ProcessResult.of(builder).output(), requests);
         } finally {
             docker.stop(0);
         }

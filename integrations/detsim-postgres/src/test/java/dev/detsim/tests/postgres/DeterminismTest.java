@@ -9,12 +9,12 @@ import dev.detsim.Sim;
 import dev.detsim.Simulator;
 import dev.detsim.junit.Simulation;
 import dev.detsim.postgres.Postgres;
+import dev.detsim.tests.LongTest;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.PGConnection;
 
@@ -31,7 +31,7 @@ class DeterminismTest {
     }
 
     /** Run it with {@code -Ddetsim.check=all} to compare each seed with its replay in another JVM. */
-    @Tag("proof")
+    @LongTest(quickForm = "eachSeedRepeatsUnderContentionAndFaults")
     @Simulation(seeds = 200)
     void keepsItsDataUnderContentionAndFaults(Sim sim) throws Exception {
         storm(sim);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.detsim.Simulator;
 import dev.detsim.check.Isolation;
 import dev.detsim.check.ListAppendChecker;
+import dev.detsim.tests.LongTest;
 import java.sql.Connection;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
@@ -51,7 +52,7 @@ class IsolationTest {
         check(level, 10);
     }
 
-    @Tag("proof")
+    @LongTest(quickForm = "aLevelShowsOnlyWhatItAllows")
     @ParameterizedTest
     @EnumSource
     void aLevelPasses200Seeds(Level level) {

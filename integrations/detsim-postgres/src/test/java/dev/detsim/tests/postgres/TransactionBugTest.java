@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.detsim.Simulator;
 import dev.detsim.runner.SeedSweep;
+import dev.detsim.tests.LongTest;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,7 +39,7 @@ class TransactionBugTest {
                 .containsPattern("Fingerprint: \\S+/postgres:\\S*\\d").contains("Replay: verified");
     }
 
-    @Tag("proof")
+    @LongTest(quickForm = "isFoundWithin100SeedsAndItsFixPassesThatSeed")
     @ParameterizedTest
     @EnumSource
     void theFixPasses300Seeds(TransactionBug bug) {

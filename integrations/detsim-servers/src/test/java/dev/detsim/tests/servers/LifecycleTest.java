@@ -15,8 +15,8 @@ import dev.detsim.runner.SeedSweep;
 import dev.detsim.servers.NativeServer;
 import dev.detsim.servers.NativeServerException;
 import dev.detsim.servers.common.Programs;
+import dev.detsim.tests.jvm.AnotherJvm;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -206,12 +206,7 @@ class LifecycleTest {
     }
 
     private static Process startJvm(Class<?> main, Path temporary, String... wrapper) throws IOException {
-        var command = new ArrayList<>(List.of(wrapper));
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-        command.addAll(List.of("-Djava.io.tmpdir=" + temporary, "-cp", System.getProperty("java.class.path"),
-                main.getName()));
-        return new ProcessBuilder(command).redirectErrorStream(true).start();
+        return AnotherJvm.of(main).under(wrapper).withOwnOptions().options("-Djava.io.tmpdir=" + temporary).start();
     }
 
     public static void main(String[] args) {

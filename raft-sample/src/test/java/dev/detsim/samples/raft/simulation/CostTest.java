@@ -2,6 +2,7 @@ package dev.detsim.samples.raft.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.tests.jvm.AnotherJvm;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.assertj.core.data.Percentage;
@@ -19,7 +20,7 @@ class CostTest {
 
     @Test
     void stepsAndAllocationStayWithinFivePercent() throws Exception {
-        Map<String, Long> counts = FreshJvm.run(CostMain.class).stream()
+        Map<String, Long> counts = AnotherJvm.of(CostMain.class).withAgent().run().succeeded().stream()
                 .filter(line -> line.matches("(raft|echo) \\w+ \\d+")).collect(Collectors.toMap(
                         line -> line.replaceFirst(" \\d+", ""), line -> Long.valueOf(line.replaceAll("\\D", ""))));
 

@@ -2,6 +2,8 @@ package dev.detsim.samples.raft.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.tests.LongTest;
+import dev.detsim.tests.jvm.AnotherJvm;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +53,7 @@ class PlantedBugTest {
         assertComesBack(bug, find(bug), 1);
     }
 
-    @Tag("proof")
+    @LongTest(quickForm = "bugIsFoundAndComesBackInANewJvm")
     @ParameterizedTest
     @MethodSource("bugs")
     void bugComesBackTenTimesOutOfTen(String bug) throws Exception {
@@ -70,9 +72,9 @@ class PlantedBugTest {
     }
 
     private static void assertComesBack(String bug, Report report, int times) throws IOException, InterruptedException {
-        String argument = FreshJvm.simulation(PlantedBugs.class, bug, Map.of("detsim.seed", report.seed()));
+        String argument = SimulationMain.argument(PlantedBugs.class, bug, Map.of("detsim.seed", report.seed()));
         for (int i = 0; i < times; i++) {
-            List<String> lines = FreshJvm.run(argument);
+            List<String> lines = AnotherJvm.of(SimulationMain.class, argument).withAgent().run().succeeded();
             assertThat(lines).anyMatch(line -> line.startsWith("detsim: seed " + report.seed() + " failed: "
                     + report.step() + " steps, ") && line.endsWith("hash " + report.hash()));
         }
@@ -83,7 +85,7 @@ class PlantedBugTest {
         assertThat(failure("none", Map.of("detsim.seeds", "5", "detsim.races", "off"))).isEmpty();
     }
 
-    @Tag("proof")
+    @LongTest(quickForm = "theSameFaultsAreHarmlessWithoutABug")
     @Test
     void theSameFaultsAreHarmlessWithoutABugInAThousandSeeds() {
         assertThat(failure("none", Map.of("detsim.seeds", "1000"))).isEmpty();

@@ -2,10 +2,13 @@ package dev.detsim.samples.raft.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.Simulator;
+import dev.detsim.tests.jvm.AnotherJvm;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
+import java.time.Duration;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,11 +30,21 @@ class ProtocolBugTest {
         // About one seed in 100 finds the rarest bug, so 500 seeds could miss it by chance.
         int seeds = bug == ProtocolBug.VOTES_FOR_LONGER_LOG ? 1500 : 500;
 
-        var failure = FreshJvm.run(List.of(classes), FreshJvm.simulation(RaftSimulationTest.class, "keepsPromises",
-                Map.of("detsim.seeds", seeds, "detsim.explain", 0, "detsim.races", "off"))).stream()
+        var failure = AnotherJvm.of(ProtocolBugTest.class, Integer.toString(seeds)).withAgent()
+                .classPath(classes + File.pathSeparator + System.getProperty("java.class.path")).run().succeeded()
+                .stream()
                 .filter(line -> line.matches("seed \\d+ failed: .*")).findFirst();
 
         System.out.println(bug + ": " + failure.orElse("not found"));
         assertThat(failure).isPresent();
+    }
+
+    /** Prints the first failing seed of the sample's simulation. The engine would also replay it in another JVM, as {@link PlantedBugTest} checks. */
+    public static void main(String[] args) {
+        LongStream.range(0, Long.parseLong(args[0]))
+                .mapToObj(seed -> Simulator.seed(seed).named(RaftSimulationTest.class.getName() + ".keepsPromises")
+                        .timeLimit(Duration.ofSeconds(60)).result(sim -> new RaftSimulationTest().keepsPromises(sim)))
+                .filter(run -> !run.passed()).findFirst()
+                .ifPresent(run -> System.out.println("seed " + run.seed() + " failed: " + run.failure().orElseThrow()));
     }
 }

@@ -2,6 +2,7 @@ package dev.detsim.samples.raft.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.tests.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ class RaftDeterminismTest {
         assertSameInOtherJvms(3);
     }
 
-    @Tag("proof")
+    @LongTest(quickForm = "seedsAreTheSameRunsInAnotherJvm")
     @Test
     void tenThousandSeedsAreTheSameRunsInOtherJvms() throws Exception {
         assertSameInOtherJvms(PAIRS);

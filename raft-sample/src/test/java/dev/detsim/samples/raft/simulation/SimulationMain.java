@@ -31,4 +31,11 @@ final class SimulationMain {
                 .map(event -> event.getRequiredPayload(TestExecutionResult.class))
                 .flatMap(result -> result.getThrowable().stream()).map(Throwable::toString).findFirst();
     }
+
+    /** Returns the argument that selects a simulation and sets its options. */
+    static String argument(Class<?> type, String method, Map<String, ?> options) {
+        StringBuilder text = new StringBuilder(type.getName() + "#" + method);
+        options.forEach((option, value) -> text.append(',').append(option).append('=').append(value));
+        return text.toString();
+    }
 }

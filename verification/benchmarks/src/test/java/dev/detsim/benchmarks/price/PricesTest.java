@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -16,7 +15,6 @@ class PricesTest {
     static final List<String> LIBRARIES = ThroughputPrice.LIBRARIES;
     private static final int FEW = 2;
 
-    @Tag("proof")
     @ParameterizedTest
     @FieldSource("LIBRARIES")
     void aLibraryDoesTheSameInAWorld(String name) throws Exception {

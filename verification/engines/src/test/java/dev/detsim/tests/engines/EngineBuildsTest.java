@@ -1,17 +1,16 @@
 package dev.detsim.tests.engines;
 
+import static dev.detsim.tests.jvm.ProcessResult.found;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.tests.jvm.BuildShell;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +21,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Real builds find the race of each engine, and their {@code reproduce:} command replays it. Each project has only its own engine, with the
  * version of JUnit that the engine brings, and takes the compiled samples from this module.
  */
-@Tag("proof")
 @EnabledIfSystemProperty(named = "installed", matches = "true", disabledReason = "run mvn -Pinstall, then add -Dinstalled=true")
 class EngineBuildsTest {
     private static final Path CLASSES = Path.of("target/test-classes").toAbsolutePath();
@@ -52,14 +50,14 @@ class EngineBuildsTest {
     @ParameterizedTest
     @CsvSource({"spock, SpockSeat", "kotest, KotestSeat", "scalatest, ScalaSeat", "cucumber, SuiteSamples$CucumberSeat",
         "oldest, SuiteSamples$Seat"})
-    void mavenReproducesARace(String engine, String sample) throws IOException {
+    void mavenReproducesARace(String engine, String sample) throws Exception {
         writePom(engine);
         assertReproduces(run(GOAL + "'-Dtest=" + sample + "'" + OPTIONS));
     }
 
     @ParameterizedTest
     @CsvSource({"spock, SpockSeat", "kotest, KotestSeat", "cucumber, SuiteSamples$CucumberSeat"})
-    void gradleReproducesARace(String engine, String sample) throws IOException {
+    void gradleReproducesARace(String engine, String sample) throws Exception {
         Files.writeString(project.resolve("settings.gradle"),
                 "pluginManagement { repositories { mavenLocal(); mavenCentral() } }");
         Files.writeString(project.resolve("build.gradle"), """
@@ -74,7 +72,7 @@ class EngineBuildsTest {
     }
 
     @Test
-    void aSessionListenerSeesWhatTheSimulatedTestsHaveDone() throws IOException {
+    void aSessionListenerSeesWhatTheSimulatedTestsHaveDone() throws Exception {
         writePom("oldest");
         Files.writeString(Files.createDirectories(project.resolve("META-INF/services"))
                 .resolve("org.junit.platform.launcher.LauncherSessionListener"),
@@ -88,7 +86,7 @@ class EngineBuildsTest {
     }
 
     @Test
-    void junitOnTheModulePathFailsWithTheRemedy() throws IOException {
+    void junitOnTheModulePathFailsWithTheRemedy() throws Exception {
         writePom("oldest");
         Path pom = project.resolve("pom.xml");
         Files.writeString(pom, Files.readString(pom).replaceFirst("<testOutputDirectory>.*</testOutputDirectory>", """
@@ -107,7 +105,7 @@ class EngineBuildsTest {
                 .contains("-Dsurefire.useModulePath=false", "BUILD FAILURE").doesNotContain("internal error");
     }
 
-    private void assertReproduces(String printed) throws IOException {
+    private void assertReproduces(String printed) throws Exception {
         assertThat(printed).contains("sold twice", "Replay: verified in a fresh JVM", "BUILD FAIL");
         assertThat(run(found("reproduce: (.*)", printed))).contains("sold twice", "BUILD FAIL",
                 "trace hash " + found("Replay: .*trace hash (\\w+)", printed));
@@ -134,21 +132,9 @@ class EngineBuildsTest {
     }
 
     /** Runs a shell command in the project, and returns its output. */
-    private String run(String command) throws IOException {
-        var builder = new ProcessBuilder("bash", "-c", command).directory(project.toFile()).redirectErrorStream(true);
+    private String run(String command) throws IOException, InterruptedException {
         var repository = "-Dmaven.repo.local=" + System.getProperty("localRepository");
-        builder.environment().keySet().removeIf(name -> name.startsWith("MAVEN_"));
-        builder.environment()
-                .putAll(Map.of("MAVEN_OPTS", repository + " -Dstyle.color=never -Djansi.mode=strip", "GRADLE_OPTS",
-                        repository,
-                        "JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"));
-        try (var output = builder.start().getInputStream()) {
-            return new String(output.readAllBytes(), StandardCharsets.UTF_8);
-        }
-    }
-
-    private static String found(String pattern, String text) {
-        return Pattern.compile(pattern).matcher(text).results().findFirst()
-                .orElseThrow(() -> new AssertionError("no [" + pattern + "] in " + text)).group(1);
+        return new BuildShell(project, Map.of("MAVEN_OPTS", repository + " -Dstyle.color=never -Djansi.mode=strip",
+                "GRADLE_OPTS", repository)).run(command);
     }
 }

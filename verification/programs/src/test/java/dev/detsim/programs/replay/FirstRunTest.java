@@ -2,12 +2,15 @@ package dev.detsim.programs.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.tests.jvm.AnotherJvm;
+import dev.detsim.tests.jvm.ProcessResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
@@ -55,25 +58,15 @@ class FirstRunTest {
     private static List<String> compareInNewJvm(List<String> groups, boolean isInstrumented, Path directory)
             throws IOException, InterruptedException {
         Path results = directory.resolve("results");
-        Path log = directory.resolve("log");
-        var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx3g", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Djava.awt.headless=true",
-                "--sun-misc-unsafe-memory-access=allow", "-Ddetsim.share=" + Cache.class.getName()));
+        var jvm = AnotherJvm.of(FirstRuns.class, Files.write(directory.resolve("groups"), groups).toString(),
+                results.toString(), Long.toString(SEED)).options("-Xmx3g", "-Djava.awt.headless=true",
+                        "--sun-misc-unsafe-memory-access=allow", "-Ddetsim.share=" + Cache.class.getName());
         if (isInstrumented) {
-            command.add("-ea");
-            command.add("-javaagent:" + Initializers.jars("org\\.jacoco\\.agent.*").getFirst() + "=output=none");
-        }
-        command.addAll(List.of("-javaagent:" + System.getProperty("agent"), "-cp",
-                System.getProperty("java.class.path"), FirstRuns.class.getName(),
-                Files.write(directory.resolve("groups"), groups).toString(), results.toString(), Long.toString(SEED)));
-        var jvm = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true)
-                .redirectOutput(log.toFile());
-        if (isInstrumented) {
+            jvm.options("-ea", "-javaagent:" + Initializers.jars("org\\.jacoco\\.agent.*").getFirst() + "=output=none");
             // To fill an empty cache, the agent loads classes of the JDK that JaCoCo instruments.
-            jvm.environment().put("DETSIM_AGENT_CACHE", directory.resolve("cache").toString());
+            jvm.environment(Map.of("DETSIM_AGENT_CACHE", directory.resolve("cache").toString()));
         }
-        int status = jvm.start().waitFor();
-        assertThat(status).as("%s", Files.readString(log)).isZero();
+        ProcessResult.of(jvm.withAgent().builder().directory(directory.toFile())).succeeded();
         return Files.readAllLines(results);
     }
 }

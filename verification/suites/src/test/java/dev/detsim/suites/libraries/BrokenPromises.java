@@ -26,9 +26,11 @@ public final class BrokenPromises {
 
     public static void main(String[] arguments) {
         long seeds = Long.parseLong(arguments[0]);
+        long mostFailures = arguments.length > 1 ? Long.parseLong(arguments[1]) : seeds;
         ALL.forEach((library, program) -> {
             long[] failing =
-                    LongStream.range(0, seeds).parallel().filter(seed -> fails(library, program, seed)).toArray();
+                    LongStream.range(0, seeds).filter(seed -> fails(library, program, seed)).limit(mostFailures)
+                            .toArray();
             System.out.println(
                     "| " + library + " | " + failing.length + " | " + (failing.length == 0 ? "" : failing[0]) + " |");
         });

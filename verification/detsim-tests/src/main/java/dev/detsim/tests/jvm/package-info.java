@@ -1,2 +1,0 @@
-/** Other JVMs, for tests of several modules. */
-package dev.detsim.tests.jvm;

@@ -1,0 +1,41 @@
+package dev.detsim.tests.races;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+
+import dev.detsim.tests.jvm.AnotherJvm;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+
+/** Runs the programs of this package in a JVM whose classes tell what orders threads; those of this one are too fast for that. */
+@Tag("slow")
+class RacesTest {
+    @Test
+    void wrongProgramsAreNamedAndRightOnesAreNot() throws Exception {
+        var options = Stream.concat(AnotherJvm.agent(), Stream.of("-Xmx1g", "-Ddev.detsim.seesRaces=true")).toList();
+        assertThat(AnotherJvm.run(options, RacesTest.class, List.of()).succeeded()).last().asString()
+                .matches("[1-9]\\d+ programs, 0 failed");
+    }
+
+    /** Ends with 1 if one fails. */
+    public static void main(String[] args) {
+        var programs = LauncherDiscoveryRequestBuilder.request()
+                .selectors(selectClass(SevenRaces.class), selectClass(OrderedPrograms.class),
+                        selectClass(StaleReads.class), selectClass(OrderInTheJdk.class),
+                        selectClass(OrderOfInitializers.class), selectClass(MixedAccesses.class),
+                        selectClass(DistinctElements.class), selectClass(OrderAroundWait.class))
+                .build();
+        var listener = new SummaryGeneratingListener();
+        LauncherFactory.create().execute(programs, listener);
+        var summary = listener.getSummary();
+        summary.printFailuresTo(new PrintWriter(System.out, true));
+        System.out.printf("%d programs, %d failed%n", summary.getTestsFoundCount(), summary.getTestsFailedCount());
+        System.exit(summary.getTestsFailedCount() == 0 ? 0 : 1);
+    }
+}
