@@ -14,19 +14,17 @@ import org.junit.jupiter.api.io.TempDir;
 /** A Quarkus project that does not depend on detsim has its application simulated. */
 @Tag("slow")
 class QuarkusBuildTest {
-    /** The JVMs of these builds end before C2 would pay. */
+    /** The JVMs of the last build end before C2 would pay. */
     private static final String C1 = "-DargLine=-XX:TieredStopAtLevel=1";
 
-    /** The sweep selects only the method with the race, so that it ends at the first failing seed. */
     @Test
     void aRaceInABeanIsFoundAndReplaysAndPassesOnceItIsFixed(@TempDir Path folder)
             throws IOException, InterruptedException {
         var builds = MavenBuilds.in(folder);
         var project = builds.project("quarkus");
-        String sweep = builds.maven(project, GOAL + "test", C1, "-Dtest=OrdersTest#sellsTheLastItemOnce,StockTest",
-                "-Ddetsim.seeds=100",
+        String sweep = builds.maven(project, GOAL + "test", "-Dtest=OrdersTest,StockTest", "-Ddetsim.seeds=100",
                 "-Ddetsim.races=off", "-Ddetsim.explain=0");
-        assertThat(sweep).contains("expected: <0> but was: <-1>", "2 tests simulated, 0 not simulated, 1 failed",
+        assertThat(sweep).contains("expected: <0> but was: <-1>", "3 tests simulated, 0 not simulated, 1 failed",
                 "BUILD FAILURE");
         assertThat(builds.maven(project,
                 (found("reproduce: mvn (.*)", sweep) + " -Ddetsim.explain=0").replace("\"", "").split(" ", -1)))
