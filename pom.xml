@@ -38,6 +38,7 @@
     <module>integrations/junit-fallback/5</module>
     <module>raft-sample</module>
     <module>verification/test-kit</module>
+    <module>verification/runner-kit</module>
   </modules>
 
   <properties>
@@ -121,6 +122,7 @@
       <dependency><groupId>dev.detsim</groupId><artifactId>detsim-servers-common</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.detsim</groupId><artifactId>detsim-testcontainers</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.detsim</groupId><artifactId>test-kit</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.detsim</groupId><artifactId>runner-kit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.detsim</groupId><artifactId>world-tests</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.detsim</groupId><artifactId>raft-sample</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.detsim</groupId><artifactId>libraries</artifactId><version>${project.version}</version></dependency>

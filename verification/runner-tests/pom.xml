@@ -19,6 +19,7 @@
   </properties>
   <dependencies>
     <dependency><groupId>dev.detsim</groupId><artifactId>test-kit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.detsim</groupId><artifactId>runner-kit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.detsim</groupId><artifactId>world-tests</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.detsim</groupId><artifactId>world-tests</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <!-- Its classes are audited like those of the libraries. -->

@@ -6,6 +6,7 @@ import dev.detsim.Simulator;
 import dev.detsim.runner.sweep.Variety;
 import dev.detsim.tests.budget.BudgetSamples;
 import dev.detsim.tests.budget.LateConditionSample;
+import dev.detsim.tests.sharing.SharesJvms;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -49,6 +50,7 @@ class BudgetSharesTest {
     @ParameterizedTest
     @CsvSource({"failsLate, 140, 190", "firstInterleavesThenRepeats, 101, 125"})
     @Tag("slow")
+    @SharesJvms
     void aChangingWeightLeavesTimeForLaterChecks(String test, long fewestSeeds, long mostSeeds) {
         options.put("detsim.check", "all");
 

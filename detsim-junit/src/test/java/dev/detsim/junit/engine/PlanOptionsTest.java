@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.detsim.Simulator;
 import dev.detsim.tests.options.NeedsOptions;
+import dev.detsim.tests.sharing.SharesJvms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A plan lists the options that shape its run, and runs with them whatever the options of the sweep are. */
 @Tag("slow")
+@SharesJvms
 class PlanOptionsTest {
     private static final String SHARE = "option share " + System.getProperty("detsim.share") + "\n";
 

@@ -4,6 +4,7 @@ import static dev.detsim.tests.junit.Observed.EVENTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.tests.composed.PropertySamples;
+import dev.detsim.tests.sharing.SharesJvms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +49,7 @@ class PropertyTest {
 
     @Tag("slow")
     @Test
+    @SharesJvms
     void theReportAndTheCorpusReproduceTheShrunkInput(@TempDir Path corpus) {
         platform.options.putAll(Map.of("detsim.explain", "60s", "detsim.corpus", corpus.toString()));
         var report = run("sells").error();
@@ -95,6 +97,7 @@ class PropertyTest {
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"hasTwoBugs", "checksTwoThings"})
+    @SharesJvms
     void eachFailureKeepsItsOwnBugAndInput(String property, @TempDir Path directory) throws IOException {
         var file = directory.resolve("report.json");
         platform.options.putAll(

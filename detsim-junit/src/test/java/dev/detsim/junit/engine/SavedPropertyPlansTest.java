@@ -3,6 +3,7 @@ package dev.detsim.junit.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.tests.composed.SavedProperties;
+import dev.detsim.tests.sharing.SharesJvms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Plans that the release c4de83e0 saved for jqwik properties still fail with their inputs, in each generation mode. */
 @Tag("slow")
+@SharesJvms
 class SavedPropertyPlansTest {
     private final Platform platform = new Platform();
 

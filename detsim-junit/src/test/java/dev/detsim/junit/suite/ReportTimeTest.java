@@ -11,6 +11,7 @@ import dev.detsim.runner.session.SubjectRunner;
 import dev.detsim.runner.trial.Defaults;
 import dev.detsim.tests.budget.PlainBudgetSamples.OneTest;
 import dev.detsim.tests.budget.PlainBudgetSamples.TwoTests;
+import dev.detsim.tests.sharing.SharesJvms;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +27,7 @@ import org.junit.jupiter.engine.JupiterTestEngine;
 
 /** Plain tests under a budget that is enough for all seeds, but shorter than the time that is set aside for a report. */
 @Tag("slow")
+@SharesJvms
 class ReportTimeTest {
     private final TimedMachine machine = new TimedMachine();
     private final Map<String, String> options = new HashMap<>(Map.of("detsim.all", "true", "detsim.parallel", "1",

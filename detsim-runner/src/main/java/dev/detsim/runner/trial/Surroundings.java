@@ -44,6 +44,7 @@ public record Surroundings(SeedRunner runner, SeedProcesses jvms, RealClocks clo
     /** What Surefire is asked for if it is one method of one class. */
     private static final Pattern ONE = Pattern.compile("[^,!*#]+#[^,!*#+]+");
     private static final AtomicLong RUNS = new AtomicLong();
+    private static volatile Optional<SeedProcesses> sharedJvms = Optional.empty();
     private static final SeedRunner REAL = (options, body) -> {
         RUNS.incrementAndGet();
         return Worlds.run(options, body);
@@ -107,8 +108,14 @@ public record Surroundings(SeedRunner runner, SeedProcesses jvms, RealClocks clo
         if (HostMain.takeRequestForSpare()) {
             SpareJvm.start(jvms);
         }
-        return new Surroundings(REAL, jvms, RealClocks.real(), new Console(System.out, System.err), System.getenv(),
+        return new Surroundings(REAL, sharedJvms.orElse(jvms), RealClocks.real(), new Console(System.out, System.err),
+                System.getenv(),
                 system, BuildStart::current,
                 new ReplayScripts(replayMain, system, System.getenv()));
+    }
+
+    /** Sets where {@link #real} gets other JVMs; empty means new ones. Only detsim's own tests call it, to share JVMs among their cases. */
+    public static void takeJvmsFrom(Optional<SeedProcesses> source) {
+        sharedJvms = source;
     }
 }

@@ -14,6 +14,7 @@ import dev.detsim.Simulator;
 import dev.detsim.junit.Simulation;
 import dev.detsim.postgres.Postgres;
 import dev.detsim.runner.SeedSweep;
+import dev.detsim.tests.sharing.SharesJvms;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLTransientConnectionException;
@@ -131,6 +132,7 @@ class SlowStatementTest {
 
     @Tag("slow")
     @Test
+    @SharesJvms
     void theReportNamesTheFaultAndTheStatement() {
         assertThatThrownBy(() -> SeedSweep.seeds(100).named("addsOnce").run(sim -> addsOnce(sim, false))).asString()
                 .contains("of the statements on db stall for", "ms longer in update t set n = n + 1",

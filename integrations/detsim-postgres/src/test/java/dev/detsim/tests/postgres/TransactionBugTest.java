@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.detsim.Simulator;
 import dev.detsim.runner.SeedSweep;
 import dev.detsim.tests.LongTest;
+import dev.detsim.tests.sharing.SharesJvms;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ class TransactionBugTest {
             OUTBOX_SENT_TWICE; (from outbox where not done order by id limit 1 -> \\d).*\\1.*insert into sent
             INSERT_IF_ABSENT; both committed a write.*(insert into member select \\d).*\\1
             ASYNCHRONOUS_COMMIT; insert into entry default values -> INSERT 0 1.* db +(is killed|loses power)""")
+    @SharesJvms
     void theReportNamesTheStatements(TransactionBug bug, String expected) {
         assertThatThrownBy(() -> SeedSweep.seeds(100).named(bug.name()).run(sim -> bug.simulate(sim, false)))
                 .asString().containsPattern("(?s)" + expected)

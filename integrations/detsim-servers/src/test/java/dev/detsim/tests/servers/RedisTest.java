@@ -10,6 +10,7 @@ import dev.detsim.Sim;
 import dev.detsim.Simulator;
 import dev.detsim.runner.SeedSweep;
 import dev.detsim.servers.Redis;
+import dev.detsim.tests.sharing.SharesJvms;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -83,6 +84,7 @@ class RedisTest {
 
     @Tag("slow")
     @Test
+    @SharesJvms
     void faultEnumerationFindsARepeatedIncrement() {
         Machine.withOptions(Map.of("detsim.enumerate", "faults"), () -> {
             assertThatThrownBy(() -> SeedSweep.seeds(1).named("increment").run(sim -> writeOnce(sim, false))).asString()
@@ -95,6 +97,7 @@ class RedisTest {
 
     @Tag("slow")
     @Test
+    @SharesJvms
     void aFailoverGivesALockTwoHolders() {
         assertThat(LongStream.range(0, 60).mapToObj(seed -> Simulator.seed(seed).result(Sentinels::lock))
                 .flatMap(run -> run.failure().stream()).findFirst()).get().asString().contains("two holders");

@@ -2,7 +2,9 @@ package dev.detsim.samples.raft.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.Sim;
 import dev.detsim.Simulator;
+import dev.detsim.junit.Simulation;
 import dev.detsim.tests.jvm.AnotherJvm;
 import java.io.File;
 import java.io.IOException;
@@ -40,10 +42,13 @@ class ProtocolBugTest {
     }
 
     /** Prints the first failing seed of the sample's simulation. The engine would also replay it in another JVM, as {@link PlantedBugTest} checks. */
-    public static void main(String[] args) {
+    public static void main(String[] args) throws NoSuchMethodException {
+        var timeLimit = RaftSimulationTest.class.getDeclaredMethod("keepsPromises", Sim.class)
+                .getAnnotation(Simulation.class).timeLimit();
         LongStream.range(0, Long.parseLong(args[0]))
                 .mapToObj(seed -> Simulator.seed(seed).named(RaftSimulationTest.class.getName() + ".keepsPromises")
-                        .timeLimit(Duration.ofSeconds(60)).result(sim -> new RaftSimulationTest().keepsPromises(sim)))
+                        .timeLimit(Duration.parse("PT" + timeLimit))
+                        .result(sim -> new RaftSimulationTest().keepsPromises(sim)))
                 .filter(run -> !run.passed()).findFirst()
                 .ifPresent(run -> System.out.println("seed " + run.seed() + " failed: " + run.failure().orElseThrow()));
     }

@@ -4,6 +4,7 @@ import static dev.detsim.tests.jvm.ProcessResult.found;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.detsim.tests.LongTest;
 import dev.detsim.tests.docs.Repository;
 import dev.detsim.tests.jvm.BuildShell;
 import java.io.IOException;
@@ -21,16 +22,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Follows bugs through real builds: the reproduce command, the corpus and {@code detsim.prove} fail until the source is fixed, and then
- * pass. By default, each tool and each search runs at least once. {@code -Dlifecycles=all} runs all pairs, and {@code
- * -Dlifecycles=failsafe/order,gradle_plugin/plain} selects some. A failed pair keeps its project, with the output of each build.
+ * pass. A failed pair of a tool and searches keeps its project, with the output of each build.
  */
 class BugLifecycleTest {
-    private static final String DEFAULT_CELLS =
-            "surefire/annotations,failsafe/options,maven_plugin/order,gradle_plugin/options,gradle/plain";
     private static final Pattern REPORT_FILE =
             Pattern.compile("(?:Fast replay|Twin plans|Trace viewer|Full report): \"?([^\"\\s]+)");
 
@@ -54,12 +53,12 @@ class BugLifecycleTest {
             return this == PLAIN || this == ORDER;
         }
 
-        String command(BuildTool tool, String method, Map<String, String> given) {
+        String command(BuildTool tool, List<String> selected, String method, Map<String, String> given) {
             var all = new TreeMap<>(given);
             if (hasPlainTests()) {
                 all.put("all", "true");
             }
-            var tests = Stream.concat(classes.stream().map(name -> name + method),
+            var tests = Stream.concat(selected.stream().map(name -> name + method),
                     Stream.of("SaleTest").filter(_ -> this == ORDER));
             return tool.command(tests.toList(), all, hasPlainTests());
         }
@@ -71,8 +70,9 @@ class BugLifecycleTest {
 
     private final SoftAssertions softly = new SoftAssertions();
 
+    /** Returns all pairs, or those that an option such as {@code -Dlifecycles=failsafe/order,gradle_plugin/plain} selects. */
     static Stream<String> cells() {
-        var cells = System.getProperty("lifecycles", DEFAULT_CELLS).toUpperCase(Locale.ROOT);
+        var cells = System.getProperty("lifecycles", "all").toUpperCase(Locale.ROOT);
         return !cells.equals("ALL") ? Stream.of(cells.split(",", -1))
                 : Stream.of(BuildTool.values())
                         .flatMap(tool -> Stream.of(Searches.values()).map(searches -> tool + "/" + searches));
@@ -84,6 +84,35 @@ class BugLifecycleTest {
         UserProject.installPlugins();
     }
 
+    /**
+     * Checks what depends on the build tool: each of the three replays reaches the tests once. {@code ReproduceCommandTest} and {@code
+     * SavedFailureTest} check the rest for each search, without a build tool.
+     */
+    @ParameterizedTest
+    @CsvSource({"SUREFIRE, ANNOTATIONS, FaultsTest", "FAILSAFE, OPTIONS, RaceOptionTest",
+        "MAVEN_PLUGIN, ORDER, OrderTest",
+        "GRADLE_PLUGIN, OPTIONS, FaultOptionTest", "GRADLE, PLAIN, PlainTest"})
+    void eachReplayWorksWithEachTool(BuildTool tool, Searches searches, String test,
+            @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
+        var project = tool.create(directory, searches.hasPlainTests());
+        var search = search(project, tool, searches);
+        var files = reportFiles(search);
+
+        expect(reproduce(project, "unchanged-", search, test), true);
+        expectFailureFromCorpus(build(project, "unchanged-corpus",
+                searches.command(tool, List.of(test), "", Map.of("corpus", "corpus")), List.of(test)));
+        checkFastReplay(project, search, files);
+
+        fix(project);
+        var proof = build(project, "fixed-prove", searches.command(tool, searches.classes, "#findsTheBug",
+                Map.of("prove", "before.json", "corpus", "corpus")), searches.classes);
+        expect(proof, false);
+        // Without the plugin, Gradle shows what a test prints only in its XML report.
+        softly.assertThat(proof.output() + proof.results()).as("the proof").contains("now pass");
+        softly.assertAll();
+    }
+
+    @LongTest(quickForm = "eachReplayWorksWithEachTool")
     @ParameterizedTest
     @MethodSource("cells")
     void everyReplayFailsUntilTheBugIsFixed(String cell, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
@@ -91,23 +120,13 @@ class BugLifecycleTest {
         var tool = BuildTool.valueOf(found("(.*)/", cell));
         var searches = Searches.valueOf(found("/(.*)", cell));
         var project = tool.create(directory, searches.hasPlainTests());
-        assumeTrue(!tool.isGradle() || BuildShell.has("gradle"), "gradle is not on the PATH");
-        var options = new TreeMap<>(searches.options);
-        options.putAll(Map.of("corpus", "corpus", "report", "before.json"));
-
-        var search = build(project, "search", searches.command(tool, "#findsTheBug", options), searches.classes);
-        expect(search, true);
-        checkReports(project, search);
+        var search = search(project, tool, searches);
         var files = reportFiles(search);
 
         replay(project, tool, searches, search, true);
-        softly.assertThat(project.run(found("Fast replay: (.*)", search.output()))).as("the fast replay")
-                .contains("reproduce: ", "sign=", "shop.db=VALUE")
-                .doesNotContain(files.keySet().stream().map(file -> file + "\n").toList());
-        files.forEach((file, text) -> softly.assertThat(Repository.text(file).equals(text)).as("%s is unchanged", file)
-                .isTrue());
+        checkFastReplay(project, search, files);
 
-        project.edit("src/main/java/shop/Shop.java", "\\S.* // fix: ", "");
+        fix(project);
         replay(project, tool, searches, search, false);
         softly.assertAll();
     }
@@ -123,6 +142,30 @@ class BugLifecycleTest {
         assertThat(project.run(command + " -Dsecond=2")).containsOnlyOnce("reproduce: ")
                 .contains("Reusing configuration cache", "-Dsecond=2").doesNotContain("-Dfirst");
         assertThat(project.run(command + " --info")).containsOnlyOnce("Full report: ");
+    }
+
+    private Build search(UserProject project, BuildTool tool, Searches searches) throws Exception {
+        assumeTrue(!tool.isGradle() || BuildShell.has("gradle"), "gradle is not on the PATH");
+        var options = new TreeMap<>(searches.options);
+        options.putAll(Map.of("corpus", "corpus", "report", "before.json"));
+        var search = build(project, "search", searches.command(tool, searches.classes, "#findsTheBug", options),
+                searches.classes);
+        expect(search, true);
+        checkReports(project, search);
+        return search;
+    }
+
+    private static void fix(UserProject project) throws IOException {
+        project.edit("src/main/java/shop/Shop.java", "\\S.* // fix: ", "");
+    }
+
+    /** Also checks that no replay has overwritten the files of the search. */
+    private void checkFastReplay(UserProject project, Build search, Map<Path, String> files) throws Exception {
+        softly.assertThat(project.run(found("Fast replay: (.*)", search.output()))).as("the fast replay")
+                .contains("reproduce: ", "sign=", "shop.db=VALUE")
+                .doesNotContain(files.keySet().stream().map(file -> file + "\n").toList());
+        files.forEach((file, text) -> softly.assertThat(Repository.text(file).equals(text)).as("%s is unchanged", file)
+                .isTrue());
     }
 
     private void checkReports(UserProject project, Build search) throws Exception {
@@ -151,18 +194,29 @@ class BugLifecycleTest {
             throws Exception {
         var stage = fails ? "unchanged-" : "fixed-";
         for (var test : searches.classes) {
-            var command = found("reproduce: (.*(?:test=|--tests shop\\.)" + test + ".*)", search.output());
-            expect(build(project, stage + test, command, List.of(test)), fails);
+            expect(reproduce(project, stage, search, test), fails);
         }
-        var corpus = build(project, stage + "corpus", searches.command(tool, "", Map.of("corpus", "corpus")),
-                searches.classes);
-        expect(corpus, fails);
+        var corpus = build(project, stage + "corpus",
+                searches.command(tool, searches.classes, "", Map.of("corpus", "corpus")), searches.classes);
         if (fails) {
-            corpus.results().forEach((test, xml) -> softly.assertThat(xml.matches("(?is).*detsim.plan=\\S*corpus/.*"))
-                    .as("a plan from the corpus fails %s in %s", test, corpus.log()).isTrue());
+            expectFailureFromCorpus(corpus);
+        } else {
+            expect(corpus, false);
         }
-        expect(build(project, stage + "prove", searches.command(tool, "#findsTheBug", Map.of("prove", "before.json")),
+        expect(build(project, stage + "prove",
+                searches.command(tool, searches.classes, "#findsTheBug", Map.of("prove", "before.json")),
                 searches.classes), fails);
+    }
+
+    private static Build reproduce(UserProject project, String stage, Build search, String test) throws Exception {
+        var command = found("reproduce: (.*(?:test=|--tests shop\\.)" + test + ".*)", search.output());
+        return build(project, stage + test, command, List.of(test));
+    }
+
+    private void expectFailureFromCorpus(Build corpus) {
+        expect(corpus, true);
+        corpus.results().forEach((test, xml) -> softly.assertThat(xml.matches("(?is).*detsim.plan=\\S*corpus/.*"))
+                .as("a plan from the corpus fails %s in %s", test, corpus.log()).isTrue());
     }
 
     /** A failure counts only if it is detsim's report on that class, and a pass only if the test has run. */

@@ -24,7 +24,6 @@ enum BuildTool {
         boolean isPlugin = this == MAVEN_PLUGIN || this == GRADLE_PLUGIN;
         var project =
                 UserProject.create(directory, hasPlainTests && !isPlugin ? "25" : "17", "5.13.4", List.of("bugs"));
-        project.edit("gradlew", " --no-daemon", "");
         if (this == GRADLE_PLUGIN) {
             project.edit("build.gradle", "id 'java'", "id 'dev.detsim'");
             // Only the plugin can know a property that reaches the tests under another name.

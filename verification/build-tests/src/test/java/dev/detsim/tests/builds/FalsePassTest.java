@@ -65,7 +65,8 @@ class FalsePassTest {
         assumeTrue(BuildShell.has("gradle"), "gradle is not on the PATH");
         var daemon = " '-Dorg.gradle.daemon.registry.base=%s'".formatted(directory.resolve("daemons"));
         Files.writeString(directory.resolve("gradlew"),
-                Files.readString(directory.resolve("gradlew")).replace(" --no-daemon", daemon));
+                Files.readString(directory.resolve("gradlew")).replace(" --console=plain",
+                        " --console=plain" + daemon));
         try {
             assertThat(project.run("./gradlew test -Pengines")).contains(FAILED,
                     "the test engine [detsim] is excluded");

@@ -78,7 +78,8 @@ record UserProject(Path directory, Path jdk) {
             }
         }
         wrap(directory.resolve("mvnw"), "mvn -B");
-        wrap(directory.resolve("gradlew"), "gradle --no-daemon --console=plain");
+        // The builds share a daemon, because starting one takes longer than a build.
+        wrap(directory.resolve("gradlew"), "gradle -Dorg.gradle.daemon.idletimeout=60000 --console=plain");
         return new UserProject(directory, home(jdk));
     }
 

@@ -7,6 +7,7 @@ import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.run.Worlds;
+import dev.detsim.tests.sharing.SharesJvms;
 import dev.detsim.workload.ObjectWorkload;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The schedule search runs many small scenarios of an {@link ObjectWorkload}, and says how far it has come in them. */
+@SharesJvms
 class ScenarioSearchTest {
     @ParameterizedTest
     @CsvSource({"needsFourCallsDuringOne, 1 preemption", "needsThreeThreads, 2 preemptions",

@@ -5,6 +5,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import dev.detsim.tests.docs.Repository;
 import dev.detsim.tests.docs.Shown;
+import dev.detsim.tests.sharing.SharesJvms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import org.junit.platform.testkit.engine.Events;
 
 /** The lessons of the example, and what their page shows of them. */
 @Tag("slow")
+@SharesJvms
 class LessonsTest {
     static final List<String> LESSONS =
             List.of("Lesson1Seed", "Lesson2Node", "Lesson3Fault", "Lesson4Disk", "Lesson5Plan", "Lesson6Everywhere");

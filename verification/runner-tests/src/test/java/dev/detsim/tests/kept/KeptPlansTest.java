@@ -6,6 +6,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMetho
 import dev.detsim.Sim;
 import dev.detsim.Simulator;
 import dev.detsim.core.plan.PlanText;
+import dev.detsim.tests.sharing.SharesJvms;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -24,6 +25,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** Each failing plan that an earlier build has saved, in any format, brings its failure back. */
 @Tag("slow")
+@SharesJvms
 class KeptPlansTest {
     private static final Path PLANS = Path.of("src/test/resources/kept/plans");
     private static final String SHARE = "detsim.share";

@@ -5,6 +5,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMetho
 
 import dev.detsim.runner.trial.Build;
 import dev.detsim.tests.kept.FixableBugs.Version;
+import dev.detsim.tests.sharing.SharesJvms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
  * Never edit these files. The reports have {@code /project} in place of the working directory, so the files that they name do not exist.
  */
 @Tag("slow")
+@SharesJvms
 class KeptResultsTest {
     private static final Path FILES = Path.of("src/test/resources/kept");
     private static final Report SWEEP = new Report("sweep.json", "countsEveryVisit()", "a visit was not counted");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
 import dev.detsim.core.plan.PlanText;
+import dev.detsim.tests.sharing.SharesJvms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,8 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
-/** A report names the cause of a failure on its first screen. Each failure takes a fresh JVM. */
+/** A report names the cause of a failure on its first screen. */
 @Tag("slow")
+@SharesJvms
 class CausesTest {
     private static Optional<String> run(Class<?> programs, String name, Map<String, String> options) {
         var method = Stream.of(programs.getDeclaredMethods()).filter(one -> one.getName().equals(name)).findFirst()

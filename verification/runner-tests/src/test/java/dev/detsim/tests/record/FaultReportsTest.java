@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.detsim.runner.SeedSweep;
+import dev.detsim.tests.sharing.SharesJvms;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** The first screen of a report names the cause of a failure that needs a fault. */
 @Tag("slow")
+@SharesJvms
 class FaultReportsTest {
     private static String firstScreen(SeedSweep.Body body) {
         var report = catchThrowable(() -> SeedSweep.seeds(300).run(body));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
 import dev.detsim.tests.LongTest;
+import dev.detsim.tests.sharing.SharesJvms;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** The console report of a race condition shows the reads and writes that are the bug, with values and lines. */
 @Tag("slow")
+@SharesJvms
 class InterleavingTest {
     private static String report(String program) {
         return report(program, Map.of());
@@ -45,7 +47,6 @@ class InterleavingTest {
                 .allSatisfy(line -> assertThat(Path.of(line.split(": ", 2)[1])).isNotEmptyFile());
     }
 
-    /** Each program takes a fresh JVM. */
     @LongTest(quickForm = "showsARaceLongBeforeTheFailureAndNamesItsFiles")
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """

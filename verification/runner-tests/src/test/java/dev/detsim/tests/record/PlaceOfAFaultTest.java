@@ -3,6 +3,7 @@ package dev.detsim.tests.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import dev.detsim.tests.sharing.SharesJvms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** A report says where a fault struck that matters, and the plan that is kept names that place and not a time. */
+@SharesJvms
 class PlaceOfAFaultTest {
     @Tag("slow")
     @Test

@@ -8,6 +8,7 @@ import dev.detsim.Faults;
 import dev.detsim.Node;
 import dev.detsim.Sim;
 import dev.detsim.junit.Simulation;
+import dev.detsim.tests.sharing.SharesJvms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** The plan of a failing seed can be run again, without its faults too, here and in other JVMs. */
+@SharesJvms
 class PlanOfAFailureTest {
     @TempDir
     private Path directory;

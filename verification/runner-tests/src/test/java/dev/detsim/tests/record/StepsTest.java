@@ -5,6 +5,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import dev.detsim.tests.docs.Repository;
 import dev.detsim.tests.docs.Shown;
+import dev.detsim.tests.sharing.SharesJvms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** A failure as steps in plain words. */
 @Tag("slow")
+@SharesJvms
 class StepsTest {
     @TempDir
     private Path directory;

@@ -3,6 +3,7 @@ package dev.detsim.tests.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import dev.detsim.tests.sharing.SharesJvms;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.engine.TestExecutionResult;
@@ -10,6 +11,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** A report names the faults and hold-ups without which the seed would not fail. */
 @Tag("slow")
+@SharesJvms
 class WhatItTakesTest {
     @Test
     void namesTheOneFaultThatMatters() {

@@ -11,6 +11,7 @@ import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.run.Worlds;
 import dev.detsim.core.trace.TraceEvent;
 import dev.detsim.runner.SeedSweep;
+import dev.detsim.tests.sharing.SharesJvms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Delays by code site find rare races in long runs, and plans name them. */
+@SharesJvms
 class DelaysBySiteTest {
     private static final int SEEDS = 400;
 

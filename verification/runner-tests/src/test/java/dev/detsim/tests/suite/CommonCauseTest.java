@@ -3,6 +3,7 @@ package dev.detsim.tests.suite;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.runner.report.ReportFile;
+import dev.detsim.tests.sharing.SharesJvms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.platform.engine.discovery.DiscoverySelectors;
 
 /** Tests that fail for one cause share a row and a report. Tests that only look alike do not. */
 @Tag("slow")
+@SharesJvms
 class CommonCauseTest {
     private static final String NAME = Causes.class.getName() + "$";
     private static final String SAME = "Same cause as " + NAME;

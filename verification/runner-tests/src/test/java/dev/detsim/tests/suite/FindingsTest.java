@@ -6,6 +6,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
 import dev.detsim.Sim;
+import dev.detsim.tests.sharing.SharesJvms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import org.junit.platform.engine.DiscoverySelector;
 
 /** An existing suite gets failures with their classes, a closing table, and a way to adopt detsim gradually. */
 @Tag("slow")
+@SharesJvms
 class FindingsTest {
     private static final String NAME = Findings.class.getName() + "$";
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
+import dev.detsim.tests.sharing.SharesJvms;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -12,6 +13,7 @@ import org.junit.platform.engine.DiscoverySelector;
 
 /** Ordinary tests that fail now and then are found, and told from those that always fail. */
 @Tag("slow")
+@SharesJvms
 class HuntTest {
     @Test
     void listsWhatFailsNowAndThen() {

@@ -5,6 +5,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
 import dev.detsim.tests.LongTest;
+import dev.detsim.tests.sharing.SharesJvms;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.launcher.TagFilter;
 
 /** Classes of JUnit 4 and JUnit 3 have the same tree and the same verdicts in worlds as on a plain JVM. */
+@SharesJvms
 class OldSuiteTest {
     private static final Map<String, String> IN_WORLDS =
             Map.of("detsim.all", "true", "detsim.seeds", "1", "detsim.explain", "0");

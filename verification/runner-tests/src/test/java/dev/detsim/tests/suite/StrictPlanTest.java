@@ -3,6 +3,7 @@ package dev.detsim.tests.suite;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import dev.detsim.tests.sharing.SharesJvms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Corpus plans of plain JUnit tests that were saved under other options than those of the sweep. */
+@SharesJvms
 class StrictPlanTest {
     @TempDir
     private Path corpus;

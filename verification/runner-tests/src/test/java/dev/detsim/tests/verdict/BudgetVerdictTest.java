@@ -5,6 +5,7 @@ import static dev.detsim.tests.verdict.Verdict.FAILED;
 import static dev.detsim.tests.verdict.Verdict.PASSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.tests.sharing.SharesJvms;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A budget shortens every check, but turns none off. No machine can finish the seeds that these tests request. */
+@SharesJvms
 class BudgetVerdictTest {
     @TempDir
     Path home;

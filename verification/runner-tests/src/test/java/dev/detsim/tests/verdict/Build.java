@@ -21,7 +21,7 @@ import javax.tools.ToolProvider;
  */
 record Build(Path home, List<String> tests, List<String> options) {
     /** The time after which a child JVM counts as hung. */
-    private static final Duration HANG = Duration.ofMinutes(10);
+    private static final Duration HANG = Duration.ofMinutes(30);
 
     /** Selects some methods, or the whole class if there are none. Shrinking and the race detector are off. */
     static Build of(Path home, Class<?> type, String... methods) {
@@ -70,7 +70,7 @@ record Build(Path home, List<String> tests, List<String> options) {
         return runInChildJvm(jvmOptions, List.of(this)).getFirst();
     }
 
-    /** Runs builds one after another in one new JVM. They share its exit status. */
+    /** Runs builds one after another in one new JVM. */
     static List<BuildResult> runInChildJvm(List<String> jvmOptions, List<Build> builds) throws Exception {
         var directories = new ArrayList<String>();
         for (var build : builds) {
@@ -79,9 +79,12 @@ record Build(Path home, List<String> tests, List<String> options) {
         var ended = AnotherJvm.of(BuildMain.class, directories).withAgent().options(jvmOptions).limit(HANG).run();
         var results = new ArrayList<BuildResult>();
         for (String directory : directories) {
-            assertThat(Path.of(directory, "junit.txt")).as("%s", ended.lines()).exists();
-            results.add(BuildResult.read(Path.of(directory), ended.status()));
+            assertThat(Path.of(directory, "status.txt")).as("%s", ended.lines()).exists();
+            results.add(BuildResult.read(Path.of(directory),
+                    Integer.parseInt(Files.readString(Path.of(directory, "status.txt")))));
         }
+        assertThat(ended.status()).as("the exit status after %s", ended.lines())
+                .isEqualTo(results.stream().mapToInt(BuildResult::status).max().orElseThrow());
         return results;
     }
 

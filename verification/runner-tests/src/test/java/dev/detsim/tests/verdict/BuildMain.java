@@ -1,6 +1,8 @@
 package dev.detsim.tests.verdict;
 
 import dev.detsim.runner.summary.SummaryRow;
+import dev.detsim.tests.sharing.SharedJvms;
+import dev.detsim.tests.sharing.SharesJvms;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -21,14 +23,22 @@ import org.junit.platform.launcher.core.LauncherFactory;
 
 /** Runs tests as a build tool does. The request and the results are files in the directory of a {@link Build}. */
 final class BuildMain implements TestExecutionListener {
+    /** The system property that gives the builds of a JVM the effect of {@link SharesJvms}. */
+    static final String SHARES_JVMS = "verdict.sharesJvms";
+
     private final List<String> results = new ArrayList<>();
     private boolean hasFailure;
 
     /** Runs one build for each directory, and exits with 1 if JUnit reports any failure. */
     public static void main(String[] directories) throws Exception {
+        if (Boolean.getBoolean(SHARES_JVMS)) {
+            SharedJvms.enable();
+        }
         int status = 0;
         for (String directory : directories) {
-            status |= run(Path.of(directory));
+            int own = run(Path.of(directory));
+            Files.writeString(Path.of(directory, "status.txt"), Integer.toString(own));
+            status |= own;
         }
         System.exit(status);
     }

@@ -3,6 +3,7 @@ package dev.detsim.tests.verdict;
 import static dev.detsim.tests.verdict.Verdict.FAILED;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import dev.detsim.tests.sharing.SharesJvms;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * highest weight. Each option adds a later check that reserves a large part of the share.
  */
 @Tag("slow")
+@SharesJvms
 class ChangingWeightTest {
     @ParameterizedTest
     @ValueSource(strings = {"enumerate=schedules:100h", "check=all"})

@@ -3,6 +3,7 @@ package dev.detsim.tests.verdict;
 import static dev.detsim.tests.verdict.Verdict.FAILED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.tests.sharing.SharesJvms;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A classification claims only what an experiment has shown. */
 @Tag("slow")
+@SharesJvms
 class ClassificationTest {
     @TempDir
     Path home;

@@ -5,6 +5,7 @@ import static dev.detsim.tests.verdict.Verdict.PASSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.runner.launch.BuildStart;
+import dev.detsim.tests.sharing.SharesJvms;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A test whose runs look alike gets less of a short budget and no race detector. Neither may hide a bug. */
 @Tag("slow")
+@SharesJvms
 class LookAlikeRunsTest {
     @TempDir
     Path home;

@@ -13,6 +13,7 @@ import static dev.detsim.tests.verdict.Verdict.FAILED;
 import static dev.detsim.tests.verdict.Verdict.PASSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.tests.sharing.SharesJvms;
 import dev.detsim.tests.verdict.JointSamples.Leak;
 import dev.detsim.tests.verdict.JointSamples.OtherLeak;
 import dev.detsim.tests.verdict.JointSamples.WithTool;
@@ -37,10 +38,11 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Runs every way to find a bug under every pair of options, and compares all outputs with the known truth.
  *
  * <p>An earlier build of the failing tests supplies the baseline, the corpus and the report for {@code detsim.prove}.
- * Each column then takes two JVMs: one for the tests that must fail, and one for the rest, which must exit with 0.
+ * Each column then has builds of the tests that must fail, and builds of the rest, which must exit with 0.
  * To extend the table, add a constant to {@link Search} or {@link Option}. A failure leaves all outputs on disk.
  */
 @Tag("slow")
+@SharesJvms
 class OptionPairsTest {
     /** The wide columns cover the pairs. The narrow ones keep a budget or a saved plan from hiding a search. */
     private static final List<Set<Option>> COLUMNS = List.of(
@@ -58,7 +60,15 @@ class OptionPairsTest {
     Path home;
 
     private final List<String> disagreements = new ArrayList<>();
-    private List<String> classPath = List.of();
+    private List<String> sharedOptions = List.of();
+
+    /** The cells of one build. */
+    private record Group(Set<Option> column, Search.Suite suite, List<Cell> cells) {
+        /** Returns the option of each build that runs before this one. */
+        List<String> shards() {
+            return column.contains(SHARDS) ? List.of("shard=0", "shard=1") : List.of();
+        }
+    }
 
     @Test
     void columnsCoverEveryAllowedPair() {
@@ -87,7 +97,7 @@ class OptionPairsTest {
         var rows = Row.all().stream().filter(row -> row.hasBug() && !row.search().check.equals("seeds")).toList();
         var result =
                 Build.of(home, rows.stream().map(Row::className).toList()).with("all=true", "seeds=3", "enumerate=off")
-                        .runInChildJvm(jvmOptions(Set.of()));
+                        .runInChildJvm(jvmOptions(false));
         rows.forEach(row -> result.expect(row.test(), PASSED));
     }
 
@@ -96,15 +106,11 @@ class OptionPairsTest {
         compileRows();
         runEarlierBuild();
         int total = 0;
-        for (var column : COLUMNS) {
-            var cells = Row.all().stream().filter(row -> row.search().suite.allows(column))
-                    .filter(row -> row.kind() != Row.Kind.REGRESSES || column.contains(BASELINE))
-                    .map(row -> new Cell(row, column)).toList();
-            for (var group : cells.stream().collect(Collectors.partitioningBy(cell -> cell.truth() == FAILED))
-                    .values()) {
-                run(column, group);
-            }
-            total += cells.size();
+        for (boolean hasFallback : List.of(false, true)) {
+            var groups = COLUMNS.stream().filter(column -> column.contains(FALLBACK) == hasFallback)
+                    .flatMap(OptionPairsTest::groups).toList();
+            run(hasFallback, groups);
+            total += groups.stream().mapToInt(group -> group.cells().size()).sum();
         }
         assertThat(disagreements).withFailMessage("%d disagreements in %d cells; the outputs are in %s%n%s",
                 disagreements.size(), total, home, String.join("\n", disagreements)).isEmpty();
@@ -149,8 +155,9 @@ class OptionPairsTest {
     }
 
     private void compileRows() throws IOException {
-        classPath = Build.compile(home,
+        var classPath = Build.compile(home,
                 Row.all().stream().map(Row::source).collect(Collectors.joining("", Row.APPLICATION, "")));
+        sharedOptions = Stream.concat(classPath.stream(), Stream.of("-D" + BuildMain.SHARES_JVMS + "=true")).toList();
     }
 
     /** Finds the first bug of each failing test, with enough seeds for {@link Triggers#lateSeed}. */
@@ -162,7 +169,7 @@ class OptionPairsTest {
             builds.add(build(suite, Row.all().stream().filter(Row::hasBug)).withBaseline(List.of())
                     .with("corpus=" + corpus, "seeds=6"));
         }
-        var results = Build.runInChildJvm(classPath, builds);
+        var results = Build.runInChildJvm(sharedOptions, builds);
         for (var suite : suites) {
             var result = results.get(suites.indexOf(suite));
             Files.write(home.resolve(suite.name(), "baseline.txt"), result.section("To accept the new failures"));
@@ -170,34 +177,42 @@ class OptionPairsTest {
         }
     }
 
-    private void run(Set<Option> column, List<Cell> cells) throws Exception {
-        var suites = cells.stream().map(cell -> cell.row().search().suite).distinct().toList();
-        var builds = new ArrayList<Build>();
-        for (var suite : suites) {
-            Path inputs = copyOf(home.resolve(suite.name()));
-            builds.add(build(suite, cells.stream().map(Cell::row))
-                    .with(column.stream().flatMap(option -> option.settings(inputs)).toList()));
-        }
-        if (column.contains(SHARDS)) {
-            var shards =
-                    builds.stream().flatMap(build -> Stream.of(build.with("shard=0"), build.with("shard=1"))).toList();
-            checkStatus(column + " before the merge", Build.runInChildJvm(jvmOptions(column), shards), 0);
-        }
-        var results = Build.runInChildJvm(jvmOptions(column), builds);
-        boolean mustFail = false;
-        for (var cell : cells) {
-            var result = results.get(suites.indexOf(cell.row().search().suite));
-            cell.disagreement(result).ifPresent(disagreements::add);
-            mustFail |= cell.expected(result) == FAILED;
-        }
-        checkStatus(column.toString(), results, mustFail ? 1 : 0);
+    /** Divides the cells of a column by their suite, and by whether they must fail. */
+    private static Stream<Group> groups(Set<Option> column) {
+        var cells = Row.all().stream().filter(row -> row.search().suite.allows(column))
+                .filter(row -> row.kind() != Row.Kind.REGRESSES || column.contains(BASELINE))
+                .map(row -> new Cell(row, column)).toList();
+        return Stream.of(Search.Suite.values())
+                .flatMap(suite -> Stream.of(false, true).map(fails -> new Group(column, suite, cells.stream()
+                        .filter(cell -> cell.row().search().suite == suite && (cell.truth() == FAILED) == fails)
+                        .toList())))
+                .filter(group -> !group.cells().isEmpty());
     }
 
-    private void checkStatus(String label, List<BuildResult> results, int expected) {
-        if (results.getFirst().status() != expected) {
-            disagreements
-                    .add("%s must exit with %d; status: %d %s".formatted(label, expected, results.getFirst().status(),
-                            results.stream().map(result -> result.directory().getFileName()).toList()));
+    /** Runs the builds of these groups in one JVM. */
+    private void run(boolean hasFallback, List<Group> groups) throws Exception {
+        var builds = new ArrayList<Build>();
+        for (var group : groups) {
+            Path inputs = copyOf(home.resolve(group.suite().name()));
+            var build = build(group.suite(), group.cells().stream().map(Cell::row))
+                    .with(group.column().stream().flatMap(option -> option.settings(inputs)).toList());
+            group.shards().forEach(shard -> builds.add(build.with(shard)));
+            builds.add(build);
+        }
+        var results = Build.runInChildJvm(jvmOptions(hasFallback), builds).iterator();
+        for (var group : groups) {
+            group.shards().forEach(shard -> checkStatus(group.column() + " " + shard, results.next(), 0));
+            var result = results.next();
+            group.cells().forEach(cell -> cell.disagreement(result).ifPresent(disagreements::add));
+            boolean mustFail = group.cells().stream().anyMatch(cell -> cell.expected(result) == FAILED);
+            checkStatus(group.column().toString(), result, mustFail ? 1 : 0);
+        }
+    }
+
+    private void checkStatus(String label, BuildResult result, int expected) {
+        if (result.status() != expected) {
+            disagreements.add("%s must exit with %d; status: %d (%s)".formatted(label, expected, result.status(),
+                    result.directory().getFileName()));
         }
     }
 
@@ -206,11 +221,9 @@ class OptionPairsTest {
                 .with(suite.settings());
     }
 
-    private List<String> jvmOptions(Set<Option> column) {
-        return Stream
-                .concat(classPath.stream(),
-                        Stream.of("-D" + Triggers.EDITED + "=true", "-Dverdict.fallback=" + column.contains(FALLBACK)))
-                .toList();
+    private List<String> jvmOptions(boolean hasFallback) {
+        return Stream.concat(sharedOptions.stream(),
+                Stream.of("-D" + Triggers.EDITED + "=true", "-Dverdict.fallback=" + hasFallback)).toList();
     }
 
     private Path copyOf(Path directory) throws IOException {

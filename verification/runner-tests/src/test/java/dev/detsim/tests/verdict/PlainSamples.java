@@ -192,6 +192,21 @@ final class PlainSamples {
         }
     }
 
+    /** The default order runs {@code test} before {@code write}. */
+    static class PollutedUntilEdited {
+        private static boolean isPolluted;
+
+        @Test
+        void test() {
+            assertFalse(isPolluted);
+        }
+
+        @Test
+        void write() {
+            isPolluted = !Triggers.isEdited();
+        }
+    }
+
     static class OnlyFallsBack {
         @Test
         void usesATool() throws Exception {

@@ -4,6 +4,7 @@ import static dev.detsim.tests.verdict.Verdict.FAILED;
 import static dev.detsim.tests.verdict.Verdict.PASSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.tests.sharing.SharesJvms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** After a search has found a bug, the corpus and {@code detsim.prove} fail until the bug is fixed. */
+@SharesJvms
 class SavedFailureTest {
     @TempDir
     Path home;

@@ -157,6 +157,15 @@ class SimulationSamples {
         assertTrue(unguarded > 0);
     }
 
+    @Simulation(seeds = 2)
+    void dataRaceUntilEdited() throws InterruptedException {
+        Triggers.inTwoThreads(() -> {
+            if (!Triggers.isEdited()) {
+                unguarded++;
+            }
+        });
+    }
+
     /** The edit changes the message, and moves the bug away from the saved schedule. */
     @Simulation(seeds = 200)
     void reworded() throws InterruptedException {

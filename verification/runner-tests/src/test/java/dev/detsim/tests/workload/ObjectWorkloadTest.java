@@ -10,6 +10,7 @@ import dev.detsim.Simulator;
 import dev.detsim.check.Operation;
 import dev.detsim.junit.Simulation;
 import dev.detsim.runner.SeedSweep;
+import dev.detsim.tests.sharing.SharesJvms;
 import dev.detsim.workload.ObjectWorkload;
 import java.util.AbstractMap;
 import java.util.ArrayDeque;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Generated calls on one object, with a plain object as the model. */
+@SharesJvms
 class ObjectWorkloadTest {
 
     private static ObjectWorkload<Map<Integer, Integer>> map(Map<Integer, Integer> object) {

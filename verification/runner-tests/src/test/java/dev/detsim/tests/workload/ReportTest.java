@@ -8,11 +8,13 @@ import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.run.Worlds;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.runner.SeedSweep;
+import dev.detsim.tests.sharing.SharesJvms;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a user sees when a workload fails. */
+@SharesJvms
 class ReportTest {
     private static final Pattern VIEWER = Pattern.compile("Trace viewer: (.*)");
 

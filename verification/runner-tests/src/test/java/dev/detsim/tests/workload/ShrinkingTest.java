@@ -7,6 +7,7 @@ import dev.detsim.Sim;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.run.Worlds;
 import dev.detsim.runner.SeedSweep;
+import dev.detsim.tests.sharing.SharesJvms;
 import dev.detsim.workload.CounterWorkload;
 import dev.detsim.workload.ObjectWorkload;
 import java.util.HashSet;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Workloads shrink to the operations that race, and their checkers take no part in the run. */
+@SharesJvms
 class ShrinkingTest {
     /** An add that arrives during another's commit briefly exposes an old value. Seeing it takes two stops. */
     private static final class Ledger implements CounterWorkload.Client {

@@ -28,9 +28,9 @@ public final class BrokenPromises {
         long seeds = Long.parseLong(arguments[0]);
         long mostFailures = arguments.length > 1 ? Long.parseLong(arguments[1]) : seeds;
         ALL.forEach((library, program) -> {
-            long[] failing =
-                    LongStream.range(0, seeds).filter(seed -> fails(library, program, seed)).limit(mostFailures)
-                            .toArray();
+            // A parallel stream would not stop at the limit.
+            var all = mostFailures < seeds ? LongStream.range(0, seeds) : LongStream.range(0, seeds).parallel();
+            long[] failing = all.filter(seed -> fails(library, program, seed)).limit(mostFailures).toArray();
             System.out.println(
                     "| " + library + " | " + failing.length + " | " + (failing.length == 0 ? "" : failing[0]) + " |");
         });

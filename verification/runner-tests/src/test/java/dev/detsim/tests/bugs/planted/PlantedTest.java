@@ -5,6 +5,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMetho
 
 import dev.detsim.Sim;
 import dev.detsim.tests.LongTest;
+import dev.detsim.tests.sharing.SharesJvms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,6 +79,7 @@ class PlantedTest {
         }
     }
 
+    @SharesJvms
     @ParameterizedTest
     @MethodSource("all")
     void isExplained(String mistake, String cause) throws IOException {
