@@ -9,7 +9,7 @@ public final class DetsimLoaderHooks {
     public static Object locking(Object lock, ClassLoader loader) {
         DetsimWorld world = DetsimWorld.current();
         if (world != null && DetsimLoaders.isMadeInWorld(loader)) {
-            world.runtime.beforeLoading(lock);
+            world.runtime.beforeLoading(loader, lock);
         }
         return lock;
     }

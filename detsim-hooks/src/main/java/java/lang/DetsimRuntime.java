@@ -40,7 +40,7 @@ public abstract class DetsimRuntime {
     public abstract void createdLoader(ClassLoader loader);
 
     /** Notes that the caller is about to enter the lock with which such a loader loads a class. */
-    public abstract void beforeLoading(Object lock);
+    public abstract void beforeLoading(ClassLoader loader, Object lock);
 
     /** Notes that such a loader defines a class during a {@link DetsimLoaderCall}, which has no scheduling points. */
     public abstract void definesWhileLoading(ClassLoader loader);

@@ -31,7 +31,7 @@ public final class LoadingLocks {
     /** Whether either list has ever had an element. Every scheduling point asks. */
     private boolean areInUse;
 
-    private record Claim(SimThread thread, Object lock) {
+    private record Claim(SimThread thread, ClassLoader loader, Object lock) {
     }
 
     LoadingLocks(Threads threads) {
@@ -57,7 +57,7 @@ public final class LoadingLocks {
      * Notes that the running thread is about to enter a lock. It first waits for the owner, because it may be unable to leave its carrier.
      * {@code Continuation.isPinned} cannot decide that: its result depends on which frames are compiled.
      */
-    public void claim(SimThread running, Object lock) {
+    public void claim(SimThread running, ClassLoader loader, Object lock) {
         if (lock instanceof ClassLoader) {
             return; // It is among the loaders, and the JVM enters its monitor before any Java code runs.
         }
@@ -66,13 +66,13 @@ public final class LoadingLocks {
         }
         claims.removeIf(claim -> !claim.thread.linked || (claim.thread == running && !holds(claim.lock)));
         areInUse = true;
-        claims.add(new Claim(running, lock));
+        claims.add(new Claim(running, loader, lock));
     }
 
-    /** Warns about a loader that defines a class while no lock keeps other threads from defining it too. */
+    /** Warns about a loader that defines a class without a lock of its own. Other threads can reach it without the lock of a child loader. */
     public void warnIfUnlocked(ClassLoader loader) {
         SimThread running = threads.running();
-        if (running != null && !holdsAny(running)) {
+        if (running != null && !holdsLockOf(loader, running)) {
             DetsimMode.enterReal(); // All worlds share the set.
             try {
                 DetsimClasses.gaps.add(UNLOCKED_LOADER + loader.getClass().getName());
@@ -80,6 +80,15 @@ public final class LoadingLocks {
                 DetsimMode.exitReal();
             }
         }
+    }
+
+    private boolean holdsLockOf(ClassLoader loader, SimThread thread) {
+        for (Claim claim : claims) {
+            if (claim.thread == thread && claim.loader == loader && holds(claim.lock)) {
+                return true;
+            }
+        }
+        return holds(loader);
     }
 
     /** The owner has blocked while it loads the class, for example to download it. */

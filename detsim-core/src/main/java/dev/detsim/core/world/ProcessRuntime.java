@@ -120,10 +120,10 @@ final class ProcessRuntime extends DetsimRuntime {
     }
 
     @Override
-    public void beforeLoading(Object lock) {
+    public void beforeLoading(ClassLoader loader, Object lock) {
         SimThread thread = threads.running();
         if (thread != null) {
-            threads.loadingLocks.claim(thread, lock);
+            threads.loadingLocks.claim(thread, loader, lock);
         }
     }
 

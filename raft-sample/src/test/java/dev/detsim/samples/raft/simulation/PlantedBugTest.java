@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.tests.LongTest;
 import dev.detsim.tests.jvm.AnotherJvm;
-import dev.detsim.tests.sharing.SharesJvms;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +49,6 @@ class PlantedBugTest {
 
     @ParameterizedTest
     @MethodSource("bugs")
-    @SharesJvms
     void bugIsFoundAndComesBackInANewJvm(String bug) throws Exception {
         assertComesBack(bug, find(bug), 1);
     }

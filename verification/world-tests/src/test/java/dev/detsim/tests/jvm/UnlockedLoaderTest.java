@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.detsim.Simulator;
 import dev.detsim.core.run.RewriteGaps;
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.util.concurrent.FutureTask;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -20,10 +22,14 @@ class UnlockedLoaderTest {
             new Unlocked().loadClass(PLUGIN);
             new Serial().loadClass(PLUGIN);
             new Parallel().loadClass(PLUGIN);
+            new URLClassLoader(new URL[0], new Parallel()).loadClass(PLUGIN);
+            new URLClassLoader(new URL[0], new UnlockedParent()).loadClass(PLUGIN);
         });
 
-        assertThat(RewriteGaps.all()).filteredOn(gap -> gap.contains(getClass().getName())).singleElement().asString()
-                .contains("without its class loading lock").endsWith("\n" + Unlocked.class.getName());
+        assertThat(RewriteGaps.all()).filteredOn(gap -> gap.contains(getClass().getName()))
+                .allMatch(gap -> gap.contains("without its class loading lock"))
+                .map(gap -> gap.lines().toList().getLast())
+                .containsExactlyInAnyOrder(Unlocked.class.getName(), UnlockedParent.class.getName());
     }
 
     @Test
@@ -62,6 +68,13 @@ class UnlockedLoaderTest {
             } catch (IOException e) {
                 throw new ClassNotFoundException(name, e);
             }
+        }
+    }
+
+    /** It is called only under the lock of a child loader. */
+    private static final class UnlockedParent extends Unlocked {
+        static {
+            registerAsParallelCapable();
         }
     }
 
