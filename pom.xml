@@ -50,7 +50,7 @@
     <lint.phase>initialize</lint.phase>
     <format.phase>validate</format.phase>
     <quick.build>false</quick.build>
-    <!-- Each further JVM has to load and compile the simulator again, so only the modules with many slow tests use one for each core. -->
+    <!-- Each further JVM has to load and compile the simulator again, so only the modules with many long tests use one for each core. -->
     <forkCount>1</forkCount>
     <largeModule.forks>1</largeModule.forks>
     <!-- A passing build is quiet. The output of the tests is in target/surefire-reports. -->
@@ -433,7 +433,6 @@
         <groups>slow</groups>
         <excludedGroups>proof</excludedGroups>
         <slowModule.skip>false</slowModule.skip>
-        <largeModule.forks>1C</largeModule.forks>
         <test.quiet>false</test.quiet>
       </properties>
       <build>

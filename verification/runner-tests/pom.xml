@@ -65,6 +65,8 @@
         <configuration>
           <!-- The options of world-tests, whose tests HookCoverageTest runs. -->
           <argLine>@{argLine} --add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --add-opens=java.base/jdk.internal.access=ALL-UNNAMED "-javaagent:${project.basedir}/../../detsim-agent/target/detsim-agent.jar" -Ddetsim.share=dev.detsim.tests.kernel.,dev.detsim.tests.guide.Words</argLine>
+          <!-- It starts OptionPairsTest early, which takes longest. -->
+          <runOrder>reversealphabetical</runOrder>
           <environmentVariables><SHOP>open</SHOP></environmentVariables>
           <!-- detsim treats classes in a jar as a library, so the tests get the directories. -->
           <classpathDependencyExcludes>dev.detsim:world-tests</classpathDependencyExcludes>
@@ -76,4 +78,13 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <!-- This module is the last to end, and would leave cores idle. -->
+      <id>slow</id>
+      <properties>
+        <forkCount>1C</forkCount>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -33,12 +33,13 @@ record RealSuite(String name, String classes) {
      * Curator's test has a race condition with ZooKeeper's {@code injectSessionExpiration}, which some seeds hit. It is confirmed on a plain
      * JVM; see {@code docs/contributing/findings.md}.
      */
-    private static final Pattern KNOWN_BUG = Pattern
-            .compile("FAILED .*\\.TestInterProcessSemaphoreMutex]/\\[method:testKilledSession\\(\\)]");
+    private static final Pattern KNOWN_BUG =
+            Pattern.compile("(?s).*\\.TestInterProcessSemaphoreMutex]/\\[method:testKilledSession\\(\\)] "
+                    + "[^\n]*AssertionFailedError: expected: <true>[^\n]*\n[^\n]*\\(TestInterProcessMutexBase\\.java:172\\).*");
 
-    /** Returns whether a verdict is the expected result of a confirmed bug in the suite's project. */
-    static boolean isKnownBug(String verdict) {
-        return KNOWN_BUG.matcher(verdict).matches();
+    /** Returns whether the report on a test shows the failure of a confirmed bug in the suite's project. */
+    static boolean isKnownBug(String testId, String report) {
+        return KNOWN_BUG.matcher(testId + " " + report).matches();
     }
 
     /** Returns whether its tests depend on real timeouts, so that one of them can fail on a plain JVM even on an idle machine. */

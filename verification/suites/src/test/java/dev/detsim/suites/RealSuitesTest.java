@@ -40,18 +40,22 @@ class RealSuitesTest {
         var options = Stream.concat(SuiteJvm.IN_WORLDS.stream(), Stream.of("-Ddetsim.explain=0", "-Ddetsim.races=off"));
 
         assertThat(SuiteJvm.verdicts(types, options.toList())).hasSizeGreaterThan(5)
-                .allMatch(verdict -> verdict.startsWith("SUCCESSFUL ") || RealSuite.isKnownBug(verdict));
+                .allMatch(verdict -> verdict.startsWith("SUCCESSFUL ") || verdict.startsWith(SuiteJvm.KNOWN_BUG));
     }
 
     @Test
     void onlyTheConfirmedTestIsAKnownBug() {
-        String verdict =
-                "FAILED [engine:junit-jupiter]/[class:org.apache.curator.framework.recipes.locks.%s]/[method:%s()]";
+        String test = "[class:recipes.locks.TestInterProcessSemaphoreMutex]/[method:testKilledSession()]";
+        String report = """
+                seed 0 failed: org.opentest4j.AssertionFailedError: expected: <true> but was: <false>
+                  at recipes.locks.TestInterProcessMutexBase.testKilledSession(TestInterProcessMutexBase.java:172)
+                """;
 
-        assertThat(RealSuite.isKnownBug(verdict.formatted("TestInterProcessSemaphoreMutex", "testKilledSession")))
-                .isTrue();
-        assertThat(List.of(verdict.formatted("TestInterProcessMutex", "testKilledSession"),
-                verdict.formatted("TestInterProcessSemaphoreMutex", "testReentrant"))).noneMatch(RealSuite::isKnownBug);
+        assertThat(RealSuite.isKnownBug(test, report)).isTrue();
+        assertThat(List.of(test.replace("Semaphore", ""), test.replace("KilledSession", "Reentrant")))
+                .noneMatch(other -> RealSuite.isKnownBug(other, report));
+        assertThat(List.of(report.replace("172", "168"), "seed 0 failed: deadlock\n" + report))
+                .noneMatch(other -> RealSuite.isKnownBug(test, other));
     }
 
     @LongTest(quickForm = "passesInWorldsExceptForKnownBugs")
@@ -68,7 +72,7 @@ class RealSuitesTest {
         if (suite.isFlakyInRealTime()) {
             assertThat(worlds.verdicts()).allMatch(verdict -> verdict.startsWith("SUCCESSFUL "));
         } else {
-            assertThat(others).filteredOn(verdict -> !RealSuite.isKnownBug(verdict))
+            assertThat(others).filteredOn(verdict -> !verdict.startsWith(SuiteJvm.KNOWN_BUG))
                     .hasSizeLessThanOrEqualTo(plain.verdicts().size() / 100);
         }
     }

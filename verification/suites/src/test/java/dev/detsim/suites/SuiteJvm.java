@@ -20,6 +20,9 @@ import org.junit.platform.launcher.core.LauncherFactory;
 final class SuiteJvm implements TestExecutionListener {
     /** As the build of commons-pool2 has it, for cglib. */
     private static final String OPEN = "--add-opens=java.base/java.lang=ALL-UNNAMED";
+    /** The start of the line of a test that fails as {@link RealSuite#isKnownBug} expects. */
+    static final String KNOWN_BUG = "KNOWN_BUG ";
+
     /** The options for one world a class. */
     static final List<String> IN_WORLDS =
             List.of(AnotherJvm.detsimAgent(), "-Ddetsim.all=true", "-Ddetsim.seeds=1");
@@ -58,7 +61,9 @@ final class SuiteJvm implements TestExecutionListener {
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
         if (test.isTest()) {
-            lines.add(result.getStatus() + " " + test.getUniqueId());
+            boolean isKnown = result.getThrowable()
+                    .filter(thrown -> RealSuite.isKnownBug(test.getUniqueId(), thrown.toString())).isPresent();
+            lines.add((isKnown ? KNOWN_BUG : result.getStatus() + " ") + test.getUniqueId());
         }
     }
 }

@@ -72,7 +72,8 @@ class PlantedBugTest {
     }
 
     private static void assertComesBack(String bug, Report report, int times) throws IOException, InterruptedException {
-        String argument = SimulationMain.argument(PlantedBugs.class, bug, Map.of("detsim.seed", report.seed()));
+        String argument = SimulationMain.argument(PlantedBugs.class, bug,
+                Map.of("detsim.seed", report.seed(), "detsim.explain", "0"));
         for (int i = 0; i < times; i++) {
             List<String> lines = AnotherJvm.of(SimulationMain.class, argument).withAgent().run().succeeded();
             assertThat(lines).anyMatch(line -> line.startsWith("detsim: seed " + report.seed() + " failed: "

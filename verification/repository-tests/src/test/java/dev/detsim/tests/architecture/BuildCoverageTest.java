@@ -26,7 +26,7 @@ class BuildCoverageTest {
     @Test
     void continuousIntegrationRunsBothCommands() {
         assertThat(Repository.text(".ci/run").lines()).containsSubsequence("step mvn -B verify",
-                "step mvn -B -Pslow -Dinstalled=true -Dservers.required");
+                "step mvn -B -Pslow -T1.5C -Dinstalled=true -Dservers.required");
     }
 
     @Test
