@@ -35,7 +35,7 @@ class BugLifecycleTest {
 
     /** Searches that share a build, with the test classes in which they find a bug. */
     @SuppressWarnings("ImmutableEnumChecker")
-    private enum Searches {
+    enum Searches {
         ANNOTATIONS(Map.of(), "SeedsTest", "FaultsTest", "DiskStatesTest", "SchedulesTest", "RacesTest"),
         OPTIONS(Map.of("enumerate", "faults", "races", "fail"), "FaultOptionTest", "RaceOptionTest"),
         PLAIN(Map.of("seeds", "100"), "PlainTest"),
