@@ -61,8 +61,10 @@
     <license.directory>${project.basedir}/..</license.directory>
     <!-- The supported JDK versions, read by the agent and the plugins. The build uses the first. See docs/contributing/porting.md. -->
     <jdk.range>[25,28)</jdk.range>
+    <!-- Without C2, the code cache has only 48 MB by default. Large tests fill it, and the JVM then compiles their code again and again. -->
+    <c1.options>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m</c1.options>
     <!-- C2 and a collector with threads of its own pay only where a JVM lives long: in the profiles raft and proof. -->
-    <jvm.options>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</jvm.options>
+    <jvm.options>${c1.options}</jvm.options>
     <!-- For every JVM that runs tests. Modules whose tests run with the agent put it after this. Huge pages, which only Linux has, make
          worlds an eighth faster. -->
     <argLine>-Xmx2g ${jvm.options} -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</argLine>

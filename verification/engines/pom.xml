@@ -15,7 +15,7 @@
   <properties>
     <groups>${slowModule.groups}</groups>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <jvm.options>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</jvm.options>
+    <jvm.options>${c1.options}</jvm.options>
     <kotlin.compiler.daemon>false</kotlin.compiler.daemon>
     <cucumber.version>7.34.8</cucumber.version>
     <groovy.version>4.0.32</groovy.version>

@@ -15,7 +15,7 @@
   <properties>
     <forkCount>${largeModule.forks}</forkCount>
     <!-- The long tests of this module are many short runs, for which C2 does not pay. -->
-    <jvm.options>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</jvm.options>
+    <jvm.options>${c1.options}</jvm.options>
   </properties>
   <dependencies>
     <dependency><groupId>dev.detsim</groupId><artifactId>test-kit</artifactId><scope>test</scope></dependency>

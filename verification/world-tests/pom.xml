@@ -16,7 +16,7 @@
     <forkCount>${largeModule.forks}</forkCount>
     <log4j.version>2.26.1</log4j.version>
     <!-- The long tests of this module are many short runs, for which C2 does not pay. -->
-    <jvm.options>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</jvm.options>
+    <jvm.options>${c1.options}</jvm.options>
   </properties>
   <dependencies>
     <!-- For the audit of static state in src/main, which runner-tests and libraries use. -->

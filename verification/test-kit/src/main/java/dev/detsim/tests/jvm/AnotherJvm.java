@@ -16,6 +16,9 @@ import java.util.stream.Stream;
  * the serial collector, unless an option chooses a compiler or a collector.
  */
 public final class AnotherJvm {
+    /** Without C2, the default is 48 MB, which large programs fill. */
+    static final String CODE_CACHE = "-XX:ReservedCodeCacheSize=200m";
+
     private final List<String> mainAndArguments;
     private final List<String> options = new ArrayList<>();
     private final Map<String, String> variables = new TreeMap<>();
@@ -137,6 +140,7 @@ public final class AnotherJvm {
     /** Most JVMs of tests end before C2 or a parallel collector would pay. */
     private List<String> tuning() {
         return Stream.of(unlessChosen("-XX:TieredStopAtLevel=1", "-Xint|-Xcomp|-XX:.*Tiered.*"),
+                unlessChosen(CODE_CACHE, "-XX:ReservedCodeCacheSize=.*"),
                 unlessChosen("-XX:+UseSerialGC", "-XX:[+-]Use\\w*GC")).flatMap(option -> option).toList();
     }
 

@@ -11,7 +11,7 @@ import java.util.Map;
  */
 public record BuildShell(Path directory, Map<String, String> variables) {
     /** The JVMs of such a build end before C2 would pay. With these options, the build takes about half the CPU time. */
-    public static final String SHORT_LIVED = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
+    public static final String SHORT_LIVED = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC " + AnotherJvm.CODE_CACHE;
 
     /** Creates a shell without further variables. */
     public BuildShell(Path directory) {
