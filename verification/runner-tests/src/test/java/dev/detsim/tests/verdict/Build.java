@@ -21,7 +21,9 @@ import javax.tools.ToolProvider;
  */
 record Build(Path home, List<String> tests, List<String> options) {
     /** The time after which a child JVM counts as hung. */
-    private static final Duration HANG = Duration.ofMinutes(30);
+    private static final Duration HANG = Duration.ofMinutes(10);
+    /** The same for a JVM that runs several builds. */
+    private static final Duration HANG_OF_SEVERAL = Duration.ofMinutes(30);
 
     /** Selects some methods, or the whole class if there are none. Shrinking and the race detector are off. */
     static Build of(Path home, Class<?> type, String... methods) {
@@ -76,7 +78,8 @@ record Build(Path home, List<String> tests, List<String> options) {
         for (var build : builds) {
             directories.add(build.save().toString());
         }
-        var ended = AnotherJvm.of(BuildMain.class, directories).withAgent().options(jvmOptions).limit(HANG).run();
+        var ended = AnotherJvm.of(BuildMain.class, directories).withAgent().options(jvmOptions)
+                .limit(builds.size() == 1 ? HANG : HANG_OF_SEVERAL).run();
         var results = new ArrayList<BuildResult>();
         for (String directory : directories) {
             assertThat(Path.of(directory, "status.txt")).as("%s", ended.lines()).exists();

@@ -64,10 +64,6 @@ class OptionPairsTest {
 
     /** The cells of one build. */
     private record Group(Set<Option> column, Search.Suite suite, List<Cell> cells) {
-        /** Returns the option of each build that runs before this one. */
-        List<String> shards() {
-            return column.contains(SHARDS) ? List.of("shard=0", "shard=1") : List.of();
-        }
     }
 
     @Test
@@ -189,19 +185,22 @@ class OptionPairsTest {
                 .filter(group -> !group.cells().isEmpty());
     }
 
-    /** Runs the builds of these groups in one JVM. */
+    /** Runs the shards of these groups in one JVM, and their builds in another, so that a merge has only the files of its shards. */
     private void run(boolean hasFallback, List<Group> groups) throws Exception {
+        var shards = new ArrayList<Build>();
         var builds = new ArrayList<Build>();
         for (var group : groups) {
             Path inputs = copyOf(home.resolve(group.suite().name()));
             var build = build(group.suite(), group.cells().stream().map(Cell::row))
                     .with(group.column().stream().flatMap(option -> option.settings(inputs)).toList());
-            group.shards().forEach(shard -> builds.add(build.with(shard)));
+            if (group.column().contains(SHARDS)) {
+                shards.addAll(List.of(build.with("shard=0"), build.with("shard=1")));
+            }
             builds.add(build);
         }
+        Build.runInChildJvm(jvmOptions(hasFallback), shards).forEach(result -> checkStatus("a shard", result, 0));
         var results = Build.runInChildJvm(jvmOptions(hasFallback), builds).iterator();
         for (var group : groups) {
-            group.shards().forEach(shard -> checkStatus(group.column() + " " + shard, results.next(), 0));
             var result = results.next();
             group.cells().forEach(cell -> cell.disagreement(result).ifPresent(disagreements::add));
             boolean mustFail = group.cells().stream().anyMatch(cell -> cell.expected(result) == FAILED);
