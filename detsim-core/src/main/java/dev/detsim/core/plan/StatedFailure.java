@@ -9,6 +9,7 @@ import dev.detsim.UncaughtError;
 import dev.detsim.core.trace.ProgramFrames;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -115,8 +116,13 @@ public record StatedFailure(String type, String method, String message) {
 
     /** Returns the first words of an exception's message without its values; empty if the message only describes the run. */
     public static String patternOf(Throwable thrown) {
+        return patternOf(thrown, UnaryOperator.identity());
+    }
+
+    /** Returns the same for a message that {@code prepare} has changed. */
+    public static String patternOf(Throwable thrown, UnaryOperator<String> prepare) {
         return KNOWN_BY_TYPE.contains(typeOf(thrown)) ? ""
-                : MessagePattern.of(UNCAUGHT.matcher(textOf(thrown)).replaceFirst(""));
+                : MessagePattern.of(prepare.apply(UNCAUGHT.matcher(textOf(thrown)).replaceFirst("")));
     }
 
     /** Returns the name of a class or method without the numbers that the compiler gives to lambdas and anonymous classes. */

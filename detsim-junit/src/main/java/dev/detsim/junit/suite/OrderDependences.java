@@ -3,6 +3,7 @@ package dev.detsim.junit.suite;
 import dev.detsim.EscapeError;
 import dev.detsim.RunResult;
 import dev.detsim.runner.executor.Refusals;
+import dev.detsim.runner.identity.FailureIdentity;
 import dev.detsim.runner.phase.OrderPhase;
 import dev.detsim.runner.search.Dependence;
 import dev.detsim.runner.search.OrderSearch;
@@ -10,7 +11,6 @@ import dev.detsim.runner.search.TestIndex;
 import dev.detsim.runner.search.TestRuns;
 import dev.detsim.runner.session.Probes;
 import dev.detsim.runner.session.SubjectRunner;
-import dev.detsim.runner.sweep.FailureKey;
 import dev.detsim.runner.sweep.FailureKind;
 import dev.detsim.runner.sweep.StopReason;
 import dev.detsim.runner.sweep.Tally;
@@ -120,7 +120,7 @@ final class OrderDependences implements TestRuns {
         if (Tally.hasFailed(probe.run())) {
             var affected = index.names(test -> TestIndex.areRelated(id, test));
             order.stream().filter(affected::contains).findFirst()
-                    .ifPresent(name -> failingRuns.merge(List.of(id, FailureKey.of(probe.run())),
+                    .ifPresent(name -> failingRuns.merge(List.of(id, FailureIdentity.of(classes.getFirst()).key(probe.run())),
                             new Failed(name, List.copyOf(order.subList(0, order.indexOf(name))), probe),
                             BinaryOperator.minBy(Comparator.comparingInt(run -> run.before().size()))));
         }

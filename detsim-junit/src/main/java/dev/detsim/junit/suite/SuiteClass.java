@@ -5,7 +5,6 @@ import dev.detsim.junit.host.Lifecycle;
 import dev.detsim.junit.plain.PlainLauncher;
 import dev.detsim.runner.search.OrderSearch;
 import dev.detsim.runner.search.TestIndex;
-import dev.detsim.runner.sweep.FailureKey;
 import dev.detsim.runner.sweep.PlainLaunch;
 import dev.detsim.runner.sweep.Subject;
 import java.util.List;
@@ -64,9 +63,9 @@ record SuiteClass(TestUnit unit, Class<?> type, List<String> tests, Map<String, 
     }
 
     @Override
-    public Map<String, Optional<FailureKey>> runPlainly() {
+    public Map<String, Optional<Throwable>> runPlainly() {
         return new SuiteBody(this).runPlainly().entrySet().stream().filter(test -> !test.getValue().isAborted())
-                .collect(Collectors.toMap(Map.Entry::getKey, test -> test.getValue().thrown().map(FailureKey::of)));
+                .collect(Collectors.toMap(Map.Entry::getKey, test -> test.getValue().thrown()));
     }
 
     @Override

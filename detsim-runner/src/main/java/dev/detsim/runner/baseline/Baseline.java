@@ -85,13 +85,7 @@ public final class Baseline {
                 .filter(entry -> entry.isFor(test)).toList();
     }
 
-    /** Returns the entries that excuse one of the {@linkplain FailureIds#entries parts} of what a test has thrown. */
-    public List<BaselineEntry> excusing(String test, Throwable thrown, BaselineEntry part) {
-        return entriesFor(test).stream()
-                .filter(entry -> entry.id().isPresent() ? entry.id().equals(part.id())
-                        : entry.symptom().matches(thrown))
-                .toList();
-    }
+    
 
     /** Returns a copy without some entries. */
     public Baseline without(Predicate<BaselineEntry> unwanted) {

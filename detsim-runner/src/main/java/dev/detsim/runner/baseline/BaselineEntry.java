@@ -30,7 +30,7 @@ public record BaselineEntry(String test, StatedFailure symptom, Optional<String>
     }
 
     /** Returns the name of a test as one line can hold it. */
-    static String printable(String test) {
+    public static String printable(String test) {
         return test.replaceAll("[\\s\\p{Cntrl}]+", " ").replace("::", ":").strip();
     }
 

@@ -3,6 +3,7 @@ package dev.detsim.runner.executor;
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.Printing;
 import dev.detsim.core.plan.RunOptions;
+import dev.detsim.runner.identity.FailureIdentity;
 import dev.detsim.runner.jvm.Conditions;
 import dev.detsim.runner.jvm.Forks;
 import dev.detsim.runner.jvm.SeedProcess;
@@ -94,6 +95,10 @@ public final class Runs implements AutoCloseable {
 
     public RunContext context() {
         return context;
+    }
+
+    public FailureIdentity identity() {
+        return context.triage().identity();
     }
 
     public TestRecord record() {

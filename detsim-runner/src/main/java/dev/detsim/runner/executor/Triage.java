@@ -8,10 +8,9 @@ import dev.detsim.core.race.RaceRules;
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.runner.baseline.Baseline;
 import dev.detsim.runner.baseline.BaselineEntry;
-import dev.detsim.runner.baseline.FailureIds;
 import dev.detsim.runner.field.FailurePaths;
+import dev.detsim.runner.identity.FailureIdentity;
 import dev.detsim.runner.sweep.DataRaceError;
-import dev.detsim.runner.sweep.FailureKey;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.sweep.Sweep;
 import dev.detsim.runner.verdict.Finding;
@@ -40,7 +39,7 @@ import org.opentest4j.TestAbortedException;
  *
  * @param selection the subject that the build has asked for
  */
-public record Triage(Subject selection, Baseline baseline, FailureIds ids) {
+public record Triage(Subject selection, Baseline baseline, FailureIdentity identity) {
     /**
      * Classifies a run of a subject.
      *
@@ -55,8 +54,12 @@ public record Triage(Subject selection, Baseline baseline, FailureIds ids) {
         var name = finding.nameOf(test);
         var thrown = finding.failureOf(test);
         return !canBeExcused(finding.run()) ? List.of()
-                : ids.entries(name, test, thrown).stream()
-                        .filter(part -> baseline.excusing(name, thrown, part).isEmpty()).toList();
+                : identity.entries(name, test, thrown).stream()
+                        .filter(part -> excusing(name, thrown, part).isEmpty()).toList();
+    }
+
+    private List<BaselineEntry> excusing(String test, Throwable thrown, BaselineEntry part) {
+        return baseline.entriesFor(test).stream().filter(entry -> FailureIdentity.excuses(entry, thrown, part)).toList();
     }
 
     /** More runs like these would end their JVMs, wait for the watchdog or leave threads behind. A failure of the agent hides the run's own. */
@@ -121,7 +124,7 @@ public record Triage(Subject selection, Baseline baseline, FailureIds ids) {
 
         private boolean isOfTest(Throwable thrown) {
             return raw.tests().values().stream().flatMap(test -> test.failure().stream())
-                    .anyMatch(own -> own == thrown || FailureKey.areSame(own, thrown));
+                    .anyMatch(own -> own == thrown || rules.identity.areSame(own, thrown));
         }
 
         /** Returns the exception itself if it counts, and otherwise an abort with the reason. */
@@ -155,8 +158,8 @@ public record Triage(Subject selection, Baseline baseline, FailureIds ids) {
         private Throwable excused(String id, Throwable thrown) {
             String name = name(id);
             boolean isKnown = canBeExcused(raw) && !rules.baseline.entriesFor(name).isEmpty();
-            for (var part : isKnown ? rules.ids.entries(name, id, thrown) : List.<BaselineEntry>of()) {
-                var entries = rules.baseline.excusing(name, thrown, part);
+            for (var part : isKnown ? rules.identity.entries(name, id, thrown) : List.<BaselineEntry>of()) {
+                var entries = rules.excusing(name, thrown, part);
                 entries.forEach(entry -> known
                         .add(new KnownFailure(entry.toString(), id, part.id().orElseThrow(), entry.id().isEmpty())));
                 isKnown &= !entries.isEmpty();

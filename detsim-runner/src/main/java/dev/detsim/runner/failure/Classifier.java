@@ -9,12 +9,13 @@ import dev.detsim.core.plan.Printing;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.RecordingPlan;
+import dev.detsim.runner.identity.FailureIdentity;
+import dev.detsim.runner.identity.FailureKey;
 import dev.detsim.runner.report.Failure.Again;
 import dev.detsim.runner.shrink.Reduction;
 import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.summary.Diagnosis.Category;
 import dev.detsim.runner.sweep.Deadline;
-import dev.detsim.runner.sweep.FailureKey;
 import dev.detsim.runner.trial.Budget;
 import dev.detsim.runner.trial.Trial;
 import dev.detsim.runner.trial.UndisturbedRun;
@@ -234,11 +235,11 @@ final class Classifier {
 
     private boolean failsAlike(String test, RunResult run) {
         return run.tests().containsKey(test)
-                && FailureKey.of(run.of(test)).withoutMessages().equals(keyOf(test).withoutMessages());
+                && FailureIdentity.of(trial.subject()).key(run.of(test)).equals(keyOf(test));
     }
 
     private FailureKey keyOf(String test) {
-        return FailureKey.of(requireNonNull(found.failed().get(test)));
+        return FailureIdentity.of(trial.subject()).key(requireNonNull(found.failed().get(test)));
     }
 
     private static boolean passes(String test, RunResult run) {

@@ -6,6 +6,7 @@ import dev.detsim.core.plan.Printing;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.trace.RecordingPlan;
 import dev.detsim.core.trace.Watch;
+import dev.detsim.runner.identity.FailureIdentity;
 import dev.detsim.runner.jvm.RemoteThrowable;
 import dev.detsim.runner.report.Analysis.DetailedRun;
 import dev.detsim.runner.report.Analysis.Twins;
@@ -16,7 +17,6 @@ import dev.detsim.runner.report.NamedValue;
 import dev.detsim.runner.shrink.RacingPair;
 import dev.detsim.runner.shrink.Reducer;
 import dev.detsim.runner.shrink.Reduction;
-import dev.detsim.runner.sweep.FailureKey;
 import dev.detsim.runner.trial.Trial;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -69,7 +69,7 @@ final class DetailedRuns {
         var plan = pair.map(RacingPair::failing).orElseGet(() -> PlanText.parse(minimal.plan()));
         var page = page(test, minimal.run());
         return run(test, options.planned(plan).recorded(recording(minimal.run(), pair, page)))
-                .filter(run -> FailureKey.of(run.of(test)).equals(FailureKey.of(minimal.run())))
+                .filter(run -> FailureIdentity.of(trial.subject()).areSame(run.of(test), minimal.run()))
                 .map(run -> new DetailedRun(run, page, minimal.cause().passing().flatMap(
                         twin -> run(test,
                                 options.planned(twin).recorded(recording(minimal.run(), pair, Optional.empty())))

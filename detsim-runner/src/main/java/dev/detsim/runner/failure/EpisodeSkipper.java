@@ -5,7 +5,7 @@ import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.trace.CounterNames;
-import dev.detsim.runner.sweep.FailureKey;
+import dev.detsim.runner.identity.FailureIdentity;
 import dev.detsim.runner.trial.PlanFile;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  *
  * @param options the options of the failing seed
  */
-record EpisodeSkipper(RunOptions options, Function<RunOptions, RunResult> runner, BooleanSupplier isOver) {
+record EpisodeSkipper(RunOptions options, Function<RunOptions, RunResult> runner, BooleanSupplier isOver, FailureIdentity identity) {
     /** Without the earlier episodes the threads interleave differently, so several schedules are tried. */
     private static final int SCHEDULES = 6;
 
@@ -39,7 +39,7 @@ record EpisodeSkipper(RunOptions options, Function<RunOptions, RunResult> runner
             var shorter = options.plan().doing(operations.stream().filter(name -> !skipped.contains(name)).toList());
             for (int variant = 0; variant < (kept == 1 ? SCHEDULES : 1) && !isOver.getAsBoolean(); variant++) {
                 var again = run(shorter.scheduled(shorter.threads().withVariant(variant)));
-                if (again.run.failure().filter(other -> FailureKey.areSame(failed.failure().orElseThrow(), other))
+                if (again.run.failure().filter(other -> identity.areSame(failed.failure().orElseThrow(), other))
                         .isPresent()) {
                     return Optional.of(again);
                 }

@@ -1,13 +1,13 @@
 package dev.detsim.runner.failure;
 
 import dev.detsim.RunResult;
+import dev.detsim.runner.identity.FailureIdentity;
 import dev.detsim.runner.report.Failure;
 import dev.detsim.runner.report.SharedReport;
 import dev.detsim.runner.shrink.RacingPair;
 import dev.detsim.runner.summary.CommonCause;
 import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.summary.Diagnosis.Category;
-import dev.detsim.runner.sweep.FailureKey;
 import dev.detsim.runner.trial.Trial;
 import java.util.Optional;
 import java.util.Set;
@@ -19,7 +19,7 @@ public final class Grouping {
     private final ReportedCauses reported;
     private final Set<String> tests;
     private final Set<String> alwaysFailing;
-    private final CauseKeys keys;
+    private final FailureIdentity identity;
 
     /**
      * Creates the grouping of these tests. Only plain tests in a sweep are grouped, so a {@code reproduce:} command prints a whole report.
@@ -31,7 +31,7 @@ public final class Grouping {
         this.reported = reported;
         this.tests = trial.subject().isOrdinary() && trial.isShrunk() ? tests : Set.of();
         this.alwaysFailing = alwaysFailing;
-        keys = CauseKeys.of(trial.subject().type());
+        identity = FailureIdentity.of(trial.subject());
     }
 
     /** Returns whether a test may have a common cause. */
@@ -51,12 +51,12 @@ public final class Grouping {
             return Optional.of(new CommonCause(diagnosis.text(), "")).filter(_ -> !trial.subject().before().isEmpty());
         }
         return category.needsNoTrigger() || (category == Category.UNKNOWN && alwaysFailing.contains(test))
-                ? failure.first().failure().flatMap(keys::ofException).map(cause -> classified(cause, category))
+                ? failure.first().failure().flatMap(identity::causeOf).map(cause -> classified(cause, category))
                 : Optional.empty();
     }
 
     Optional<CommonCause> causeOf(RacingPair race) {
-        return keys.ofRace(race.first(), race.second());
+        return identity.causeOf(race.first(), race.second());
     }
 
     /** One exception can be a limit of the simulation in one test, and a bug in another. */
@@ -67,7 +67,7 @@ public final class Grouping {
     /** Returns the exception of a test that needs no experiments if another test has been analyzed with the same one. */
     Optional<CommonCause> constantException(String test, RunResult run) {
         return includes(test) && alwaysFailing.contains(test) && sharesReports()
-                && trial.subject().orderDependence().isEmpty() ? run.of(test).failure().flatMap(keys::ofException)
+                && trial.subject().orderDependence().isEmpty() ? run.of(test).failure().flatMap(identity::causeOf)
                         : Optional.empty();
     }
 
@@ -84,7 +84,7 @@ public final class Grouping {
     private Optional<Category> onPlainJvm(String test, RunResult run) {
         try {
             return Optional.of(PlainComparison.of(trial.subject(), trial.around().system())
-                    .blame(test, FailureKey.of(run.of(test))).map(Diagnosis::category)
+                    .blame(test, identity.key(run.of(test))).map(Diagnosis::category)
                     .orElse(Category.SIMULATION_LIMIT));
         } catch (RuntimeException e) {
             return Optional.empty();

@@ -4,11 +4,10 @@ import dev.detsim.RunResult;
 import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.plan.Printing;
 import dev.detsim.core.plan.Sample;
-import dev.detsim.core.trace.ProgramFrames;
 import dev.detsim.runner.executor.RunTarget;
+import dev.detsim.runner.identity.FailureIdentity;
 import dev.detsim.runner.jvm.SeedProcesses;
 import dev.detsim.runner.sweep.Deadline;
-import dev.detsim.runner.sweep.FailureKey;
 import dev.detsim.runner.sweep.SweepPlan;
 import dev.detsim.runner.sweep.Tally;
 import dev.detsim.runner.trial.Trial;
@@ -49,7 +48,7 @@ public final class InputShrinker {
         this.original = failed;
         this.smallest = failed;
         this.sample = Sample.of(failed.seed());
-        this.reservedSeeds = others.stream().filter(run -> !FailureKey.of(run).equals(FailureKey.of(failed)))
+        this.reservedSeeds = others.stream().filter(run -> !FailureIdentity.of(trial.subject()).areSame(run, failed))
                 .map(RunResult::seed).collect(Collectors.toSet());
         this.deadline = Deadline.after(Collections.min(List.of(LONGEST, trial.settings().execution().explain())),
                 target.clocks()::cpuNanos);
@@ -122,18 +121,9 @@ public final class InputShrinker {
         return !deadline.isOver() && !realTime.isOver();
     }
 
-    /** A message can quote the input, so one with other words still counts if it comes from the same lines. */
     private boolean failsAlike(RunResult run) {
-        var key = FailureKey.of(run);
-        return Tally.hasFailed(run) && hasInput(run) && (key.equals(FailureKey.of(original))
-                || (key.withoutMessages().equals(FailureKey.of(original).withoutMessages())
-                        && lines(run).equals(lines(original))));
-    }
-
-    private static Set<String> lines(RunResult run) {
-        return run.failure().stream().flatMap(ProgramFrames::withCauses)
-                .map(frame -> frame.getClassName() + ":" + frame.getLineNumber())
-                .collect(Collectors.toSet());
+        return Tally.hasFailed(run) && hasInput(run)
+                && FailureIdentity.of(trial.subject()).areSameForOtherInputs(run, original);
     }
 
     private static boolean hasInput(RunResult run) {

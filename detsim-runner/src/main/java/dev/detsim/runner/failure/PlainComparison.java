@@ -1,17 +1,18 @@
 package dev.detsim.runner.failure;
 
+import dev.detsim.runner.identity.FailureIdentity;
+import dev.detsim.runner.identity.FailureKey;
 import dev.detsim.runner.jvm.PlainJvm;
-import dev.detsim.runner.jvm.PlainJvm.Results;
 import dev.detsim.runner.jvm.PlainJvm.Setup;
 import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.summary.Diagnosis.Category;
-import dev.detsim.runner.sweep.FailureKey;
 import dev.detsim.runner.sweep.Subject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -30,13 +31,14 @@ record PlainComparison(List<String> upgrades, List<String> libraries, Runs runs,
     /** The plain runs of one subject. */
     @FunctionalInterface
     interface Runs {
-        /** Returns the results of a run; empty if it does not finish. */
-        Optional<Results> of(Setup setup, int round);
+        /** Returns the tests that passed or failed, each with its failure; empty if it does not finish. */
+        Optional<Map<String, Optional<FailureKey>>> of(Setup setup, int round);
     }
 
     static PlainComparison of(Subject subject, Properties system) {
         return new PlainComparison(PlainJvm.upgrades(subject, system), PlainJvm.libraryUpgrades(system),
-                (setup, round) -> PlainJvm.results(subject, system, setup, round), CONFIRMED);
+                (setup, round) -> PlainJvm.results(subject, system, setup, round).map(results -> results.tests().keySet().stream()
+                .collect(Collectors.toMap(test -> test, test -> results.failure(test).map(FailureIdentity.of(subject)::key)))), CONFIRMED);
     }
 
     /** Returns the class of a test's failure; empty if the test passes on a plain JVM, so that the simulation makes the difference. */
@@ -70,15 +72,17 @@ record PlainComparison(List<String> upgrades, List<String> libraries, Runs runs,
                     upgraded.map(other -> "has another failure: " + other.type())
                             .orElseGet(() -> end(Setup.UPGRADED))));
         }
-        var root = simulated.cause().orElse(simulated);
-        var blamed = root.line().isEmpty() ? null : confirmed.get(root);
+        var origin = simulated.origin();
+        var blamed = origin.map(confirmed::get).orElse(null);
         if (blamed == null) {
             if (!IntStream.range(1, ROUNDS).allMatch(round -> passes(test, Setup.PROJECT, round)
                     && failureOf(test, Setup.UPGRADED, round).equals(upgraded))) {
                 return unknown("its result on a plain JVM varies from run to run");
             }
             blamed = responsible(test);
-            confirmed.put(root, blamed);
+            if (origin.isPresent()) {
+confirmed.put(origin.get(), blamed);
+}
         }
         return Category.UPGRADE.with(String.join(", ", blamed));
     }
@@ -96,11 +100,11 @@ record PlainComparison(List<String> upgrades, List<String> libraries, Runs runs,
     }
 
     private boolean passes(String test, Setup setup, int round) {
-        return runs.of(setup, round).filter(results -> results.passed(test)).isPresent();
+        return runs.of(setup, round).map(results -> results.get(test)).filter(Optional::isEmpty).isPresent();
     }
 
     private Optional<FailureKey> failureOf(String test, Setup setup, int round) {
-        return runs.of(setup, round).flatMap(results -> results.failure(test)).map(FailureKey::withoutMessages);
+        return runs.of(setup, round).flatMap(results -> results.getOrDefault(test, Optional.empty())).map(FailureKey::withoutMessages);
     }
 
     private String end(Setup setup) {

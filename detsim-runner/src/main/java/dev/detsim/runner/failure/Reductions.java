@@ -2,10 +2,10 @@ package dev.detsim.runner.failure;
 
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.RunOptions;
+import dev.detsim.runner.identity.FailureIdentity;
 import dev.detsim.runner.shrink.RacingPair;
 import dev.detsim.runner.shrink.Reducer;
 import dev.detsim.runner.shrink.Reduction;
-import dev.detsim.runner.sweep.FailureKey;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.trial.PlanFile;
 import dev.detsim.runner.trial.Trial;
@@ -74,7 +74,7 @@ final class Reductions {
         }
         trial.around().console().err().println(REDUCES.formatted(subject.spoken(), failed.seed()));
         var reducer = reducer(subject);
-        return new EpisodeSkipper(options, shorter -> runner.run(subject, shorter), () -> usedTime.getAsDouble() >= 1)
+        return new EpisodeSkipper(options, shorter -> runner.run(subject, shorter), () -> usedTime.getAsDouble() >= 1, FailureIdentity.of(subject))
                 .skipEarlier(failed, plan)
                 .flatMap(shorter -> reducer.of(shorter.run(), shorter.plan())).map(found -> found.shrunkFrom(plan))
                 .or(() -> reducer.of(failed, plan));
@@ -82,6 +82,6 @@ final class Reductions {
 
     private Reducer reducer(Subject subject) {
         return new Reducer((less, recording) -> runner.run(subject,
-                recording.map(options::recorded).orElse(options).planned(less)), FailureKey::areSame, usedTime);
+                recording.map(options::recorded).orElse(options).planned(less)), FailureIdentity.of(subject)::areSame, usedTime);
     }
 }

@@ -1,5 +1,6 @@
 package dev.detsim.runner.failure;
 
+import dev.detsim.runner.identity.FailureIdentity;
 import dev.detsim.runner.report.SharedReport;
 import dev.detsim.runner.summary.CommonCause;
 import dev.detsim.runner.summary.Diagnosis;
@@ -30,6 +31,6 @@ public final class ReportedCauses {
 
     /** Returns whether a race has been reported, so that it pays to look for it before shrinking. */
     boolean hasRace() {
-        return byKey.keySet().stream().anyMatch(key -> key.startsWith(CauseKeys.RACE));
+        return byKey.values().stream().anyMatch(entry -> FailureIdentity.isRace(entry.report().cause()));
     }
 }

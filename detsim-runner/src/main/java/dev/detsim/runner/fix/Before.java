@@ -1,6 +1,7 @@
 package dev.detsim.runner.fix;
 
 import dev.detsim.runner.baseline.BaselineEntry;
+import dev.detsim.runner.identity.FailureIdentity;
 import dev.detsim.runner.option.Knob;
 import dev.detsim.runner.trial.PlanFile;
 import java.math.BigDecimal;
@@ -110,9 +111,7 @@ public record Before(String subject, SeedCounts seeds, Map<Long, Optional<Instan
     /** Returns whether an entry of the baseline may excuse one of these failures, which would make any fix look right. */
     public boolean isExcusedBy(BaselineEntry entry) {
         return symptoms.stream().filter(symptom -> entry.isFor(symptom.test))
-                .anyMatch(symptom -> entry.id().isPresent() && !symptom.ids.isEmpty()
-                        ? symptom.ids.contains(entry.id().get())
-                        : entry.symptom().type().equals(symptom.exception));
+                .anyMatch(symptom -> FailureIdentity.mayExcuse(entry, symptom.exception, symptom.ids));
     }
 
     /** Returns the number of new seeds: as many as were asked for or else the {@code usual} number, and enough to tell a fix from chance. */

@@ -2,7 +2,6 @@ package dev.detsim.runner.jvm;
 
 import dev.detsim.runner.launch.JvmArguments;
 import dev.detsim.runner.launch.NativeEncoding;
-import dev.detsim.runner.sweep.FailureKey;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.upgrade.ProjectJvm;
 import java.io.IOException;
@@ -43,14 +42,14 @@ public final class PlainJvm {
      *
      * @param tests the tests and containers that passed or failed, by ID, each with its failure
      */
-    public record Results(Map<String, Optional<FailureKey>> tests) {
+    public record Results(Map<String, Optional<Throwable>> tests) {
         /** Returns whether a test has run and passed. */
         public boolean passed(String test) {
             return tests.containsKey(test) && failure(test).isEmpty();
         }
 
         /** Returns the failure of a test. */
-        public Optional<FailureKey> failure(String test) {
+        public Optional<Throwable> failure(String test) {
             return tests.getOrDefault(test, Optional.empty());
         }
     }

@@ -3,7 +3,6 @@ package dev.detsim.runner.jvm;
 import dev.detsim.agent.ClassFileReader;
 import dev.detsim.runner.launch.JvmArguments;
 import dev.detsim.runner.launch.NativeEncoding;
-import dev.detsim.runner.sweep.FailureKey;
 import dev.detsim.runner.sweep.FailureKind;
 import dev.detsim.runner.sweep.PlainLaunch;
 import dev.detsim.runner.upgrade.JvmOptions;
@@ -114,7 +113,7 @@ record ProjectRun(ProjectJvm project, PlainLaunch launch, Path directory) {
 
     /** Reads the file {@link #RESULTS}. */
     static PlainJvm.Results read(byte[] file) throws IOException {
-        var tests = new LinkedHashMap<String, Optional<FailureKey>>();
+        var tests = new LinkedHashMap<String, Optional<Throwable>>();
         var in = new DataInputStream(new ByteArrayInputStream(file));
         while (in.available() > 0) {
             String id = in.readUTF();
@@ -126,7 +125,7 @@ record ProjectRun(ProjectJvm project, PlainLaunch launch, Path directory) {
                 }
                 chain.add(thrown);
             }
-            tests.put(id, chain.stream().findFirst().map(FailureKey::of));
+            tests.put(id, chain.stream().findFirst());
         }
         return new PlainJvm.Results(tests);
     }

@@ -9,6 +9,7 @@ import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.plan.SavedPlan;
 import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.identity.FailureIdentity;
 import dev.detsim.runner.sweep.FailureKind;
 import dev.detsim.runner.trial.PlanFile;
 import dev.detsim.runner.trial.Planner;
@@ -64,7 +65,7 @@ final class SavedPlanRuns {
         var failures = outcome.failures().values();
         hasExcused |= outcome.hasForgiven();
         boolean isStated =
-                saved.plan().failure().stream().allMatch(stated -> failures.stream().anyMatch(stated::matches));
+                saved.plan().failure().stream().allMatch(stated -> failures.stream().anyMatch(thrown -> FailureIdentity.matches(stated, thrown)));
         if (outcome.hasFailed() && !isStated && exceedsTheTest() && hasNewDelays(variant.plan())) {
             var threads = variant.plan().threads().heldUp(Delays.NONE).delayed(Optional.empty());
             return run(variant.planned(variant.plan().scheduled(threads)));

@@ -1,7 +1,8 @@
 package dev.detsim.runner.report;
 
 import dev.detsim.RunResult;
-import dev.detsim.runner.sweep.FailureKey;
+import dev.detsim.runner.identity.FailureIdentity;
+import dev.detsim.runner.sweep.Subject;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -13,15 +14,15 @@ import java.util.stream.Collectors;
  */
 public record FailureGroup(List<RunResult> runs) {
     /** Groups failing runs, in the order of each group's first seed. */
-    public static List<FailureGroup> of(List<RunResult> failed) {
+    public static List<FailureGroup> of(Subject subject, List<RunResult> failed) {
         return failed.stream()
-                .collect(Collectors.groupingBy(FailureKey::of, LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(FailureIdentity.of(subject)::key, LinkedHashMap::new, Collectors.toList()))
                 .values().stream().map(FailureGroup::new).toList();
     }
 
     /** Returns the lines of a sweep's summary that count each failure; none if only one seed has failed. */
-    static List<String> table(List<RunResult> failed) {
-        return failed.size() < 2 ? List.of() : of(failed).stream().map(group -> "  " + group.line()).toList();
+    public static List<String> table(Subject subject, List<RunResult> failed) {
+        return failed.size() < 2 ? List.of() : of(subject, failed).stream().map(group -> "  " + group.line()).toList();
     }
 
     /** Returns the run that gets the group's report. */

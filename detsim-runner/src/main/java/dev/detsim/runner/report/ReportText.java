@@ -164,7 +164,7 @@ final class ReportText {
     }
 
     private List<String> others() {
-        var failed = FailureGroup.of(failure.others().stream().filter(other -> !LostSeed.is(other)).toList());
+        var failed = FailureGroup.of(failure.test(), failure.others().stream().filter(other -> !LostSeed.is(other)).toList());
         var lost = failure.others().stream().filter(LostSeed::is);
         return Stream.concat(failed.stream().map(group -> "Also failed: " + group.line()),
                 lost.map(other -> "Also lost: seed %d: %s".formatted(other.seed(), Failure.headline(other)))).toList();

@@ -28,7 +28,7 @@ public final class Summary {
         if (result.passed()) {
             Omissions.lines(result.tally()).forEach(text::add);
         }
-        FailureGroup.table(result.all().failed()).forEach(text::add);
+        FailureGroup.table(test, result.all().failed()).forEach(text::add);
         Novelty.line(result.tally()).ifPresent(text::add);
         if (showsCounters) {
             result.cost().heap().map(Summary::heap).ifPresent(text::add);

@@ -1,10 +1,10 @@
 package dev.detsim.runner.search;
 
 import dev.detsim.RunResult;
+import dev.detsim.runner.identity.FailureKey;
 import dev.detsim.runner.report.Failure;
 import dev.detsim.runner.report.Figures;
 import dev.detsim.runner.report.Plain;
-import dev.detsim.runner.sweep.FailureKey;
 import dev.detsim.runner.trial.CaseFiles;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 public record FailingCases(int order, long cases, String location, FailureKey key, String headline, String plan) {
     private static final int MOST_LOCATIONS = 5;
 
-    static FailingCases of(int order, String location, RunResult run, String plan) {
-        return new FailingCases(order, 1, location, FailureKey.of(run), Failure.headline(run), plan);
+    static FailingCases of(int order, String location, FailureKey key, RunResult run, String plan) {
+        return new FailingCases(order, 1, location, key, Failure.headline(run), plan);
     }
 
     FailingCases plus(FailingCases other) {

@@ -11,7 +11,6 @@ import dev.detsim.core.trace.Omission;
 import dev.detsim.core.trace.Survey;
 import dev.detsim.runner.executor.Runs;
 import dev.detsim.runner.option.Searches;
-import dev.detsim.runner.sweep.FailureKey;
 import dev.detsim.runner.sweep.Sweep;
 import dev.detsim.runner.verdict.Finding;
 import java.util.List;
@@ -108,8 +107,9 @@ final class FaultTree {
     private Map<String, FailingCases> finding(RunPlan plan, List<FaultCases.Case> faults, RunResult run) {
         var location = faults.isEmpty() ? "no injected fault"
                 : faults.stream().map(FaultCases.Case::location).collect(Collectors.joining(", then "));
-        var key = (faults.isEmpty() ? "" : faults.getLast().location()) + "\n" + FailureKey.of(run);
-        return Map.of(key, FailingCases.of(order, location, run, planText(plan, run)));
+        var key = runs.identity().key(run);
+        return Map.of((faults.isEmpty() ? "" : faults.getLast().location()) + "\n" + key,
+                FailingCases.of(order, location, key, run, planText(plan, run)));
     }
 
     private static String planText(RunPlan plan, RunResult run) {

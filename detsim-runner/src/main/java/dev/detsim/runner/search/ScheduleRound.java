@@ -16,7 +16,6 @@ import dev.detsim.runner.executor.Runs;
 import dev.detsim.runner.report.Figures;
 import dev.detsim.runner.report.Progress;
 import dev.detsim.runner.sweep.Deadline;
-import dev.detsim.runner.sweep.FailureKey;
 import dev.detsim.runner.trial.PlanFile;
 import dev.detsim.runner.verdict.Finding;
 import java.util.List;
@@ -203,7 +202,7 @@ final class ScheduleRound {
                     .run();
             var listed = plan.scheduled(threadsOf(recorded));
             var again = runs.tryOut(base.planned(listed));
-            return again.hasFailed() && FailureKey.of(again.run()).equals(FailureKey.of(failed))
+            return again.hasFailed() && runs.identity().areSame(again.run(), failed)
                     ? PlanText.of(listed, again.run())
                     : Optional.of(PlanFile.read(file.name())).filter(turns -> !turns.isBlank())
                             .orElseGet(() -> PlanText.of(plan, failed));

@@ -12,6 +12,8 @@ import dev.detsim.runner.failure.Grouping;
 import dev.detsim.runner.failure.InputShrinker;
 import dev.detsim.runner.failure.ReportedCauses;
 import dev.detsim.runner.failure.ReportedFailure;
+import dev.detsim.runner.identity.FailureIdentity;
+import dev.detsim.runner.identity.FailureKey;
 import dev.detsim.runner.launch.GradleWorker;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.report.Failure;
@@ -20,7 +22,6 @@ import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.summary.SummaryRow;
 import dev.detsim.runner.sweep.DataRaceError;
 import dev.detsim.runner.sweep.Deadline;
-import dev.detsim.runner.sweep.FailureKey;
 import dev.detsim.runner.sweep.LostSeed;
 import dev.detsim.runner.sweep.Seeds;
 import dev.detsim.runner.sweep.Subject;
@@ -73,7 +74,7 @@ final class Explanations {
             var first = finding.failures().keySet().stream().filter(test -> !seen.containsKey(test)).toList();
             var distinct = finding.failures().keySet().stream()
                     .filter(test -> seen.computeIfAbsent(test, _ -> new HashSet<>())
-                            .add(FailureKey.of(finding.failureOf(test))))
+                            .add(setup.triage().identity().key(finding.failureOf(test))))
                     .toList();
             boolean hasFurther =
                     distinct.size() > first.size() && reportsEachFailure(finding) && further++ < MOST_FURTHER;
@@ -156,7 +157,7 @@ final class Explanations {
     /** Returns whether a test has run with several seeds, and has had the same failure in all of them. */
     private boolean alwaysFails(String test, List<Finding> all) {
         var failures = all.stream().filter(finding -> isOfSweep(finding) && finding.failures().containsKey(test))
-                .map(finding -> FailureKey.of(finding.failureOf(test))).toList();
+                .map(finding -> setup.triage().identity().key(finding.failureOf(test))).toList();
         return failures.size() > 1 && Set.copyOf(failures).size() == 1
                 && context.record().evidence().getOrDefault(test, Evidence.NONE).passingSeed().isEmpty();
     }
@@ -179,7 +180,7 @@ final class Explanations {
         }
         if (!setup.triage().baseline().entriesFor(finding.nameOf(test)).isEmpty()) {
             setup.triage().missingEntries(finding, test).stream()
-                    .filter(entry -> !entry.symptom().matches(thrown))
+                    .filter(entry -> !FailureIdentity.matches(entry.symptom(), thrown))
                     .forEach(entry -> setup.trial()
                             .say("a suppressed exception is not in the baseline: " + entry.symptom()));
         }
@@ -248,7 +249,7 @@ final class Explanations {
                 || report.map(Failure::first).filter(Explanations::hasSample).isPresent()
                 || (report.isPresent()
                         && trial.plan().each().plan().settings().get(PlanSettings.Option.MEMORY).isPresent());
-        var ids = setup.triage().ids().entries(finding.nameOf(test), test, finding.failureOf(test)).stream()
+        var ids = setup.triage().identity().entries(finding.nameOf(test), test, finding.failureOf(test)).stream()
                 .flatMap(entry -> entry.id().stream()).toList();
         return data.foundBy(finding.check(), ids, needsPlan ? Optional.of(planOf(finding, test)) : Optional.empty());
     }

@@ -1,11 +1,12 @@
 package dev.detsim.runner.session;
 
 import dev.detsim.runner.executor.FindingLog;
+import dev.detsim.runner.identity.FailureIdentity;
+import dev.detsim.runner.identity.FailureKey;
 import dev.detsim.runner.phase.Phase;
 import dev.detsim.runner.report.Failure;
 import dev.detsim.runner.report.Plain;
 import dev.detsim.runner.sweep.DataRaceError;
-import dev.detsim.runner.sweep.FailureKey;
 import dev.detsim.runner.trial.Trial;
 import dev.detsim.runner.verdict.Check;
 import dev.detsim.runner.verdict.Finding;
@@ -91,7 +92,7 @@ final class LiveLog implements FindingLog {
         boolean isFirst = finding.origin() instanceof Finding.Seed && named++ < MOST_NAMED;
         for (String test : finding.failures().keySet()) {
             var run = finding.run().of(test);
-            if ((keys.size() < MOST_DISTINCT && keys.add(FailureKey.of(run))) || isFirst) {
+            if ((keys.size() < MOST_DISTINCT && keys.add(FailureIdentity.of(trial.subject()).key(run))) || isFirst) {
                 trial.print("detsim: " + (finding.origin() instanceof Finding.Seed
                         ? Failure.inBrief(finding.subject(), run)
                         : Plain.text("%s: a run of the check [%s] failed: %s".formatted(finding.subject().spoken(),

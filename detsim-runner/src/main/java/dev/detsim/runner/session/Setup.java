@@ -1,9 +1,9 @@
 package dev.detsim.runner.session;
 
 import dev.detsim.runner.baseline.BaselineEntry;
-import dev.detsim.runner.baseline.FailureIds;
 import dev.detsim.runner.executor.Triage;
 import dev.detsim.runner.fix.Before;
+import dev.detsim.runner.identity.FailureIdentity;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.trial.CaseFiles;
@@ -30,7 +30,7 @@ record Setup(Planner planner, Trial trial, Triage triage, List<Before> earlier, 
             baseline = baseline.without(before::isExcusedBy);
         }
         var trial = planner.trial(settings, around);
-        return new Setup(planner, trial, new Triage(subject, baseline, new FailureIds(subject.type())), earlier,
+        return new Setup(planner, trial, new Triage(subject, baseline, FailureIdentity.of(subject)), earlier,
                 new CaseFiles(trial));
     }
 

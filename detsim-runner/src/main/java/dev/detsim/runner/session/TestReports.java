@@ -1,11 +1,11 @@
 package dev.detsim.runner.session;
 
+import dev.detsim.runner.identity.FailureKey;
 import dev.detsim.runner.option.Setting;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.phase.SeedPhase;
 import dev.detsim.runner.report.SeedReport;
 import dev.detsim.runner.report.TestReport;
-import dev.detsim.runner.sweep.FailureKey;
 import dev.detsim.runner.sweep.StopReason;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.trial.Build;
@@ -103,7 +103,7 @@ record TestReports(Settings settings, List<SubjectRun> runs) {
         return runs.stream().sorted(Comparator.comparing(run -> run.record() != verdict.source()))
                 .flatMap(run -> run.record().findings().stream()
                         .filter(finding -> finding.failures().containsKey(verdict.id()))
-                        .filter(finding -> keys.add(FailureKey.of(finding.failureOf(verdict.id())))
+                        .filter(finding -> keys.add(run.setup().triage().identity().key(finding.failureOf(verdict.id())))
                                 || (finding.origin() instanceof Finding.Seed
                                         && finding.subject().equals(verdict.source().subject())
                                         && (finding.check() == Check.SEEDS

@@ -35,7 +35,7 @@ public interface Subject {
     }
 
     /** Runs an ordinary subject without simulation. Returns the IDs of the tests and containers that passed or failed, each with its failure. */
-    default Map<String, Optional<FailureKey>> runPlainly() {
+    default Map<String, Optional<Throwable>> runPlainly() {
         throw new UnsupportedOperationException(spoken() + " runs only in a simulation");
     }
 

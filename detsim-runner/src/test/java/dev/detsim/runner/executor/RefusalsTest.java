@@ -9,7 +9,7 @@ import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.trace.Recording;
 import dev.detsim.runner.Named;
 import dev.detsim.runner.baseline.Baseline;
-import dev.detsim.runner.baseline.FailureIds;
+import dev.detsim.runner.identity.FailureIdentity;
 import dev.detsim.runner.sweep.Subject;
 import io.quarkus.test.junit.QuarkusTest;
 import java.util.List;
@@ -91,7 +91,7 @@ class RefusalsTest {
     }
 
     private static Optional<String> refusal(Subject subject, RunResult run) {
-        return new Triage(subject, Baseline.EMPTY, new FailureIds(subject.type()))
+        return new Triage(subject, Baseline.EMPTY, FailureIdentity.of(subject))
                 .classify(subject, RunOptions.of(1), run, _ -> false)
                 .refused().values().stream().findFirst();
     }

@@ -2,10 +2,9 @@ package dev.detsim.runner.failure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.detsim.runner.jvm.PlainJvm.Results;
+import dev.detsim.runner.identity.FailureKey;
 import dev.detsim.runner.jvm.PlainJvm.Setup;
 import dev.detsim.runner.summary.Diagnosis;
-import dev.detsim.runner.sweep.FailureKey;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,8 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each letter stands for one round: the test passes, fails alike, has another failure or is not reached, or the run times out. */
 class PlainComparisonTest {
-    private static final FailureKey FAILURE = new FailureKey("AssertionError", "A.test:1", "", Optional.empty());
-    private static final FailureKey OTHER = new FailureKey("LinkageError", "A.test:1", "", Optional.empty());
+    private static final FailureKey FAILURE = new FailureKey("AssertionError", List.of("A.test:1"), "", Optional.empty());
+    private static final FailureKey OTHER = new FailureKey("LinkageError", List.of("A.test:1"), "", Optional.empty());
 
     private final Map<FailureKey, List<String>> confirmed = new HashMap<>();
     private final Set<String> started = new HashSet<>();
@@ -35,12 +34,12 @@ class PlainComparisonTest {
         return blame(List.of("JDK 17 to 25"), project, upgraded);
     }
 
-    private static Optional<Results> results(char letter) {
+    private static Optional<Map<String, Optional<FailureKey>>> results(char letter) {
         return switch (letter) {
-            case 'p' -> Optional.of(new Results(Map.of("test", Optional.empty())));
-            case 'f' -> Optional.of(new Results(Map.of("test", Optional.of(FAILURE))));
-            case 'o' -> Optional.of(new Results(Map.of("test", Optional.of(OTHER))));
-            case 'n' -> Optional.of(new Results(Map.of()));
+            case 'p' -> Optional.of(Map.of("test", Optional.empty()));
+            case 'f' -> Optional.of(Map.of("test", Optional.of(FAILURE)));
+            case 'o' -> Optional.of(Map.of("test", Optional.of(OTHER)));
+            case 'n' -> Optional.of(Map.of());
             default -> Optional.empty();
         };
     }

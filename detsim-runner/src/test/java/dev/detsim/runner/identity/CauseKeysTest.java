@@ -1,4 +1,4 @@
-package dev.detsim.runner.failure;
+package dev.detsim.runner.identity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -121,7 +121,7 @@ class CauseKeysTest {
 
     @Test
     void testCodeIsWhatLiesBesideTheTestClass() {
-        var isTestCode = CauseKeys.of(CauseKeysTest.class).isTestCode();
+        var isTestCode = TestCode.of(CauseKeysTest.class);
         assertThat(isTestCode).accepts(ReductionsTest.class.getName(), "dev.detsim.runner.summary.ClosingTableTest")
                 .rejects(CauseKeys.class.getName(), Test.class.getName(), "no.Such");
     }

@@ -1,10 +1,10 @@
-package dev.detsim.runner.baseline;
+package dev.detsim.runner.identity;
 
 import dev.detsim.core.plan.StatedFailure;
 import dev.detsim.core.trace.ProgramFrames;
+import dev.detsim.runner.baseline.BaselineEntry;
 import dev.detsim.runner.field.SourceLines;
 import dev.detsim.runner.sweep.DataRaceError;
-import dev.detsim.runner.sweep.FailureKey;
 import dev.detsim.runner.sweep.FailureKind;
 import dev.detsim.runner.sweep.FileNames;
 import dev.detsim.runner.sweep.LeakedThreadsError;
@@ -19,28 +19,25 @@ import java.util.stream.Stream;
  * Computes the identifiers of baseline entries. An identifier is a hash of the test's ID, and of an exception and its causes: their classes, their messages
  * without values, and the code of their lines. Users keep identifiers, so the hashed text must not change. This class is thread-safe.
  */
-public final class FailureIds {
-    /** The innermost frame may be in a helper such as {@code checkState}, so its caller counts too. */
-    private static final int INNERMOST_FRAMES = 2;
+final class FailureIds {
+    
 
     private final SourceLines lines;
     private final Set<String> testClasses;
 
-    /** Creates the identifiers for the failures of a test class. */
-    public FailureIds(Class<?> test) {
+    FailureIds(Class<?> test) {
         lines = new SourceLines(test.getClassLoader());
         testClasses = FileNames.lineage(test).map(type -> topLevel(type.getName())).collect(Collectors.toSet());
     }
 
-    /** Returns the entries that together excuse a failure: one for the exception, and one for each exception that it suppresses. */
-    public synchronized List<BaselineEntry> entries(String test, String id, Throwable thrown) {
+    synchronized List<BaselineEntry> entries(String test, String id, Throwable thrown) {
         var parts = new ArrayList<>(List.of(thrown));
         for (int index = 0; index < parts.size(); index++) {
-            FailureKey.chain(parts.get(index)).flatMap(each -> Stream.of(each.getSuppressed()))
+            FailureKeys.chain(parts.get(index)).flatMap(each -> Stream.of(each.getSuppressed()))
                     .filter(each -> !StatedFailure.isAssumption(each) && !parts.contains(each)).forEach(parts::add);
         }
         return parts.stream().map(part -> new BaselineEntry(BaselineEntry.printable(test), StatedFailure.of(part),
-                Optional.of(FileNames.hash(id + FailureKey.chain(part).map(this::describe).toList().toString()))))
+                Optional.of(FileNames.hash(id + FailureKeys.chain(part).map(this::describe).toList().toString()))))
                 .toList();
     }
 
@@ -67,7 +64,7 @@ public final class FailureIds {
     /** Leaves out the libraries between the test and the innermost frames, so that an upgrade rarely changes an identifier. */
     private Stream<StackTraceElement> frames(Throwable thrown) {
         var frames = ProgramFrames.of(thrown).toList();
-        return Stream.concat(frames.stream().takeWhile(frame -> !isOfTest(frame)).limit(INNERMOST_FRAMES),
+        return Stream.concat(frames.stream().takeWhile(frame -> !isOfTest(frame)).limit(FailureKeys.INNERMOST_FRAMES),
                 frames.stream().filter(this::isOfTest));
     }
 

@@ -1,4 +1,4 @@
-package dev.detsim.runner.failure;
+package dev.detsim.runner.identity;
 
 import dev.detsim.core.plan.StatedFailure;
 import dev.detsim.core.trace.Location;
@@ -6,7 +6,6 @@ import dev.detsim.core.trace.ProgramFrames;
 import dev.detsim.core.trace.ThreadStack;
 import dev.detsim.runner.jvm.RemoteThrowable;
 import dev.detsim.runner.summary.CommonCause;
-import dev.detsim.runner.sweep.FailureKey;
 import dev.detsim.runner.sweep.FailureKind;
 import java.util.List;
 import java.util.Objects;
@@ -40,18 +39,7 @@ record CauseKeys(Predicate<String> isTestCode) {
     private static final Pattern RECALLED = Pattern.compile(
             "(?s)java\\.lang\\.ExceptionInInitializerError: Exception (\\S+?)(?:: (.*))? \\[in thread \".*\"]");
 
-    /** Returns the keys for a test class. Test code is whatever was loaded from the same directory or jar. */
-    static CauseKeys of(Class<?> test) {
-        var tests = rootOf(test, test.getName());
-        return new CauseKeys(name -> rootOf(test, name).equals(tests));
-    }
-
-    private static Optional<String> rootOf(Class<?> test, String className) {
-        String file = "/" + className.replace('.', '/') + ".class";
-        // The URL encodes special characters, so the file is removed by its number of segments.
-        return Optional.ofNullable(test.getResource(file)).map(url -> url.toString()
-                .replaceFirst("(/[^/]*){" + file.chars().filter(each -> each == '/').count() + "}$", ""));
-    }
+    
 
     /**
      * Identifies a race by the stack of the thread that comes too late, and by the access that overtakes it. If both threads run the same
@@ -81,7 +69,7 @@ record CauseKeys(Predicate<String> isTestCode) {
 
     /** Identifies an exception by the type, message and origin of its root cause. An assertion or a timeout is only a symptom. */
     Optional<CommonCause> ofException(Throwable thrown) {
-        var root = FailureKey.chain(thrown).toList().getLast();
+        var root = FailureKeys.chain(thrown).toList().getLast();
         var kind = FailureKind.of(root);
         String type = StatedFailure.typeOf(root);
         String message = Objects.requireNonNullElse(RemoteThrowable.messageOf(root), "");

@@ -1,0 +1,111 @@
+package dev.detsim.runner.identity;
+
+import dev.detsim.RunResult;
+import dev.detsim.core.plan.StatedFailure;
+import dev.detsim.core.trace.ProgramFrames;
+import dev.detsim.core.trace.ThreadStack;
+import dev.detsim.runner.baseline.BaselineEntry;
+import dev.detsim.runner.summary.CommonCause;
+import dev.detsim.runner.sweep.Subject;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Decides whether two failures of a test class are the same. Each use needs another strength:
+ *
+ * <ul>
+ * <li>Groups, shrinking and classification compare {@linkplain #key keys}, which hold within one build.
+ * <li>A plan {@linkplain #matches states} its failure loosely, to survive edits. A wrong match only makes the plan fail a build.
+ * <li>A baseline has strict {@linkplain #entries identifiers}, because a wrong match would let a build pass.
+ * <li>Different tests share a report if they have the same {@linkplain #causeOf(Throwable) cause}.
+ * </ul>
+ *
+ * <p>This class is thread-safe.
+ */
+public final class FailureIdentity {
+    private static final FailureKey NO_EXCEPTION = new FailureKey("", List.of(), "", Optional.empty());
+
+    private final FailureKeys keys;
+    private final CauseKeys causes;
+    private final FailureIds ids;
+
+    private FailureIdentity(Class<?> test) {
+        keys = new FailureKeys(TestCode.of(test));
+        causes = new CauseKeys(TestCode.of(test));
+        ids = new FailureIds(test);
+    }
+
+    /** Returns the rules for the failures of a subject. */
+    public static FailureIdentity of(Subject subject) {
+        return new FailureIdentity(subject.type());
+    }
+
+    /** Returns the key of an exception from this JVM or another. */
+    public FailureKey key(Throwable thrown) {
+        return keys.of(thrown);
+    }
+
+    /** Returns the key of a run's failure. */
+    public FailureKey key(RunResult run) {
+        return run.failure().map(this::key).orElse(NO_EXCEPTION);
+    }
+
+    /** Returns whether two exceptions are the same failure. */
+    public boolean areSame(Throwable one, Throwable other) {
+        return key(one).equals(key(other));
+    }
+
+    /** Returns whether two runs have the same failure. */
+    public boolean areSame(RunResult one, RunResult other) {
+        return key(one).equals(key(other));
+    }
+
+    /** Does the same for runs with different inputs. A message can quote the input, so other words count if all lines are the same. */
+    public boolean areSameForOtherInputs(RunResult one, RunResult other) {
+        return areSame(one, other) || (key(one).withoutMessages().equals(key(other).withoutMessages())
+                && allLines(one).equals(allLines(other)));
+    }
+
+    private static Set<String> allLines(RunResult run) {
+        return run.failure().stream().flatMap(ProgramFrames::withCauses)
+                .map(frame -> frame.getClassName() + ":" + frame.getLineNumber()).collect(Collectors.toSet());
+    }
+
+    /** Returns whether an exception is the failure that a plan or an entry of the baseline states. */
+    public static boolean matches(StatedFailure stated, Throwable thrown) {
+        return stated.matches(thrown);
+    }
+
+    /** Returns the baseline entries that together excuse a failure: one for the exception, and one for each exception that it suppresses. */
+    public List<BaselineEntry> entries(String testName, String testId, Throwable thrown) {
+        return ids.entries(testName, testId, thrown);
+    }
+
+    /** Returns whether an entry of a test excuses one of the {@linkplain #entries parts} of what that test has thrown. */
+    public static boolean excuses(BaselineEntry entry, Throwable thrown, BaselineEntry part) {
+        return entry.id().isPresent() ? entry.id().equals(part.id()) : matches(entry.symptom(), thrown);
+    }
+
+    /** Returns whether an entry of a test may excuse a failure in a JSON report. Older reports have no identifiers. */
+    public static boolean mayExcuse(BaselineEntry entry, String exceptionClass, List<?> identifiers) {
+        return entry.id().isPresent() && !identifiers.isEmpty() ? identifiers.contains(entry.id().get())
+                : entry.symptom().type().equals(exceptionClass);
+    }
+
+    /** Returns the cause of an exception; empty for an assertion or a timeout, which is only a symptom. */
+    public Optional<CommonCause> causeOf(Throwable thrown) {
+        return causes.ofException(thrown);
+    }
+
+    /** Returns the cause of a race condition, given the thread that overtakes and the thread that comes too late. */
+    public Optional<CommonCause> causeOf(ThreadStack early, ThreadStack late) {
+        return causes.ofRace(early, late);
+    }
+
+    /** Returns whether a cause is a race condition. */
+    public static boolean isRace(CommonCause cause) {
+        return cause.key().startsWith(CauseKeys.RACE);
+    }
+}
