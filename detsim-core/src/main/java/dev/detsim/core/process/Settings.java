@@ -34,7 +34,8 @@ public final class Settings {
             "user.extensions", "localRepository", "basedir", "detsim.", "dev.detsim.summary", "dev.detsim.hunt.",
             "org.gradle.", "idea.", "maven.repo.local",
             "maven.surefire.", "failsafe.", "dev.detsim.launch.", "it.failIfNoSpecifiedTests",
-            "maven.test.failure.ignore", "dev.detsim.seesRaces");
+            "maven.test.failure.ignore", "dev.detsim.seesRaces", "dev.detsim.build", "dev.detsim.gradle.",
+            "dev.detsim.isolated");
     /** What selects tests in Maven. A reproduce command sets it, and a program that lists its properties would run differently. */
     private static final Set<String> SELECTORS = Set.of("test", "it.test");
     /** What the JDK reads once and keeps for all processes of a JVM. */
@@ -123,13 +124,22 @@ public final class Settings {
     Properties properties() {
         Properties made = new Properties();
         Map<String, String> around = around();
-        around.keySet().removeIf(key -> SELECTORS.contains(key) || LEFT_OUT.stream().anyMatch(key::startsWith));
+        around.keySet().removeIf(Settings::isLeftOut);
         made.putAll(around);
         made.computeIfPresent("user.dir", (_, directory) -> DetsimWindowsNames.onNode((String) directory));
         made.putAll(FIXED);
         made.putAll(region().properties());
         made.putAll(properties);
         return made;
+    }
+
+    /** Returns whether a simulated process gets this system property from the JVM that runs it. */
+    public static boolean isInherited(String key) {
+        return !isLeftOut(key) && !FIXED.containsKey(key) && !Region.USUAL.properties().containsKey(key);
+    }
+
+    private static boolean isLeftOut(String key) {
+        return SELECTORS.contains(key) || LEFT_OUT.stream().anyMatch(key::startsWith);
     }
 
     /** The properties of the JVM. */

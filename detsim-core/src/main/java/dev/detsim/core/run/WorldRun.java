@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -35,11 +36,14 @@ final class WorldRun {
      * two of them.
      */
     private static final int STOPS = 30;
+    /** The time that the current step gets to end after a cut-off. */
+    private static final Duration LAST_STEP = Duration.ofMillis(500);
     private final RunOptions options;
     private final CountDownLatch over = new CountDownLatch(1);
     private final World world;
     private final WatchedWorld watched;
-    private final Watchdog watchdog;
+    private final CutOffWatch cutOff;
+    private Watchdog watchdog;
     private final HeapWatch heap = new HeapWatch();
     private final MissedClasses missedClasses = new MissedClasses();
 
@@ -48,6 +52,7 @@ final class WorldRun {
         world = new World(options, host, prepare);
         watched = world.watched();
         watchdog = new Watchdog(options.watchdog());
+        cutOff = new CutOffWatch(options.cutOff());
     }
 
     static RunResult run(RunOptions options, SimBody body) {
@@ -106,10 +111,13 @@ final class WorldRun {
         boolean ended = stuck == null || stop(stuck.error);
         Outcome.End end = world.outcome.state();
         Optional<RunPlan> asRun = options.planFile().map(_ -> world.choices.asRun());
-        if (world.drivers.disks() != null) {
+        if (world.drivers.disks() != null && !cutOff.hasExpired()) {
             options.disksTo().ifPresent(directory -> world.drivers.disks().writeTo(Path.of(directory)));
         }
         var counters = new TreeMap<>(end.counters());
+        if (cutOff.hasExpired()) {
+            counters.put(CounterNames.CUT_OFF, 1L);
+        }
         missedClasses.check();
         Throwable broken = JvmSetup.broken();
         if (broken != null) {
@@ -183,6 +191,10 @@ final class WorldRun {
             if (heap.isExhausted()) {
                 reportFullHeap();
                 return new Stuck(watched.runningThread(), new StuckError(HeapWatch.advice()));
+            }
+            if (cutOff.expires()) {
+                world.cutOff();
+                watchdog = new Watchdog(LAST_STEP);
             }
             if (!watchdog.look(watched.sight())) {
                 return stuck();

@@ -43,6 +43,8 @@ public final class CounterNames {
     public static final String STACK_OVERFLOW = "stack overflow in ";
     /** 1 if the agent has failed to instrument a class, so that the run's own result is unknown; absent otherwise. */
     public static final String AGENT_FAILED = "agent failed";
+    /** 1 if the run was ended by its cut-off time, so that it has no result; absent otherwise. */
+    public static final String CUT_OFF = "cut off";
     /** The number of packets sent. */
     public static final String PACKETS = "segments";
     /** The number of TCP connections opened. */

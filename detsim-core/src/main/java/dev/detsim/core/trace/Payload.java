@@ -95,11 +95,11 @@ public sealed interface Payload {
         }
     }
 
-    /** A thread creates an exception. The program may catch it. */
+    /** A thread creates an exception. The program may throw it, pass it to a future, or never use it. */
     record Thrown(String exception, Location location) implements Payload {
         @Override
         public String text() {
-            return location.after("throws " + exception);
+            return location.after("creates " + exception);
         }
     }
 

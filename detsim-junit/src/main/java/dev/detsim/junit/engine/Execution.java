@@ -7,7 +7,9 @@ import dev.detsim.runner.launch.Interrupts;
 import dev.detsim.runner.launch.TestHost;
 import dev.detsim.runner.launch.TestHosts;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +40,11 @@ final class Execution {
     /** The exceptions from preparing a case, or from listing the cases of a whole test. Each is thrown at that test's turn. */
     private final Map<TestHost.Case, Throwable> errors = new HashMap<>();
 
+    /** The prepared cases, each with its test. */
+    private final Map<TestHost.Case, SimulationDescriptor> prepared = new LinkedHashMap<>();
+    /** The time for which the seeds of cases, tests and classes have run before their turn. */
+    private final Map<Object, Duration> ahead = new HashMap<>();
+
     @FunctionalInterface
     private interface Step {
         void run() throws Throwable;
@@ -62,6 +69,7 @@ final class Execution {
             try {
                 if (!skips && SkipOption.value("detsim.budget", request.getConfigurationParameters()).isPresent()) {
                     root.accept(this::prepare);
+                    prepared.forEach(this::addTimeAhead);
                 }
                 root.getChildren().forEach(this::execute);
                 SkipOption.print(skipped);
@@ -83,10 +91,23 @@ final class Execution {
                 var tests = host(Optional.of(simulation.test().owner().type()));
                 var cases = cases(simulation, tests);
                 for (var one : cases.isEmpty() ? List.of(whole) : simulation.selected(cases)) {
-                    deferErrors(one, () -> tests.prepare(one));
+                    deferErrors(one, () -> {
+                        tests.prepare(one);
+                        prepared.put(one, simulation);
+                    });
                 }
             }));
         }
+    }
+
+    private void addTimeAhead(TestHost.Case one, SimulationDescriptor simulation) {
+        deferErrors(one, () -> withLoaderOf(simulation, () -> {
+            var time = host(Optional.empty()).timeAhead(one);
+            ahead.put(one, time);
+            for (TestDescriptor node = simulation; !node.isRoot(); node = node.getParent().orElseThrow()) {
+                ahead.merge(node, time, Duration::plus);
+            }
+        }));
     }
 
     private void deferErrors(TestHost.Case one, Step step) {
@@ -149,6 +170,7 @@ final class Execution {
         selected.forEach(one -> {
             long sweeps = remaining * (selected.size() - selected.indexOf(one));
             var invocation = simulation.add(one);
+            ahead.put(invocation, ahead.getOrDefault(one, Duration.ZERO));
             listener.dynamicTestRegistered(invocation);
             report(invocation, () -> {
                 throwDeferred(one);
@@ -199,7 +221,7 @@ final class Execution {
             listener.executionSkipped(descriptor, "the run was canceled");
             return;
         }
-        listener.executionStarted(descriptor);
+        ReportedTimes.start(listener, descriptor, ahead.getOrDefault(descriptor, Duration.ZERO));
         listener.executionFinished(descriptor, result(step));
     }
 

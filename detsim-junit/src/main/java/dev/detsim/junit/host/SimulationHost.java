@@ -19,6 +19,7 @@ import dev.detsim.runner.trial.Defaults;
 import dev.detsim.runner.trial.Planner;
 import dev.detsim.runner.trial.Surroundings;
 import dev.detsim.runner.verdict.Coverage;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -85,6 +86,11 @@ public final class SimulationHost implements TestHost {
         var defaults = defaults(test, subject);
         prepared.put(subject, defaults);
         runner().prepare(subject, defaults);
+    }
+
+    @Override
+    public Duration timeAhead(Case one) {
+        return runner().timeAhead(subject(checked(one.test()), one));
     }
 
     @Override

@@ -136,10 +136,10 @@ final class ClassRun {
         var refused = listRefused(judged, selection, own);
         if (!judged.hasFailed() && judged.refusals().stream().anyMatch(refusal -> refusal.part().isEmpty())) {
             return Optional.empty();
-        } else if (refused.isEmpty() && suites.expectsResults() && own.isEmpty()) {
+        } else if (refused.isEmpty() && suites.expectsResults() && !suites.isCanceled() && own.isEmpty()) {
             suites.fallBack(type().getName(), leaves.size(), "its engine has run none of its tests in a simulation");
             return Optional.empty();
-        } else if (!refused.isEmpty()) {
+        } else if (!refused.isEmpty() && !suites.isCanceled()) {
             own.addPlain(new SuiteBody(selection.selecting(refused)).runPlainly());
         }
         return Optional.of(own);
@@ -188,11 +188,12 @@ final class ClassRun {
 
     private void simulate(TestSession session, SuiteClass selection, List<SuiteClass> worlds) {
         long classes = suites.left();
-        for (int next = 0; next < worlds.size() && !session.isRefused(); next++) {
+        for (int next = 0; next < worlds.size() && !session.isRefused()
+                && (next == 0 || !suites.isCanceled()); next++) {
             suites.run(session, worlds.get(next), classes * (worlds.size() - next));
         }
         for (List<String> left = missed(session.soFar(), selection), tried = List.of(); !left.isEmpty()
-                && !left.equals(tried);) {
+                && !left.equals(tried) && !suites.isCanceled();) {
             suites.runRest(session, selection.selecting(left), classes);
             tried = left;
             left = missed(session.soFar(), selection);

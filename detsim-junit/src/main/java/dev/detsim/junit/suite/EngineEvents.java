@@ -1,8 +1,12 @@
 package dev.detsim.junit.suite;
 
+import dev.detsim.junit.engine.ReportedTimes;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
 import org.junit.platform.engine.EngineExecutionListener;
 import org.junit.platform.engine.TestDescriptor;
@@ -21,6 +25,9 @@ final class EngineEvents implements EngineExecutionListener {
     private final SequencedMap<UniqueId, Open> open = new LinkedHashMap<>();
     private final List<TestDescriptor> unannounced = new ArrayList<>();
 
+    /** The time for which nodes have run before their start is reported. */
+    private final Map<UniqueId, Duration> credits = new HashMap<>();
+
     /** A node that has started, and its result so far. */
     private record Open(TestDescriptor node, TestExecutionResult result) {
     }
@@ -32,8 +39,13 @@ final class EngineEvents implements EngineExecutionListener {
     @Override
     public synchronized void executionStarted(TestDescriptor node) {
         if (open.putIfAbsent(node.getUniqueId(), new Open(node, TestExecutionResult.successful())) == null) {
-            launcher.executionStarted(node);
+            ReportedTimes.start(launcher, node, credits.getOrDefault(node.getUniqueId(), Duration.ZERO));
         }
+    }
+
+    /** Adds to the time that a node will be reported with, unless it has started. */
+    synchronized void credit(TestDescriptor node, Duration time) {
+        credits.merge(node.getUniqueId(), time, Duration::plus);
     }
 
     /** Adds to the result of a node that has started, without finishing it. */

@@ -2,6 +2,7 @@ package dev.detsim.junit.suite;
 
 import dev.detsim.junit.extension.Requirements;
 import dev.detsim.junit.host.SessionListeners;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -59,7 +60,8 @@ final class EngineRun {
         try {
             if (!units.isEmpty()) {
                 events.executionStarted(root);
-                suites.prepare(() -> isCanceled(request));
+                suites.cancelWhen(() -> isCanceled(request));
+                suites.prepare();
                 units.forEach(unit -> simulate(unit, request, events));
                 runJointly(request, events);
             }
@@ -84,9 +86,11 @@ final class EngineRun {
             unit.roots().forEach(node -> events.executionSkipped(node, "the run was canceled"));
             return;
         }
+        events.credit(top, suites.timeAhead(unit));
         if (!SkipHints.mayBeSkipped(top)) {
             events.executionStarted(top);
         }
+        long start = System.nanoTime();
         Optional<ClassResults> results;
         try {
             results = unit.run();
@@ -100,6 +104,7 @@ final class EngineRun {
         } finally {
             var _ = Thread.interrupted(); // As in JUnit's engines, an interrupt ends only the current class.
         }
+        events.credit(top, Duration.ofNanos(System.nanoTime() - start));
         results.ifPresentOrElse(own -> new ResultReporter(own, events, this::isSimulated).report(top),
                 () -> TestTree.leaves(top).forEach(plain::add));
     }

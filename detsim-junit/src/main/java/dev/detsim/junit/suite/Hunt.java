@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -42,13 +43,15 @@ final class Hunt {
     private final RealClocks clocks = RealClocks.real();
     private final Duration budget;
     private final Supplier<List<SuiteClass>> classes;
+    private final BooleanSupplier isCanceled;
     private @Nullable OrderDependences dependences;
     private Deadline end = Deadline.NONE;
     private final Map<Class<?>, HuntTable.Worlds> runs = new LinkedHashMap<>();
     private final Map<Class<?>, List<HuntTable.Row>> rows = new LinkedHashMap<>();
 
     /** A hunt that begins with its first class. */
-    Hunt(Duration budget, SubjectRunner runner, Supplier<List<SuiteClass>> classes) {
+    Hunt(Duration budget, SubjectRunner runner, Supplier<List<SuiteClass>> classes, BooleanSupplier isCanceled) {
+        this.isCanceled = isCanceled;
         this.classes = classes;
         this.runner = runner;
         this.budget = TimeBudget.partOfBuild(budget, System.getProperties());
@@ -113,7 +116,7 @@ final class Hunt {
         if (dependences == null) {
             var half = end().share(2);
             dependences = new OrderDependences(classes.get(), runner, ENDLESS);
-            dependences.search(half, clocks::nanos);
+            dependences.search(half, clocks::nanos, isCanceled);
         }
         return dependences;
     }

@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -65,12 +66,13 @@ final class OrderDependences implements TestRuns {
     }
 
     /** Searches the selected tests of the classes, for about this time. */
-    void search(Duration time, LongSupplier clock) {
+    void search(Duration time, LongSupplier clock, BooleanSupplier isCanceled) {
         List<String> names = index.names(_ -> true);
         if (names.size() > 1) {
-            var search = new OrderSearch(names, this, line -> runner.print("detsim: " + line));
+            var search = new OrderSearch(names, this, line -> runner.print("detsim: " + line), isCanceled);
             probes.during(subject(names, false), () -> unreported.putAll(search.search(time, clock)));
-            status = search.isComplete() ? StopReason.COMPLETE : StopReason.OUT_OF_TIME;
+            status = search.isComplete() ? StopReason.COMPLETE
+                    : isCanceled.getAsBoolean() ? StopReason.CANCELED : StopReason.OUT_OF_TIME;
         }
     }
 
@@ -120,7 +122,8 @@ final class OrderDependences implements TestRuns {
         if (Tally.hasFailed(probe.run())) {
             var affected = index.names(test -> TestIndex.areRelated(id, test));
             order.stream().filter(affected::contains).findFirst()
-                    .ifPresent(name -> failingRuns.merge(List.of(id, FailureIdentity.of(classes.getFirst()).key(probe.run())),
+                    .ifPresent(name -> failingRuns.merge(
+                            List.of(id, FailureIdentity.of(classes.getFirst()).key(probe.run())),
                             new Failed(name, List.copyOf(order.subList(0, order.indexOf(name))), probe),
                             BinaryOperator.minBy(Comparator.comparingInt(run -> run.before().size()))));
         }

@@ -58,6 +58,7 @@ public final class Suites implements SuiteEntry.Found {
     private final List<TestDescriptor> simulations = new ArrayList<>();
     private boolean hasTests;
     private boolean isPrepared;
+    private volatile BooleanSupplier cancellation = () -> false;
     private @Nullable Means means;
 
     private record Means(SubjectRunner runner, Optional<Hunt> hunt) {
@@ -138,20 +139,35 @@ public final class Suites implements SuiteEntry.Found {
 
     /** Runs the subjects of a class, and returns its result. Only seeds run in parallel, so classes wait for each other. */
     synchronized TestResult judge(Predicate<String> isSelected, Consumer<TestSession> subjects) {
-        var session = means().runner.open(isSelected, () -> false);
+        var session = means().runner.open(isSelected, this::isCanceled);
         subjects.accept(session);
         var result = session.finish();
         means().hunt.ifPresent(hunt -> hunt.add(result));
         return result;
     }
 
-    /** Under a time budget, the first call runs one seed of each unit of all engines. A flaky-test search divides its own time. */
-    synchronized void prepare(BooleanSupplier isCanceled) {
+    /** Makes all later checks stop as soon as the test run is canceled. */
+    void cancelWhen(BooleanSupplier isCanceled) {
+        cancellation = isCanceled;
+    }
+
+    boolean isCanceled() {
+        return cancellation.getAsBoolean();
+    }
+
+    /** Under a time budget, the first call runs the first seeds of each unit of all engines. A flaky-test search divides its own time. */
+    synchronized void prepare() {
         if (!isPrepared && means().runner.hasBudget() && means().hunt.isEmpty()) {
             isPrepared = true;
-            units().flatMap(unit -> unit.subjects().stream()).takeWhile(_ -> !isCanceled.getAsBoolean())
+            units().flatMap(unit -> unit.subjects().stream()).takeWhile(_ -> !isCanceled())
                     .forEach(suite -> means().runner.prepare(suite, DEFAULTS));
         }
+    }
+
+    /** Returns the time for which the seeds of a unit have run before its turn. */
+    synchronized Duration timeAhead(ClassRun unit) {
+        return !isPrepared ? Duration.ZERO
+                : unit.subjects().stream().map(means().runner::timeAhead).reduce(Duration.ZERO, Duration::plus);
     }
 
     /** Runs a class, or some of its tests, as one of the given number of subjects that are left. */
@@ -181,8 +197,9 @@ public final class Suites implements SuiteEntry.Found {
         if (plannedTest().filter(name -> classes.overlapping(name).isEmpty()).isPresent() && !isJointReplay()) {
             return Optional.empty();
         }
-        var session = settings.mode() instanceof Mode.PlanReplay(Path plan) ? means().runner.openReplay(plan)
-                : means().runner.open(_ -> true, () -> false);
+        var session = settings.mode() instanceof Mode.PlanReplay(Path plan)
+                ? means().runner.openReplay(plan, this::isCanceled)
+                : means().runner.open(_ -> true, this::isCanceled);
         session.runOnce(classes, new Defaults(Seeds.range(0, 1), DEFAULTS.timeLimit(), DEFAULTS.delays(), 1,
                 RaceRules.OFF, DEFAULTS.date()));
         var result = session.finish();
@@ -210,7 +227,7 @@ public final class Suites implements SuiteEntry.Found {
             means = new Means(runner, settings.mode() instanceof Mode.FlakySearch(Duration time)
                     ? Optional.of(new Hunt(Collections.min(List.of(time, settings.execution().budget()
                             .map(whole -> whole.dividedBy(isAlone ? 1 : 2)).orElse(time))), runner,
-                            this::singleClasses))
+                            this::singleClasses, this::isCanceled))
                     : Optional.empty());
         }
         return means;

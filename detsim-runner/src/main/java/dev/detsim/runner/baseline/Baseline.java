@@ -85,8 +85,6 @@ public final class Baseline {
                 .filter(entry -> entry.isFor(test)).toList();
     }
 
-    
-
     /** Returns a copy without some entries. */
     public Baseline without(Predicate<BaselineEntry> unwanted) {
         return new Baseline(entries.stream().filter(unwanted.negate()).toList());

@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** Recognizes properties that may hold a credential. A false alarm only makes the user type a value again, so the rules are broad. */
-final class Secrets {
+public final class Secrets {
     /** Matches a name whose words are in lower case and separated by spaces. Short terms count only at the end of a word, or as one. */
     private static final Pattern NAME = Pattern.compile("passw|passphrase|passcode|secret|token(?!iz)|credential"
             + "|authoriz|bearer|cookie|webhook|signature|(api|access|private) ?key|session ?id|sonar login"
@@ -30,7 +30,7 @@ final class Secrets {
     }
 
     /** Returns whether the name or the value of a property suggests a credential. */
-    static boolean looksSecret(String name, String value) {
+    public static boolean looksSecret(String name, String value) {
         if (value.matches("|true|false")) {
             return false;
         }

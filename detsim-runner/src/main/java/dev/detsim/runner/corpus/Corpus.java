@@ -28,6 +28,9 @@ import java.util.stream.Stream;
  * A plan that passes says so in a line of its own, with the date on which it began to.
  */
 public final class Corpus {
+    /** The directory whose plans run if {@code detsim.corpus} is not set. Build tools watch it, because it is among the resources. */
+    public static final Path DEFAULT = Path.of("src", "test", "resources", "detsim-corpus");
+
     private static final String ENDING = ".txt";
     private static final Pattern PASSES = Pattern.compile("(?m)^# pass(?:es|ing) since (\\d{4}-\\d\\d-\\d\\d)\\R?");
 
@@ -40,6 +43,19 @@ public final class Corpus {
 
     public Corpus(Path directory) {
         this.directory = directory;
+    }
+
+    /** Returns the corpus that the option names, or else the default one if its directory exists. */
+    public static Optional<Corpus> of(Optional<Path> option) {
+        return option.or(() -> Optional.of(DEFAULT).filter(Files::isDirectory)).map(Corpus::new);
+    }
+
+    /** Returns a warning if the default corpus has plans that do not run, because this is another one. */
+    public Optional<String> hiddenPlans() {
+        boolean isHidden = Files.isDirectory(DEFAULT) && !new Corpus(DEFAULT).files().isEmpty()
+                && !DEFAULT.toAbsolutePath().equals(directory.toAbsolutePath().normalize());
+        return Optional.of("detsim: warning: the plans in %s do not run, because detsim.corpus is [%s]. Move them there"
+                .formatted(DEFAULT, directory)).filter(_ -> isHidden);
     }
 
     /** Throws if a file has the name of the directory. */
@@ -140,8 +156,7 @@ public final class Corpus {
      * @return the new file; empty if the corpus already has this plan
      */
     public Optional<Path> add(Subject subject, String test, SeedReport failure, String plan) {
-        var text = "# %s\n%s%s".formatted(failure.headline().lines().findFirst().orElse(""),
-                subject.isOverloaded() ? "# overload " + subject.id() + "\n" : "", plan);
+        var text = text(subject, failure.headline(), plan);
         var stem = FileNames.of(subject, test) + "-" + failure.seed();
         if (heads().filter(head -> head.isFor(subject)).map(PlanHead::file)
                 .filter(file -> file.getFileName().toString().startsWith(stem))
@@ -152,6 +167,17 @@ public final class Corpus {
         write(file, text);
         added.add(file);
         return Optional.of(file);
+    }
+
+    /** Returns the text of a plan's file. */
+    static String text(Subject subject, String headline, String plan) {
+        return "# %s\n%s%s".formatted(headline.lines().findFirst().orElse(""),
+                subject.isOverloaded() ? "# overload " + subject.id() + "\n" : "", plan);
+    }
+
+    /** Returns a file for the plan of a test's seed that does not exist yet. */
+    Path fileFor(Subject subject, String test, long seed) {
+        return unusedFile(FileNames.of(subject, test) + "-" + seed);
     }
 
     /** Removes a plan that {@link #add} has written. */

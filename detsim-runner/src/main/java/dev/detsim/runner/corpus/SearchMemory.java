@@ -62,7 +62,8 @@ public final class SearchMemory {
         var system = trial.around().system();
         var properties = system.stringPropertyNames().stream().filter(name -> !VOLATILE.matcher(name).matches())
                 .sorted().map(name -> name + "=" + system.getProperty(name)).toList();
-        return FileNames.hash(List.of(PlanText.of(saved.plan()), saved.origin(), first.hash(), trial.fingerprint(),
+        return FileNames.hash(List.of(PlanText.of(saved.plan()), saved.origin(), first.hash(),
+                Fingerprints.of(trial.subject().type(), system),
                 Fingerprints.ofOtherFiles(trial.subject().type(), system), properties,
                 new TreeMap<>(trial.around().environment())).toString());
     }

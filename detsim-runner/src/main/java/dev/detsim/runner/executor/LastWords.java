@@ -1,14 +1,15 @@
 package dev.detsim.runner.executor;
 
 /** Prints something if the JVM is shut down too early: a tool that loses patience does not ask. */
-final class LastWords implements AutoCloseable {
+public final class LastWords implements AutoCloseable {
     private final Thread hook;
 
     private LastWords(Thread hook) {
         this.hook = hook;
     }
 
-    static LastWords of(Runnable words) {
+    /** Prints these words if the JVM is shut down before the result is closed. */
+    public static LastWords of(Runnable words) {
         var hook = Thread.ofPlatform().name("detsim-last-words").unstarted(words);
         Runtime.getRuntime().addShutdownHook(hook);
         return new LastWords(hook);

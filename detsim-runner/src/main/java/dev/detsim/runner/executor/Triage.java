@@ -45,7 +45,7 @@ public record Triage(Subject selection, Baseline baseline, FailureIdentity ident
      *
      * @param canPass tells whether a test passes in some run of the simulation
      */
-    RunOutcome classify(Subject subject, RunOptions options, RunResult run, Predicate<String> canPass) {
+    public RunOutcome classify(Subject subject, RunOptions options, RunResult run, Predicate<String> canPass) {
         return new Run(this, subject, run, canPass).outcome(options.races().mode() == RaceRules.Mode.FAIL);
     }
 
@@ -59,7 +59,8 @@ public record Triage(Subject selection, Baseline baseline, FailureIdentity ident
     }
 
     private List<BaselineEntry> excusing(String test, Throwable thrown, BaselineEntry part) {
-        return baseline.entriesFor(test).stream().filter(entry -> FailureIdentity.excuses(entry, thrown, part)).toList();
+        return baseline.entriesFor(test).stream().filter(entry -> FailureIdentity.excuses(entry, thrown, part))
+                .toList();
     }
 
     /** More runs like these would end their JVMs, wait for the watchdog or leave threads behind. A failure of the agent hides the run's own. */

@@ -2,7 +2,7 @@ package dev.detsim.runner.failure;
 
 import dev.detsim.RunResult;
 import dev.detsim.runner.identity.FailureIdentity;
-import dev.detsim.runner.report.Failure;
+import dev.detsim.runner.report.Explanation;
 import dev.detsim.runner.report.SharedReport;
 import dev.detsim.runner.shrink.RacingPair;
 import dev.detsim.runner.summary.CommonCause;
@@ -40,8 +40,9 @@ public final class Grouping {
     }
 
     /** Returns the cause of an analyzed failure; empty if the evidence is too weak to compare it with others. */
-    Optional<CommonCause> causeOf(String test, Failure failure, Optional<RacingPair> race) {
-        var diagnosis = failure.diagnosis().orElseGet(Category.UNKNOWN::alone);
+    Optional<CommonCause> causeOf(Explanation explanation, Optional<RacingPair> race) {
+        String test = explanation.test();
+        var diagnosis = explanation.diagnosis().orElseGet(Category.UNKNOWN::alone);
         var category = diagnosis.category();
         if (!includes(test)) {
             return Optional.empty();
@@ -51,11 +52,16 @@ public final class Grouping {
             return Optional.of(new CommonCause(diagnosis.text(), "")).filter(_ -> !trial.subject().before().isEmpty());
         }
         return category.needsNoTrigger() || (category == Category.UNKNOWN && alwaysFailing.contains(test))
-                ? failure.first().failure().flatMap(identity::causeOf).map(cause -> classified(cause, category))
+                ? explanation.first().failure().flatMap(identity::causeOf).map(cause -> classified(cause, category))
                 : Optional.empty();
     }
 
-    Optional<CommonCause> causeOf(RacingPair race) {
+    /** Returns whether another test has the report on a race. */
+    boolean isRepeat(String test, Optional<RacingPair> race) {
+        return race.flatMap(this::causeOf).flatMap(cause -> earlier(test, cause)).isPresent();
+    }
+
+    private Optional<CommonCause> causeOf(RacingPair race) {
         return identity.causeOf(race.first(), race.second());
     }
 
@@ -65,30 +71,21 @@ public final class Grouping {
     }
 
     /** Returns the exception of a test that needs no experiments if another test has been analyzed with the same one. */
-    Optional<CommonCause> constantException(String test, RunResult run) {
+    private Optional<CommonCause> constantException(String test, RunResult run) {
         return includes(test) && alwaysFailing.contains(test) && sharesReports()
                 && trial.subject().orderDependence().isEmpty() ? run.of(test).failure().flatMap(identity::causeOf)
                         : Optional.empty();
     }
 
     /** Returns the report of another test on this test's constant exception, if a plain JVM puts both tests in the same class. */
-    Optional<ReportedCauses.Entry> knownException(String test, RunResult run) {
-        return constantException(test, run)
+    Optional<ReportedCauses.Entry> knownException(FailedTest failed, Experiments experiments) {
+        String test = failed.id();
+        return constantException(test, failed.run())
                 .filter(exception -> Stream.of(Category.values()).filter(Category::needsNoTrigger)
                         .anyMatch(category -> earlier(test, classified(exception, category)).isPresent()))
-                .flatMap(exception -> onPlainJvm(test, run).filter(Category::needsNoTrigger)
+                .flatMap(exception -> PlainComparison.blame(failed, experiments).map(Diagnosis::category)
+                        .or(() -> Optional.of(Category.SIMULATION_LIMIT)).filter(Category::needsNoTrigger)
                         .flatMap(category -> earlier(test, classified(exception, category))));
-    }
-
-    /** If the comparison breaks, the test gets an analysis of its own, which reports that. */
-    private Optional<Category> onPlainJvm(String test, RunResult run) {
-        try {
-            return Optional.of(PlainComparison.of(trial.subject(), trial.around().system())
-                    .blame(test, identity.key(run.of(test))).map(Diagnosis::category)
-                    .orElse(Category.SIMULATION_LIMIT));
-        } catch (RuntimeException e) {
-            return Optional.empty();
-        }
     }
 
     /** Returns the report of another test to which this test can refer. */
@@ -101,20 +98,16 @@ public final class Grouping {
         reported.add(report.cause(), new ReportedCauses.Entry(idOf(test), report, diagnosis));
     }
 
-    boolean hasReportedRace() {
-        return reported.hasRace();
-    }
-
     /** These files describe single failures, so a user who asks for one gets the whole analysis of each. */
-    boolean sharesReports() {
+    private boolean sharesReports() {
         var files = trial.settings().files();
         return Stream.of(files.events(), files.plan(), files.disks(), files.steps()).allMatch(Optional::isEmpty);
     }
 
-    /** The corpus and {@code detsim.prove} use the minimal plan of each test. */
+    /** Returns whether it pays to look for a known race before shrinking. The corpus and {@code detsim.prove} use the minimal plan of each test. */
     boolean maySkipShrinking() {
         var files = trial.settings().files();
-        return sharesReports() && files.corpus().isEmpty() && files.report().isEmpty();
+        return reported.hasRace() && sharesReports() && files.corpus().isEmpty() && files.report().isEmpty();
     }
 
     private String idOf(String test) {

@@ -4,15 +4,11 @@ import dev.detsim.RunResult;
 import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.plan.Printing;
 import dev.detsim.core.plan.Sample;
-import dev.detsim.runner.executor.RunTarget;
 import dev.detsim.runner.identity.FailureIdentity;
-import dev.detsim.runner.jvm.SeedProcesses;
-import dev.detsim.runner.sweep.Deadline;
+import dev.detsim.runner.shrink.NoResultException;
 import dev.detsim.runner.sweep.SweepPlan;
 import dev.detsim.runner.sweep.Tally;
 import dev.detsim.runner.trial.Trial;
-import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,38 +16,33 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
- * Shrinks the input of a failed property, before {@link FailurePipeline} shrinks its faults. The property's own framework proposes the
+ * Shrinks the input of a failed property, before its faults are shrunk. The property's own framework proposes the
  * candidates, inside each run. Another input gives a seed another schedule, so each candidate gets several seeds.
  */
-public final class InputShrinker {
-    private static final Duration LONGEST = Duration.ofSeconds(20);
+final class InputShrinker {
+
     /** Number of seeds from which the failure rate of the original input is estimated. */
     private static final int TRIAL_SEEDS = 12;
     /** Number of failures to expect from the seeds of a candidate that has the bug. With 4, 2% of such candidates are missed. */
     private static final int EXPECTED_FAILURES = 4;
 
     private final Trial trial;
-    private final RunTarget target;
-    private final Deadline realTime;
-    /** The end of the search, in CPU time. */
-    private final Deadline deadline;
+    private final Experiments experiments;
     private final RunResult original;
     /** The seeds that failed in another way. A report is named after its seed, so the shrunk failure must not take one of them. */
     private final Set<Long> reservedSeeds;
     private RunResult smallest;
     private Sample sample;
 
-    private InputShrinker(Trial trial, RunTarget target, RunResult failed, List<RunResult> others, Deadline realTime) {
-        this.realTime = realTime;
+    private InputShrinker(Trial trial, Experiments experiments, RunResult failed, List<RunResult> others) {
         this.trial = trial;
-        this.target = target;
+        this.experiments = experiments;
         this.original = failed;
         this.smallest = failed;
         this.sample = Sample.of(failed.seed());
         this.reservedSeeds = others.stream().filter(run -> !FailureIdentity.of(trial.subject()).areSame(run, failed))
                 .map(RunResult::seed).collect(Collectors.toSet());
-        this.deadline = Deadline.after(Collections.min(List.of(LONGEST, trial.settings().execution().explain())),
-                target.clocks()::cpuNanos);
+
     }
 
     /**
@@ -59,22 +50,18 @@ public final class InputShrinker {
      * sweep that was free to choose its inputs.
      *
      * @param others the other failing seeds of the sweep
-     * @param realTime the end of the whole report, of whose time the input gets half
      */
-    public static RunResult shrink(Trial trial, RunResult failed, List<RunResult> others, SeedProcesses jvms,
-            Deadline realTime) {
+    static RunResult shrink(Trial trial, RunResult failed, List<RunResult> others, Experiments experiments) {
         if (failed.recording().input().filter(input -> input.sample().isEmpty() && !input.text().isEmpty()).isEmpty()
                 || trial.property().filter(rules -> !rules.isShrunk()).isPresent()
                 || trial.settings().execution().explain().isZero() || trial.settings().mode().isReplay()) {
             return failed;
         }
-        try (var target = new RunTarget(trial, jvms, 1)) {
-            return new InputShrinker(trial, target, failed, others, realTime.reserving(realTime.share(2))).shrink();
-        }
+        return new InputShrinker(trial, experiments, failed, others).shrink();
     }
 
     /** Returns the trial in which the seed of a run gets that run's input, which may have been shrunk. */
-    public static Trial withInputOf(RunResult run, Trial trial) {
+    static Trial withInputOf(RunResult run, Trial trial) {
         return run.recording().input().flatMap(input -> Sample.parse(input.sample()))
                 .map(sample -> trial.with(plan(trial, sample))).orElse(trial);
     }
@@ -82,13 +69,14 @@ public final class InputShrinker {
     private RunResult shrink() {
         trial.print("detsim: %s: shrinking the input of seed %d".formatted(trial.subject().spoken(), smallest.seed()));
         if (!search(seedsPerCandidate())) {
-            trial.print("detsim: the CPU time for shrinking the input is used up, so a smaller input may fail too");
+            experiments.stages().noteUnfinished();
         }
         return smallest;
     }
 
     private int seedsPerCandidate() {
-        long failures = laterSeeds(TRIAL_SEEDS).filter(seed -> failsAlike(run(sample, seed))).count();
+        long failures =
+                laterSeeds(TRIAL_SEEDS).filter(seed -> run(sample, seed).filter(this::failsAlike).isPresent()).count();
         return failures == TRIAL_SEEDS ? 1 : (int) (EXPECTED_FAILURES * (TRIAL_SEEDS + 1) / (failures + 1));
     }
 
@@ -98,11 +86,12 @@ public final class InputShrinker {
         while (hasTime()) {
             var candidate = sample.candidate(index++);
             var first = run(candidate, smallest.seed());
-            if (!hasInput(first)) {
+            if (first.filter(run -> !hasInput(run)).isPresent()) {
                 return true;
             }
-            var failed = failsAlike(first) ? Optional.of(first)
-                    : laterSeeds(seeds - 1).mapToObj(seed -> run(candidate, seed)).filter(this::failsAlike).findFirst();
+            var failed =
+                    first.filter(this::failsAlike).or(() -> laterSeeds(seeds - 1).mapToObj(seed -> run(candidate, seed))
+                            .flatMap(Optional::stream).filter(this::failsAlike).findFirst());
             if (failed.isPresent()) {
                 smallest = failed.get();
                 sample = candidate;
@@ -118,7 +107,7 @@ public final class InputShrinker {
     }
 
     private boolean hasTime() {
-        return !deadline.isOver() && !realTime.isOver();
+        return experiments.stages().usedShare() < 1;
     }
 
     private boolean failsAlike(RunResult run) {
@@ -130,8 +119,14 @@ public final class InputShrinker {
         return run.recording().input().filter(input -> !input.text().isEmpty()).isPresent();
     }
 
-    private RunResult run(Sample input, long seed) {
-        return target.run(plan(trial, input).options(seed).shown(Printing.OF_FAILURES));
+    /** Returns empty if the run has no result, so that the smallest input so far is kept. */
+    private Optional<RunResult> run(Sample input, long seed) {
+        try {
+            return Optional
+                    .of(experiments.run(trial.subject(), plan(trial, input).options(seed).shown(Printing.OF_FAILURES)));
+        } catch (NoResultException e) {
+            return Optional.empty();
+        }
     }
 
     private static SweepPlan plan(Trial trial, Sample input) {

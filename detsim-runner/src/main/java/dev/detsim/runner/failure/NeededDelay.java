@@ -1,9 +1,14 @@
 package dev.detsim.runner.failure;
 
+import dev.detsim.core.plan.Cut;
 import dev.detsim.core.trace.Durations;
 import dev.detsim.core.trace.Location;
 import dev.detsim.core.trace.Payload;
+import dev.detsim.core.trace.ProgramFrames;
+import dev.detsim.core.trace.Stop;
+import dev.detsim.runner.field.ClassFiles;
 import dev.detsim.runner.report.Figures;
+import dev.detsim.runner.shrink.RacingPair;
 import dev.detsim.runner.shrink.Reduction;
 import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.summary.Diagnosis.Category;
@@ -23,18 +28,39 @@ final class NeededDelay {
         var delays = delaysOf(minimal);
         return delays.stream().max(Comparator.comparingLong(Payload.Delay::nanos)).map(longest -> {
             if (delays.size() == 1) {
-                return at(longest.nanos(), longest.location().frame());
+                return at(longest.nanos(), ownLine(longest.location()));
             }
             long total = delays.stream().mapToLong(Payload.Delay::nanos).sum();
             return !minimal.isDone() ? atMost(longest.nanos())
                     : Category.DELAY.lasting(total, "%s, the longest of %s that take %s together".formatted(
-                            text(longest.nanos(), longest.location().frame()), Figures.count(delays.size()),
+                            text(longest.nanos(), ownLine(longest.location())), Figures.count(delays.size()),
                             Durations.text(total)));
         });
     }
 
+    /** A location has a caller if its frame is in a library. */
+    private static Optional<StackTraceElement> ownLine(Location location) {
+        return location.caller().or(location::frame);
+    }
+
+    /** Returns a diagnosis in which the delay that decides a race replaces an upper bound. */
+    static Diagnosis refined(Diagnosis diagnosis, Optional<Reduction> trigger, Optional<RacingPair> race,
+            ClassLoader loader) {
+        if (diagnosis.category() != Category.DELAY || trigger.filter(NeededDelay::isExact).isPresent()) {
+            return diagnosis;
+        }
+        var classes = new ClassFiles(loader);
+        var frames = race.stream().flatMap(pair -> pair.second().frames().stream()).filter(ProgramFrames::isOfProgram)
+                .toList();
+        return race.flatMap(pair -> pair.failing().threads().cut()).flatMap(Cut::stop).map(Stop::nanos)
+                .filter(nanos -> nanos > 0)
+                .map(nanos -> at(nanos, frames.stream().filter(frame -> classes.isOwn(frame.getClassName())).findFirst()
+                        .or(() -> frames.stream().findFirst())))
+                .orElse(diagnosis);
+    }
+
     /** Returns whether {@link #of} gives more than an upper bound. */
-    static boolean isExact(Reduction minimal) {
+    private static boolean isExact(Reduction minimal) {
         int delays = delaysOf(minimal).size();
         return delays == 1 || (delays > 1 && minimal.isDone());
     }
@@ -48,7 +74,7 @@ final class NeededDelay {
     }
 
     /** Describes the one delay that decides the result. */
-    static Diagnosis at(long nanos, Optional<StackTraceElement> frame) {
+    private static Diagnosis at(long nanos, Optional<StackTraceElement> frame) {
         return Category.DELAY.lasting(nanos, text(nanos, frame));
     }
 

@@ -1,16 +1,13 @@
 package dev.detsim.runner.failure;
 
-import dev.detsim.runner.identity.FailureIdentity;
 import dev.detsim.runner.identity.FailureKey;
 import dev.detsim.runner.jvm.PlainJvm;
 import dev.detsim.runner.jvm.PlainJvm.Setup;
 import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.summary.Diagnosis.Category;
-import dev.detsim.runner.sweep.Subject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -35,10 +32,16 @@ record PlainComparison(List<String> upgrades, List<String> libraries, Runs runs,
         Optional<Map<String, Optional<FailureKey>>> of(Setup setup, int round);
     }
 
-    static PlainComparison of(Subject subject, Properties system) {
-        return new PlainComparison(PlainJvm.upgrades(subject, system), PlainJvm.libraryUpgrades(system),
-                (setup, round) -> PlainJvm.results(subject, system, setup, round).map(results -> results.tests().keySet().stream()
-                .collect(Collectors.toMap(test -> test, test -> results.failure(test).map(FailureIdentity.of(subject)::key)))), CONFIRMED);
+    /** Compares a test with plain JVMs; see {@link #blame(String, FailureKey)}. */
+    static Optional<Diagnosis> blame(FailedTest failed, Experiments experiments) {
+        var system = failed.trial().around().system();
+        var identity = failed.identity();
+        Runs runs =
+                (setup, round) -> experiments.runPlainly(setup, round).map(results -> results.tests().keySet().stream()
+                        .collect(Collectors.toMap(test -> test, test -> results.failure(test).map(identity::key))));
+        return new PlainComparison(PlainJvm.upgrades(failed.trial().subject(), system),
+                PlainJvm.libraryUpgrades(system), runs,
+                CONFIRMED).blame(failed.id(), identity.key(failed.view(failed.run())));
     }
 
     /** Returns the class of a test's failure; empty if the test passes on a plain JVM, so that the simulation makes the difference. */
@@ -81,8 +84,8 @@ record PlainComparison(List<String> upgrades, List<String> libraries, Runs runs,
             }
             blamed = responsible(test);
             if (origin.isPresent()) {
-confirmed.put(origin.get(), blamed);
-}
+                confirmed.put(origin.get(), blamed);
+            }
         }
         return Category.UPGRADE.with(String.join(", ", blamed));
     }
@@ -104,7 +107,8 @@ confirmed.put(origin.get(), blamed);
     }
 
     private Optional<FailureKey> failureOf(String test, Setup setup, int round) {
-        return runs.of(setup, round).flatMap(results -> results.getOrDefault(test, Optional.empty())).map(FailureKey::withoutMessages);
+        return runs.of(setup, round).flatMap(results -> results.getOrDefault(test, Optional.empty()))
+                .map(FailureKey::withoutMessages);
     }
 
     private String end(Setup setup) {

@@ -1,18 +1,19 @@
 package dev.detsim.runner.failure;
 
-import dev.detsim.runner.report.Failure;
+import dev.detsim.runner.report.Explanation;
 import dev.detsim.runner.report.SharedReport;
 import dev.detsim.runner.summary.CommonCause;
 import java.util.Optional;
 import org.opentest4j.AssertionFailedError;
 
 /**
- * Stage 4: the failure of one test, whose report files have been written unless it shares the report of another test.
+ * The failure of one test, whose report files have been written unless it shares the report of another test.
  *
- * @param error the report, as the exception that the test framework shows
- * @param cause the cause, if it can be compared with that of other tests
+ * @param error  the report, as the exception that the test framework shows
+ * @param cause  the cause, if it can be compared with that of other tests
  * @param shared the report of an earlier test with the same cause
+ * @param plan   the plan of the run before shrinking, with the smallest input if the test is a property
  */
-public record ReportedFailure(Failure failure, AssertionFailedError error, Optional<CommonCause> cause,
-        Optional<SharedReport> shared) {
+public record ReportedFailure(Explanation explanation, AssertionFailedError error, Optional<CommonCause> cause,
+        Optional<SharedReport> shared, String plan) {
 }

@@ -1,4 +1,4 @@
-/** The stages that a failing seed passes through: found, replayed, shrunk and reported. */
+/** Explains failures. {@link dev.detsim.runner.failure.Explainer} lists the stages, and {@code Experiments} makes all of their runs. */
 @NullMarked
 package dev.detsim.runner.failure;
 

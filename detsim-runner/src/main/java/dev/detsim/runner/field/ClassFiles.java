@@ -46,7 +46,7 @@ public final class ClassFiles {
     }
 
     /** Whether it is one of the project's own, which come from directories. */
-    boolean isOwn(String name) {
+    public boolean isOwn(String name) {
         var url = ClassFileReader.locate(loader, name);
         return url != null && url.getProtocol().equals("file");
     }

@@ -6,6 +6,7 @@ import dev.detsim.core.trace.ProgramFrames;
 import dev.detsim.core.trace.ThreadStack;
 import dev.detsim.runner.jvm.RemoteThrowable;
 import dev.detsim.runner.summary.CommonCause;
+import dev.detsim.runner.summary.Remedy;
 import dev.detsim.runner.sweep.FailureKind;
 import java.util.List;
 import java.util.Objects;
@@ -38,8 +39,6 @@ record CauseKeys(Predicate<String> isTestCode) {
     /** How the JVM recalls the exception of a static initializer at each later use of the class. The stack trace is the original one. */
     private static final Pattern RECALLED = Pattern.compile(
             "(?s)java\\.lang\\.ExceptionInInitializerError: Exception (\\S+?)(?:: (.*))? \\[in thread \".*\"]");
-
-    
 
     /**
      * Identifies a race by the stack of the thread that comes too late, and by the access that overtakes it. If both threads run the same
@@ -87,7 +86,8 @@ record CauseKeys(Predicate<String> isTestCode) {
                 : root.getStackTrace()[0].getClassName() + " " + lines(withoutTests(stack)
                         .map(frames -> frames.stream().limit(THROWING_FRAMES).toList()).orElse(stack));
         return Optional.of(new CommonCause("exception %s at %s: %s".formatted(type, origin, message),
-                shortened(type + message.strip().lines().findFirst().map(": "::concat).orElse(""))));
+                Remedy.shortened(type + message.strip().lines().findFirst().map(": "::concat).orElse(""),
+                        MOST_CHARACTERS)));
     }
 
     /** Returns a stack without the tests that call it; empty if one method or none remains, whose caller may then have the bug. */
@@ -112,7 +112,4 @@ record CauseKeys(Predicate<String> isTestCode) {
         return frame.getClassName() + "." + frame.getMethodName();
     }
 
-    private static String shortened(String text) {
-        return text.length() <= MOST_CHARACTERS ? text : text.substring(0, MOST_CHARACTERS) + " …";
-    }
 }

@@ -20,7 +20,6 @@ import java.util.stream.Stream;
  * without values, and the code of their lines. Users keep identifiers, so the hashed text must not change. This class is thread-safe.
  */
 final class FailureIds {
-    
 
     private final SourceLines lines;
     private final Set<String> testClasses;

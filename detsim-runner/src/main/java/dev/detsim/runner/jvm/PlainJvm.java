@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,13 +58,21 @@ public final class PlainJvm {
     /** Returns the results of a plain run, without the upgrades if the tests can run that way; empty if the run does not finish. */
     public static Optional<Results> results(Subject subject, Properties system) {
         return Optional.of(Setup.PROJECT).filter(_ -> !upgrades(subject, system).isEmpty())
-                .flatMap(setup -> results(subject, system, setup, 0))
-                .or(() -> results(subject, system, Setup.UPGRADED, 0));
+                .flatMap(setup -> results(subject, system, setup, 0, TIMEOUT))
+                .or(() -> results(subject, system, Setup.UPGRADED, 0, TIMEOUT));
     }
 
-    /** Returns the results of a plain run; empty if the run does not finish. Each round runs only once. */
-    public static synchronized Optional<Results> results(Subject subject, Properties system, Setup setup, int round) {
-        return RESULTS.computeIfAbsent(new Run(subject, setup, round), run -> run(run, system));
+    /** Returns the results of a plain run; empty if it does not finish within a minute and this time. A round runs again only if that time has cut it off. */
+    public static synchronized Optional<Results> results(Subject subject, Properties system, Setup setup, int round,
+            Duration time) {
+        var run = new Run(subject, setup, round);
+        if (!RESULTS.containsKey(run) && time.isPositive()) {
+            var results = run(run, system, Collections.min(List.of(time, TIMEOUT)));
+            if (results.isPresent() || time.compareTo(TIMEOUT) >= 0) {
+                RESULTS.put(run, results);
+            }
+        }
+        return RESULTS.getOrDefault(run, Optional.empty());
     }
 
     /** Returns the upgrades that {@link Setup#PROJECT} undoes; empty if there are none, or if the subject cannot run without detsim's classes. */
@@ -87,14 +96,14 @@ public final class PlainJvm {
         }
     }
 
-    private static Optional<Results> run(Run run, Properties system) {
+    private static Optional<Results> run(Run run, Properties system, Duration timeout) {
         var subject = run.subject();
         try {
             Path directory = Files.createTempDirectory("detsim");
             try {
                 var here = ThisJvm.of(subject.type(), system);
-                return run.setup() == Setup.UPGRADED ? runUpgraded(subject, here, directory)
-                        : runOnOwnJdk(subject, run.setup(), here, directory);
+                return run.setup() == Setup.UPGRADED ? runUpgraded(subject, here, directory, timeout)
+                        : runOnOwnJdk(subject, run.setup(), here, directory, timeout);
             } finally {
                 try (var files = Files.walk(directory)) {
                     files.toList().reversed().forEach(file -> file.toFile().delete());
@@ -105,7 +114,7 @@ public final class PlainJvm {
         }
     }
 
-    private static Optional<Results> runUpgraded(Subject subject, ThisJvm here, Path directory)
+    private static Optional<Results> runUpgraded(Subject subject, ThisJvm here, Path directory, Duration timeout)
             throws IOException, ClassNotFoundException {
         var arguments = arguments(subject, here);
         arguments.addAll(JvmArguments.mainClass(PlainJvm.class));
@@ -113,12 +122,13 @@ public final class PlainJvm {
         Files.write(directory.resolve("args"), NativeEncoding.encode(JvmArguments.file(arguments)));
         Files.write(directory.resolve("subject"), Codec.encoded(subject));
         Path failures = directory.resolve("failures");
-        return finishes(new ProcessBuilder(here.java().toString(), "@" + directory.resolve("args")))
+        return finishes(new ProcessBuilder(here.java().toString(), "@" + directory.resolve("args")), timeout)
                 && Files.exists(failures) ? Optional.of(Codec.stored(Files.readAllBytes(failures), Results.class))
                         : Optional.empty();
     }
 
-    private static Optional<Results> runOnOwnJdk(Subject subject, Setup setup, ThisJvm here, Path directory)
+    private static Optional<Results> runOnOwnJdk(Subject subject, Setup setup, ThisJvm here, Path directory,
+            Duration timeout)
             throws IOException {
         var project = project(here.properties()).orElseThrow();
         var run = new ProjectRun(setup == Setup.PROJECT ? project : project.withUpgradedLibraries(),
@@ -126,7 +136,7 @@ public final class PlainJvm {
         var arguments = arguments(subject, here);
         var options = arguments.subList(0, arguments.lastIndexOf("-cp"));
         Path results = directory.resolve(ProjectRun.RESULTS);
-        return finishes(run.prepare(subject.type(), options, here)) && Files.exists(results)
+        return finishes(run.prepare(subject.type(), options, here), timeout) && Files.exists(results)
                 ? Optional.of(ProjectRun.read(Files.readAllBytes(results)))
                 : Optional.empty();
     }
@@ -140,12 +150,12 @@ public final class PlainJvm {
         return arguments;
     }
 
-    private static boolean finishes(ProcessBuilder builder) throws IOException {
+    private static boolean finishes(ProcessBuilder builder, Duration timeout) throws IOException {
         builder.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).environment().keySet()
                 .removeAll(JvmArguments.VARIABLES);
         Process jvm = builder.start();
         try {
-            return jvm.waitFor(TIMEOUT);
+            return jvm.waitFor(timeout);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;

@@ -9,6 +9,7 @@ import java.io.ObjectOutputStream;
 import java.io.ObjectStreamException;
 import java.io.OutputStream;
 import java.io.Serializable;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +30,10 @@ sealed interface HostMessage extends Serializable {
     record Prepare(TestHost.Case test) implements HostMessage {
     }
 
+    /** Asks for {@link TestHost#timeAhead}. */
+    record TimeAhead(TestHost.Case test) implements HostMessage {
+    }
+
     /** Asks for {@link TestHost#run}. */
     record Run(TestHost.Case test) implements HostMessage {
     }
@@ -46,8 +51,11 @@ sealed interface HostMessage extends Serializable {
     }
 
     /** The answer to a request. */
-    record Done(List<TestHost.Case> cases, List<String> incomplete,
+    record Done(List<TestHost.Case> cases, List<String> incomplete, Duration timeAhead,
             @Nullable RelayedThrowable failure) implements HostMessage {
+        Done(List<TestHost.Case> cases, List<String> incomplete, @Nullable RelayedThrowable failure) {
+            this(cases, incomplete, Duration.ZERO, failure);
+        }
     }
 
     /** Writes this message as a stream of its own, so that the stream keeps no reference to earlier messages. */

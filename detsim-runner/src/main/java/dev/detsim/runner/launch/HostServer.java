@@ -60,6 +60,9 @@ public final class HostServer implements Runnable {
             return new HostMessage.Done(List.copyOf(Objects.requireNonNull(host).cases(list.test())), List.of(), null);
         } else if (request instanceof HostMessage.Prepare prepare) {
             Objects.requireNonNull(host).prepare(prepare.test());
+        } else if (request instanceof HostMessage.TimeAhead ahead) {
+            return new HostMessage.Done(List.of(), List.of(), Objects.requireNonNull(host).timeAhead(ahead.test()),
+                    null);
         } else if (request instanceof HostMessage.Run run) {
             return new HostMessage.Done(List.of(), Objects.requireNonNull(host).run(run.test(), () -> isCanceled),
                     null);

@@ -1,5 +1,6 @@
 package dev.detsim.runner.launch;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -30,6 +31,11 @@ final class RemoteHost implements TestHost {
     @Override
     public void prepare(Case test) throws Throwable {
         call(connection(), new HostMessage.Prepare(test), () -> false);
+    }
+
+    @Override
+    public Duration timeAhead(Case test) throws Throwable {
+        return call(connection(), new HostMessage.TimeAhead(test), () -> false).timeAhead();
     }
 
     @Override

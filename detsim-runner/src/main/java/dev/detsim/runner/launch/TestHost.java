@@ -2,6 +2,7 @@ package dev.detsim.runner.launch;
 
 import java.io.Serializable;
 import java.lang.reflect.InvocationTargetException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -41,6 +42,11 @@ public interface TestHost extends AutoCloseable {
 
     /** May run the first seed of a case ahead of all sweeps, if they share a time budget. {@link #run} reports the result. */
     default void prepare(Case test) throws Throwable {
+    }
+
+    /** Returns the time for which a prepared case has run. Call it after all cases are prepared, because the first call may run more seeds of each. */
+    default Duration timeAhead(Case test) throws Throwable {
+        return Duration.ZERO;
     }
 
     /** Runs a sweep, and throws unless it passes. Returns a text for each incomplete check. */

@@ -62,6 +62,8 @@ public final class DeterminismPhase implements Phase {
             result.all().failed().stream().findFirst().ifPresentOrElse(
                     failed -> runs.record().fail(report(trial, failed.seed())),
                     () -> result.all().lost().forEach(lost -> runs.addSeed(plan.options(lost.seed()), lost)));
+            runs.record().addProgress(check(),
+                    Math.max(1.0, (double) result.tally().seeds()) / Math.max(1, chosen.count()));
             trial.print(Summary.ofCheck(trial.subject().spoken(), result, chosen.count(), jvms));
             return new Coverage(check(),
                     runs.hasFailed() ? StopReason.FAILED : result.earlyStop().orElse(StopReason.COMPLETE),

@@ -13,6 +13,7 @@ import dev.detsim.runner.trial.Trial;
 import dev.detsim.runner.verdict.Check;
 import dev.detsim.runner.verdict.Coverage;
 import dev.detsim.runner.verdict.Finding;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -51,18 +52,37 @@ public record RacePhase(SeedPhase seeds, boolean isRequested) implements Phase {
                 || runs.deadline().remaining().compareTo(time.first().warmTime()) < 0)) {
             return new Coverage(check(), StopReason.OUT_OF_TIME, 0, Optional.empty());
         }
-        var obstacle = runs.trial().subject().whyNotForkable().or(() -> search(runs, sweep))
-                .map("data race detection did not run: "::concat);
-        obstacle.filter(_ -> isRequested).map(AssertionFailedError::new).ifPresent(runs.record()::fail);
-        return obstacle.map(why -> runs.coverage(StopReason.NOT_RUN, why)).orElseGet(runs::coverage);
+        try {
+            var obstacle = runs.trial().subject().whyNotForkable().or(() -> search(runs, sweep))
+                    .map("data race detection did not run: "::concat);
+            obstacle.filter(_ -> isRequested).map(AssertionFailedError::new).ifPresent(runs.record()::fail);
+            return obstacle.map(why -> runs.coverage(StopReason.NOT_RUN, why)).orElseGet(runs::coverage);
+        } catch (RuntimeException e) {
+            return endedBy(e, runs);
+        }
+    }
+
+    /** An error of detsim fails only a test that has asked for the check. */
+    private Coverage endedBy(RuntimeException error, Runs runs) {
+        runs.trial().warn("data race detection has failed. Please report this error:");
+        error.printStackTrace(runs.trial().around().console().err());
+        if (isRequested) {
+            runs.record().fail(new AssertionFailedError("data race detection has failed with " + error, error));
+        }
+        return runs.coverage(StopReason.ERROR, "detsim failed with " + error);
     }
 
     /** Returns what has kept the detector from running. */
     private Optional<String> search(Runs runs, SeedPhase.Swept sweep) {
         var trial = sweep.trial();
         long nanosPerSeed = sweep.result().cost().cpuNanos() / Math.max(1, sweep.result().tally().seeds());
-        try (var jvm =
-                runs.jvm(nanosPerSeed < LONG_SEED.toNanos() ? Conditions.SEES_RACES_SOON : Conditions.SEES_RACES)) {
+        SeedProcess started;
+        try {
+            started = runs.jvm(nanosPerSeed < LONG_SEED.toNanos() ? Conditions.SEES_RACES_SOON : Conditions.SEES_RACES);
+        } catch (IllegalStateException | UncheckedIOException noJvm) {
+            return Optional.of(String.valueOf(noJvm.getMessage()));
+        }
+        try (var jvm = started) {
             var obstacle = detect(runs, trial, jvm);
             RaceNotice.of(trial.subject().spoken(), runs.record().races()).filter(_ -> !isRequested)
                     .ifPresent(trial::print);
@@ -71,8 +91,8 @@ public record RacePhase(SeedPhase seeds, boolean isRequested) implements Phase {
                         .ifPresent(isRequested && runs.hasFailed() ? runs.record()::addEffectOfRaces : trial::print);
             }
             return obstacle;
-        } catch (ProcessDied | RuntimeException noJvm) {
-            return Optional.of(String.valueOf(noJvm.getMessage()));
+        } catch (ProcessDied death) {
+            return Optional.of(String.valueOf(death.getMessage()));
         }
     }
 

@@ -65,7 +65,8 @@ final class SavedPlanRuns {
         var failures = outcome.failures().values();
         hasExcused |= outcome.hasForgiven();
         boolean isStated =
-                saved.plan().failure().stream().allMatch(stated -> failures.stream().anyMatch(thrown -> FailureIdentity.matches(stated, thrown)));
+                saved.plan().failure().stream().allMatch(
+                        stated -> failures.stream().anyMatch(thrown -> FailureIdentity.matches(stated, thrown)));
         if (outcome.hasFailed() && !isStated && exceedsTheTest() && hasNewDelays(variant.plan())) {
             var threads = variant.plan().threads().heldUp(Delays.NONE).delayed(Optional.empty());
             return run(variant.planned(variant.plan().scheduled(threads)));

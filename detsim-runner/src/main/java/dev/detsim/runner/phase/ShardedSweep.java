@@ -6,6 +6,7 @@ import dev.detsim.runner.executor.Runs;
 import dev.detsim.runner.executor.SeedRules;
 import dev.detsim.runner.option.Knob;
 import dev.detsim.runner.option.Setting;
+import dev.detsim.runner.report.Fingerprints;
 import dev.detsim.runner.search.FaultResults;
 import dev.detsim.runner.search.FaultSearch;
 import dev.detsim.runner.shard.MergedUnits;
@@ -46,7 +47,8 @@ public record ShardedSweep(Trial trial, int count, Path directory,
             options.add(Knob.ENUMERATE.key() + " with faults or disk states");
         }
         return new SweepName("%s, %s in %d shards, detsim.failures=%d %s".formatted(trial.subject().qualified(),
-                trial.plan().seeds(), count, trial.plan().failures(), options).strip(), trial.fingerprint().toString(),
+                trial.plan().seeds(), count, trial.plan().failures(), options).strip(),
+                Fingerprints.of(trial.subject().type(), trial.around().system()).toString(),
                 trial.plan().dates().now());
     }
 

@@ -7,7 +7,6 @@ import dev.detsim.core.race.RaceRules;
 import dev.detsim.runner.executor.Runs;
 import dev.detsim.runner.jvm.ProcessDied;
 import dev.detsim.runner.jvm.SeedProcess;
-import dev.detsim.runner.report.Failure;
 import dev.detsim.runner.report.FailureReport;
 import dev.detsim.runner.report.RaceNotice;
 import dev.detsim.runner.sweep.Deadline;
@@ -70,8 +69,8 @@ final class StaleReadSearch {
 
     private String command(RunResult run) {
         var settings = trial.settings().withRaces(stale);
-        var date = Optional.of(trial.plan().options(run.seed()).plan().date()).filter(_ -> run.recording().dated());
+
         return new FailureReport(trial.around().tool(), trial.fingerprint(), settings, trial.around().replays())
-                .commandWithAdvice(new Failure(trial.subject(), run, Failure.Again.never(""), List.of(), date));
+                .commandWithAdvice(trial.failure(run, List.of()));
     }
 }

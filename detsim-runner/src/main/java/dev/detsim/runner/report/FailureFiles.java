@@ -5,6 +5,7 @@ import dev.detsim.runner.jvm.Replays;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.sweep.FileNames;
 import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.verdict.TestRecord;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +27,7 @@ public record FailureFiles(Path report, Path page, Path output) {
      * @param test one of several tests of the subject, or {@link Failure.Again#WHOLE}
      */
     public static Optional<FailureFiles> of(Replays replays, Subject subject, long seed, String test) {
-        var part = test.equals(Failure.Again.WHOLE) ? "" : "-" + FileNames.hash(test);
+        var part = test.equals(TestRecord.WHOLE) ? "" : "-" + FileNames.hash(test);
         return replays.path(subject, seed).map(base -> new FailureFiles(Path.of(base + part + ".txt"),
                 Path.of(base + part + ".html"), Path.of(base + ".log")));
     }
@@ -35,19 +36,15 @@ public record FailureFiles(Path report, Path page, Path output) {
      * Returns where the files of a failure go. A replay gets names of its own, so that the shrunk report of the build that found the
      * failure stays. A plan that is shrunk is no replay: a search has just found it.
      */
-    public static Replays destination(Replays replays, Mode mode, Analysis.Shrinking shrinking) {
-        boolean isNew = switch (shrinking) {
-            case ATTEMPTED, OUT_OF_TIME, OUT_OF_BUDGET, FAILED -> true;
-            case SINGLE_SEED, UNSAFE, NOT_REPLAYED -> false;
-        };
+    public static Replays destination(Replays replays, Mode mode, boolean wasShrunk) {
         boolean isReplay = mode instanceof Mode.FixVerification || mode instanceof Mode.SingleSeed
-                || (mode instanceof Mode.PlanReplay && !isNew);
+                || (mode instanceof Mode.PlanReplay && !wasShrunk);
         return isReplay ? replays.withSuffix("-replay") : replays;
     }
 
-    /** Returns the file for the plan of one of the twin runs. */
-    Path plan(String twin) {
-        return Path.of(report.toString().replaceFirst("\\.txt$", "") + "-" + twin + ".plan");
+    /** Returns the file for one of the failure's plans. */
+    public Path plan(String name) {
+        return Path.of(report.toString().replaceFirst("\\.txt$", "") + "-" + name + ".plan");
     }
 
     /** Saves what the nodes printed, and returns whether that succeeded. */

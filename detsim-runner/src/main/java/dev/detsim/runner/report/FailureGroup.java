@@ -16,12 +16,13 @@ public record FailureGroup(List<RunResult> runs) {
     /** Groups failing runs, in the order of each group's first seed. */
     public static List<FailureGroup> of(Subject subject, List<RunResult> failed) {
         return failed.stream()
-                .collect(Collectors.groupingBy(FailureIdentity.of(subject)::key, LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(FailureIdentity.of(subject)::key, LinkedHashMap::new,
+                        Collectors.toList()))
                 .values().stream().map(FailureGroup::new).toList();
     }
 
     /** Returns the lines of a sweep's summary that count each failure; none if only one seed has failed. */
-    public static List<String> table(Subject subject, List<RunResult> failed) {
+    static List<String> table(Subject subject, List<RunResult> failed) {
         return failed.size() < 2 ? List.of() : of(subject, failed).stream().map(group -> "  " + group.line()).toList();
     }
 
@@ -31,7 +32,7 @@ public record FailureGroup(List<RunResult> runs) {
     }
 
     /** Returns its size, its first seed and that seed's failure. */
-    String line() {
+    public String line() {
         return "%s: %s".formatted(runs.size() == 1 ? "seed " + first().seed()
                 : "%s, from seed %d".formatted(Figures.count(runs.size(), "seed"), first().seed()),
                 Failure.headline(first()));

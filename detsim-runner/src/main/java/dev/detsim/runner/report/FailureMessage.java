@@ -2,6 +2,7 @@ package dev.detsim.runner.report;
 
 import dev.detsim.RunResult;
 import dev.detsim.runner.jvm.RemoteThrowable;
+import dev.detsim.runner.summary.Remedy;
 import dev.detsim.runner.sweep.FailureKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,8 @@ final class FailureMessage {
     private static final Pattern FRAME = Pattern.compile("\t(at \\S+|\\.\\.\\.)\\(.*\\)");
     /** An operation of a history, with its result and its first event. */
     private static final Pattern OPERATION = Pattern.compile(" -> .* \\[\\d+\\.\\.");
+    /** An unindented line that begins with a few words. */
+    private static final Pattern SENTENCE = Pattern.compile("^\\p{Lu}\\p{Ll}*,?( \\p{L}+,?){2} ");
 
     private final RunResult run;
     private final String text;
@@ -57,18 +60,32 @@ final class FailureMessage {
     String headline() {
         var lines = lines();
         var line = lines.stream().limit(sentence(lines)).map(String::strip).collect(Collectors.joining(" "));
-        return line.length() <= MOST_LETTERS ? line : line.substring(0, MOST_LETTERS) + " …";
+        return Remedy.shortened(line, MOST_LETTERS);
     }
 
     /** Returns the lines after the headline for a console: a few of the message, and the innermost frames of the program. */
     List<String> brief() {
         var lines = lines();
-        var rest = lines.stream().skip(sentence(lines)).map(line -> Plain.shortened(line, MOST_LETTERS)).toList();
+        var rest = lines.stream().skip(sentence(lines)).map(line -> shortened(line)).toList();
         var frames = run.failure().stream().flatMap(thrown -> Frames.brief(thrown, MOST_FRAMES).stream());
         return Stream.concat(
-                Plain.first(rest, listsThreads() ? MOST_SUMMARY_LINES : Math.max(MOST_LINES, counterexample(rest)))
-                        .stream(),
+                (listsThreads() ? Plain.first(rest, MOST_SUMMARY_LINES) : withRemedy(rest)).stream(),
                 listsThreads() ? Stream.empty() : frames).map(line -> "  " + line).toList();
+    }
+
+    /** A line without sentences, such as a value, keeps its end. */
+    private static String shortened(String line) {
+        String sentences = Remedy.shortened(line, MOST_LETTERS);
+        return sentences.endsWith(" …") ? Plain.shortened(line, MOST_LETTERS) : sentences;
+    }
+
+    /** Returns the first lines, and the sentences that end the message. */
+    private static List<String> withRemedy(List<String> rest) {
+        int most = Math.max(MOST_LINES, counterexample(rest));
+        int remedy = (int) rest.reversed().stream().limit(Math.clamp(rest.size() - most, 0, MOST_LINES))
+                .takeWhile(SENTENCE.asPredicate()).count();
+        return Stream.concat(Plain.first(rest.subList(0, rest.size() - remedy), most).stream(),
+                rest.subList(rest.size() - remedy, rest.size()).stream()).toList();
     }
 
     /** Returns the number of lines of a checker's first anomaly, any of which can hold the wrong result; 0 for other messages. */

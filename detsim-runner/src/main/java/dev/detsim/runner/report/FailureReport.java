@@ -40,14 +40,12 @@ public final class FailureReport {
     /**
      * Writes the files of a failure, and returns the report as an exception whose cause is what the test threw. If the full report cannot be
      * saved, the exception contains it.
-     *
-     * @param test one of several tests of the subject, or {@link Failure.Again#WHOLE}
      */
-    public AssertionFailedError error(Failure failure, String test) {
+    public AssertionFailedError error(Explanation explanation) {
         try {
-            return write(failure, test);
+            return write(explanation);
         } catch (RuntimeException | LinkageError | AssertionError | VirtualMachineError e) {
-            return unexplained(failure, e);
+            return unexplained(explanation.failure(), e);
         }
     }
 
@@ -63,13 +61,13 @@ public final class FailureReport {
                 run.failure().orElse(null));
     }
 
-    private AssertionFailedError write(Failure failure, String test) {
-        var cause = failure.first().failure().orElse(null);
-        failure.shown().failure().ifPresent(Frames::prune);
-        var text = new ReportText(failure, commandWithAdvice(failure), options);
-        var footer = footer(failure);
-        var console = files(failure, test)
-                .flatMap(files -> save(failure, text, footer, files)).orElseGet(() -> text.full(footer));
+    private AssertionFailedError write(Explanation explanation) {
+        var cause = explanation.first().failure().orElse(null);
+        explanation.shown().failure().ifPresent(Frames::prune);
+        var text = new ReportText(explanation, commandWithAdvice(explanation.failure()), options);
+        var footer = footer(explanation);
+        var console = files(explanation)
+                .flatMap(files -> save(explanation, text, footer, files)).orElseGet(() -> text.full(footer));
         return error(text.summary(), console, cause);
     }
 
@@ -83,26 +81,26 @@ public final class FailureReport {
     }
 
     /** Returns a few lines on a failure whose cause another test reports. No file is written. */
-    public AssertionFailedError referring(Failure failure, SharedReport shared) {
-        var run = failure.first();
+    public AssertionFailedError referring(Explanation explanation, SharedReport shared) {
+        var run = explanation.first();
         var headline = "seed %d %s: %s".formatted(run.seed(), Failure.verb(run), Failure.headline(run));
-        var command = "\nreproduce: " + commandWithAdvice(failure);
+        var command = "\nreproduce: " + commandWithAdvice(explanation.failure());
         var place = run.failure().flatMap(Frames::origin).map(frame -> "\n  at " + Location.original(frame));
         return error(headline + command, headline + place.orElse("") + command + "\n" + shared.reference(),
                 run.failure().orElse(null));
     }
 
-    /** Returns the file with the full report that {@link #error(Failure, String)} has saved, if any. */
-    public Optional<Path> savedReport(Failure failure, String test) {
-        return files(failure, test).map(FailureFiles::report).filter(Files::exists);
+    /** Returns the file with the full report that {@link #error(Explanation)} has saved, if any. */
+    public Optional<Path> savedReport(Explanation explanation) {
+        return files(explanation).map(FailureFiles::report).filter(Files::exists);
     }
 
     /** Returns the report of a run that fails only because of its data races, and saves it if there is a directory for reports. */
-    public AssertionFailedError ofRaces(Failure failure, Collection<Race> races, Optional<String> effect) {
-        var summary = RaceNotice.of(failure.test().spoken(), races).orElseThrow() + "\nreproduce: "
-                + commandWithAdvice(failure);
-        var text = summary + effect.map("\n"::concat).orElse("") + "\n" + String.join("\n", footer(failure));
-        var file = files(failure, Failure.Again.WHOLE).map(FailureFiles::report);
+    public AssertionFailedError ofRaces(Explanation explanation, Collection<Race> races, Optional<String> effect) {
+        var summary = RaceNotice.of(explanation.subject().spoken(), races).orElseThrow() + "\nreproduce: "
+                + commandWithAdvice(explanation.failure());
+        var text = summary + effect.map("\n"::concat).orElse("") + "\n" + String.join("\n", footer(explanation));
+        var file = files(explanation).map(FailureFiles::report);
         try {
             return ReportError.of(summary, file.isEmpty() ? text
                     : text + "\nFull report: " + Files.writeString(file.get(), Plain.text(text) + "\n"), null);
@@ -112,20 +110,21 @@ public final class FailureReport {
     }
 
     /** Returns the entry for the JSON report. If that ends with an error, the entry is brief, and its text shows the error. */
-    public SeedReport data(Failure failure) {
-        return data(failure, () -> text(failure));
+    public SeedReport data(Explanation explanation) {
+        return data(explanation, () -> text(explanation));
     }
 
     /** Returns the same for a failure whose cause another test reports. */
-    public SeedReport data(Failure failure, SharedReport shared) {
-        return data(failure, () -> referring(failure, shared).toString());
+    public SeedReport data(Explanation explanation, SharedReport shared) {
+        return data(explanation, () -> referring(explanation, shared).toString());
     }
 
-    private SeedReport data(Failure failure, Supplier<String> text) {
+    private SeedReport data(Explanation explanation, Supplier<String> text) {
         try {
-            return SeedReport.of(failure, command(failure), script(failure), text.get());
+            return SeedReport.of(explanation, command(explanation.failure()), script(explanation), text.get());
         } catch (RuntimeException | LinkageError | AssertionError | VirtualMachineError e) {
-            return SeedReport.brief(failure, command(failure), Optional.of(unexplained(failure, e).toString()));
+            return SeedReport.brief(explanation.failure(), command(explanation.failure()),
+                    Optional.of(unexplained(explanation.failure(), e).toString()));
         }
     }
 
@@ -135,20 +134,22 @@ public final class FailureReport {
     }
 
     /** Returns the text of the full report, without the names of its files. */
-    public String text(Failure failure) {
-        return new ReportText(failure, commandWithAdvice(failure), options).full(footer(failure));
+    public String text(Explanation explanation) {
+        return new ReportText(explanation, commandWithAdvice(explanation.failure()), options).full(footer(explanation));
     }
 
-    private List<String> footer(Failure failure) {
-        return Stream.concat(Stream.of("Fingerprint: " + fingerprint),
-                script(failure).map(script -> "Fast replay: " + Shell.word(script)).stream()).toList();
+    private List<String> footer(Explanation explanation) {
+        return Stream.of(Optional.of("Fingerprint: " + fingerprint),
+                script(explanation).map(script -> "Fast replay: " + Shell.word(script)),
+                explanation.keepCommand().map("Keep as a regression test: "::concat)).flatMap(Optional::stream)
+                .toList();
     }
 
     /** Returns the console report; empty if the files cannot be written. */
-    private Optional<String> save(Failure failure, ReportText text, List<String> footer, FailureFiles files) {
+    private Optional<String> save(Explanation explanation, ReportText text, List<String> footer, FailureFiles files) {
         try {
             var lines = new ArrayList<>(footer);
-            if (!failure.first().recording().printed().isEmpty() && Files.exists(files.output())) {
+            if (!explanation.first().recording().printed().isEmpty() && Files.exists(files.output())) {
                 lines.add("Node output: " + files.output());
             }
             var twins = text.story().twins();
@@ -157,7 +158,7 @@ public final class FailureReport {
                 Files.writeString(files.plan("passing"), twins.get().passingPlan());
                 lines.add("Twin plans: " + files.plan("failing") + " and " + files.plan("passing").getFileName());
             }
-            ViewerPage.write(failure, text.story(), files.page(), options)
+            ViewerPage.write(explanation, text.story(), files.page(), options)
                     .ifPresent(page -> lines.add("Trace viewer: " + page));
             Files.writeString(files.report(), Plain.text(text.full(lines)) + "\n");
             lines.add("Full report: " + files.report());
@@ -169,7 +170,10 @@ public final class FailureReport {
 
     /** Returns the command that reproduces a failure. */
     public String command(Failure failure) {
-        return ReproduceCommand.of(tool, failure.test(), failure.first().seed(), options, more(failure));
+        var properties =
+                fingerprint.ofProperties().map(text -> new Setting(Knob.FINGERPRINT, text, Knob.FINGERPRINT.key()));
+        return ReproduceCommand.of(tool, failure.test(), failure.first().seed(), options,
+                Stream.concat(more(failure).stream(), properties.stream()).toList());
     }
 
     /** Returns the command, followed by lines that name the properties which the user has to add. */
@@ -177,21 +181,23 @@ public final class FailureReport {
         return command(failure) + ReproduceCommand.advice(tool);
     }
 
-    private Replays destination(Failure failure) {
-        return FailureFiles.destination(replays, options.mode(), failure.again().analysis().shrinking());
+    private Replays destination(Explanation explanation) {
+        return FailureFiles.destination(replays, options.mode(), explanation.wasShrunk());
     }
 
     /** The output of the nodes was saved before it was known whether the failure would be shrunk. */
-    private Optional<FailureFiles> files(Failure failure, String test) {
-        var seed = failure.first().seed();
-        return FailureFiles.of(replays, failure.test(), seed, test)
-                .flatMap(shared -> FailureFiles.of(destination(failure), failure.test(), seed, test)
+    private Optional<FailureFiles> files(Explanation explanation) {
+        var test = explanation.test();
+        var seed = explanation.first().seed();
+        return FailureFiles.of(replays, explanation.subject(), seed, test)
+                .flatMap(shared -> FailureFiles.of(destination(explanation), explanation.subject(), seed, test)
                         .map(own -> new FailureFiles(own.report(), own.page(), shared.output())));
     }
 
-    private Optional<String> script(Failure failure) {
-        var seed = failure.first().seed();
-        return destination(failure).leave(failure.test(), seed, replayed(seed, failure)).map(Path::toString);
+    private Optional<String> script(Explanation explanation) {
+        var seed = explanation.first().seed();
+        return destination(explanation).leave(explanation.subject(), seed, replayed(seed, explanation.failure()))
+                .map(Path::toString);
     }
 
     /** The report of a replay names the same command. */

@@ -20,17 +20,29 @@ import java.util.stream.Stream;
  * @param asserts which classes check their assertions: {@code on} or {@code off}, and those that do otherwise
  * @param classes digest of the classes under test
  * @param software the versions of software outside the JVM, by name
+ * @param properties the system properties that the run can see; empty if they are not compared
  */
 public record Fingerprint(String detsim, String jdk, String cds, String points, String asserts, String classes,
-        Map<String, String> software) {
-    private static final Pattern ONE = Pattern.compile("detsim:[^/]*(/[^/:]+:[^/]*)*");
+        Map<String, String> software, Optional<VisibleProperties> properties) {
+    private static final String PROPERTIES = "props";
+    private static final Pattern ONE = Pattern.compile("(detsim|props):[^/]*(/[^/:]+:[^/]*)*");
     private static final String NOT_ONE =
             "detsim.fingerprint is [%s]: expected the environment fingerprint from a failure report, for example %s";
     private static final String DIFFERENT = "the replay may diverge, because the environment differs from the report: ";
 
     /** Creates a fingerprint without software outside the JVM. */
     public Fingerprint(String detsim, String jdk, String cds, String points, String asserts, String classes) {
-        this(detsim, jdk, cds, points, asserts, classes, Map.of());
+        this(detsim, jdk, cds, points, asserts, classes, Map.of(), Optional.empty());
+    }
+
+    /** Returns a copy that also covers system properties. */
+    public Fingerprint with(VisibleProperties visible) {
+        return new Fingerprint(detsim, jdk, cds, points, asserts, classes, software, Optional.of(visible));
+    }
+
+    /** Returns a fingerprint of the properties alone, for a reproduce command; empty if the run can see none. */
+    Optional<String> ofProperties() {
+        return properties.filter(visible -> !visible.digests().isEmpty()).map(visible -> PROPERTIES + ":" + visible);
     }
 
     /** One word that holds all of it, to be given back as {@code detsim.fingerprint}. */
@@ -51,7 +63,9 @@ public record Fingerprint(String detsim, String jdk, String cds, String points, 
         var mine = parts();
         var different = Stream.of(given.split("/")).map(part -> part.split(":", 2))
                 .filter(part -> !part[1].equals(mine.getOrDefault(part[0], part[1])))
-                .map(part -> "%s:%s in the report, %1$s:%s now".formatted(part[0], part[1], mine.get(part[0])))
+                .flatMap(part -> part[0].equals(PROPERTIES)
+                        ? properties.orElseThrow().differencesFrom(VisibleProperties.parse(part[1]))
+                        : Stream.of("%s:%s in the report, %1$s:%s now".formatted(part[0], part[1], mine.get(part[0]))))
                 .collect(Collectors.joining("; "));
         return different.isEmpty() ? Optional.empty() : Optional.of(DIFFERENT + different);
     }
@@ -65,6 +79,7 @@ public record Fingerprint(String detsim, String jdk, String cds, String points, 
         parts.put("asserts", asserts);
         parts.put("classes", classes);
         parts.putAll(new TreeMap<>(software));
+        properties.ifPresent(visible -> parts.put(PROPERTIES, visible.toString()));
         return parts;
     }
 }

@@ -33,7 +33,7 @@ public final class Fingerprints {
         return new Fingerprint(version(), system.getProperty("java.vm.version", "unknown"), cds(system),
                 Worlds.accessPoints(), asserts(type),
                 DIGESTS.computeIfAbsent(roots(type, system).toList(), roots -> ClassDigest.of(roots.stream())),
-                software(type.getClassLoader()));
+                software(type.getClassLoader()), Optional.empty());
     }
 
     /** Returns a digest of what a fingerprint leaves out: the sizes and dates of the jars and resources on the class path. */

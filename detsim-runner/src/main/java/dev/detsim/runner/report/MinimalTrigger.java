@@ -1,7 +1,7 @@
 package dev.detsim.runner.report;
 
+import dev.detsim.RunResult;
 import dev.detsim.core.trace.Durations;
-import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.TraceEvent;
 import dev.detsim.runner.shrink.NeededFault;
@@ -14,68 +14,85 @@ import java.util.stream.Stream;
 /** The section of a failure report that lists what remained after shrinking, or says why the failure was not shrunk. */
 final class MinimalTrigger {
     private static final String LABEL = "Minimal trigger: ";
+    private static final String OWN_FAULTS = "; the run still has the faults that the test injects itself";
+    /** If unfinished shrinking has left more delays than this, most of them are probably irrelevant. */
+    private static final int MOST_UNPROVEN_DELAYS = 5;
 
     private MinimalTrigger() {
     }
 
     /** Returns the section with at most {@code most} items. */
-    static String of(Failure failure, int most) {
-        return LABEL + failure.reduction()
-                .map(minimal -> summary(minimal) + unfinished(minimal, failure) + items(minimal, most))
-                .orElseGet(() -> whyNot(failure));
+    static String of(Explanation explanation, int most) {
+        return LABEL + explanation.reduction().map(minimal -> minimal.isUnchanged() ? unchanged(minimal, explanation)
+                : summary(minimal) + unfinished(minimal, explanation) + items(minimal, most))
+                .orElseGet(() -> whyNot(explanation));
     }
 
-    private static String whyNot(Failure failure) {
-        return switch (failure.again().analysis().shrinking()) {
-            case ATTEMPTED -> failure.told().events().stream().noneMatch(TraceEvent::isDisturbance)
-                    ? "no injected fault or delay; the seed's interleaving or random values cause the failure"
-                    : "none found; shrinking could not isolate a randomly injected fault or delay";
+    private static String whyNot(Explanation explanation) {
+        return explanation.gapsOf(Stage.SHRINKING).findFirst().map(gap -> switch (gap.reason()) {
             case SINGLE_SEED ->
                 "not computed for a single seed; to shrink it, run with -Ddetsim.base=%d -Ddetsim.seeds=2"
-                        .formatted(failure.first().seed());
+                        .formatted(explanation.first().seed());
             case OUT_OF_TIME -> "not computed, because the CPU time for shrinking ran out; raise detsim.explain";
             case OUT_OF_BUDGET -> "not computed, because the time for this report ran out; raise detsim.budget";
-            case UNSAFE -> "not computed, because the run hangs or ends its JVM";
-            case FAILED -> "not computed, because shrinking failed; see the warning before this report";
-            case NOT_REPLAYED -> "not computed, because " + failure.again().remark()
-                    .filter(_ -> failure.isDeterministic()).orElse("no fresh JVM reproduced the run");
-        };
+            case SKIPPED -> "not computed, because " + gap.text();
+            case NO_RESULT, ERROR -> "not computed, because shrinking did not finish";
+        }).orElseGet(() -> hasOwnFaults(explanation.toldRun()) ? "no random fault or delay" + OWN_FAULTS
+                : "no injected fault or delay; the seed's interleaving or random values cause the failure");
+    }
+
+    private static String unchanged(Reduction minimal, Explanation explanation) {
+        return "not found; shrinking %s before it could remove any of the %s%s".formatted(end(explanation),
+                original(minimal), remedy(explanation));
+    }
+
+    private static String original(Reduction minimal) {
+        return Stream
+                .of(minimal.all() == 0 ? ""
+                        : Figures.count(minimal.all())
+                                + (minimal.all() == 1 ? " fault or delay" : " faults and delays"),
+                        count(minimal.allOperations(), "operation"))
+                .filter(text -> !text.isEmpty()).collect(Collectors.joining(", "));
     }
 
     private static String summary(Reduction minimal) {
         var injected = counts(minimal.faults().size(), minimal.needed() - minimal.faults().size(), preemptions(minimal),
                 minimal.operations().size());
-        var original = Stream
-                .of(minimal.all() == 0 ? ""
-                        : Figures.count(minimal.all())
-                                + (minimal.all() == 1 ? " fault or delay" : " faults and delays"),
-                        count(minimal.allOperations(), "operation"))
-                .filter(text -> !text.isEmpty())
-                .collect(Collectors.joining(", "));
+
         boolean isShrunk = minimal.needed() < minimal.all() || minimal.operations().size() < minimal.allOperations();
         var environment = minimal.cause().environment().isEmpty() ? "" : "the locale or date";
         var needed = Stream.of(injected, environment).filter(text -> !text.isEmpty()).collect(Collectors.joining(", "));
         return needed.isEmpty() ? withoutTrigger(minimal)
-                : needed + (isShrunk && minimal.all() + minimal.allOperations() > 1 ? " (shrunk from " + original + ")"
+                : needed + (isShrunk && minimal.all() + minimal.allOperations() > 1
+                        ? " (shrunk from " + original(minimal) + ")"
                         : "");
     }
 
-    private static String unfinished(Reduction minimal, Failure failure) {
+    private static String unfinished(Reduction minimal, Explanation explanation) {
         return minimal.isDone() ? ""
-                : "; shrinking ran out of time, so a smaller trigger may exist (raise detsim.%s)".formatted(
-                        failure.again().analysis().shrinking() == Analysis.Shrinking.OUT_OF_BUDGET ? "budget"
-                                : "explain");
+                : "; shrinking %s, so a smaller trigger may exist%s".formatted(end(explanation), remedy(explanation));
     }
 
-    /** Shrinking removes only what the seed has injected, so any remaining fault is the test's own. */
+    private static String end(Explanation explanation) {
+        return remedy(explanation).isEmpty() ? "ended early" : "ran out of time";
+    }
+
+    private static String remedy(Explanation explanation) {
+        return explanation.gapsOf(Stage.SHRINKING).filter(StageGap::isLackOfTime).findFirst()
+                .map(gap -> gap.reason() == StageGap.Reason.OUT_OF_BUDGET ? " (raise detsim.budget)"
+                        : " (raise detsim.explain)")
+                .orElse("");
+    }
+
+    /** Call this only for a run without random faults. Any fault is then the test's own. */
+    private static boolean hasOwnFaults(RunResult run) {
+        return run.events().stream().anyMatch(TraceEvent::isFault);
+    }
+
     private static String withoutTrigger(Reduction minimal) {
-        boolean hasOwnFaults = minimal.run().events().stream()
-                .anyMatch(
-                        event -> event.isDisturbance() && event.kind() != Kind.HOLD_UP && event.kind() != Kind.WAKE_UP);
         boolean needsPreemptions = minimal.cause().pair().isPresent();
-        if (hasOwnFaults) {
-            return "no random fault or delay" + (needsPreemptions ? ", but the seed's preemptions" : "")
-                    + "; the run still has the faults that the test injects itself";
+        if (hasOwnFaults(minimal.run())) {
+            return "no random fault or delay" + (needsPreemptions ? ", but the seed's preemptions" : "") + OWN_FAULTS;
         }
         return needsPreemptions ? "no injected fault or delay, but the seed's preemptions"
                 : "no injected fault or delay; the seed also fails without them";
@@ -97,7 +114,9 @@ final class MinimalTrigger {
     }
 
     private static String items(Reduction minimal, int most) {
-        var delays = minimal.holdUps().stream()
+        boolean listsDelays = minimal.isDone()
+                || minimal.needed() - minimal.faults().size() + minimal.switches() <= MOST_UNPROVEN_DELAYS;
+        var delays = minimal.holdUps().stream().filter(_ -> listsDelays)
                 .collect(Collectors.groupingBy(MinimalTrigger::site, LinkedHashMap::new, Collectors.toList()))
                 .values().stream().map(MinimalTrigger::delay);
         var operations = minimal.operations().isEmpty() ? Stream.<String>empty()

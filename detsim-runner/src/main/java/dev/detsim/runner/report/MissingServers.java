@@ -15,10 +15,10 @@ final class MissingServers {
     }
 
     /** The line of the report, with the ways out. */
-    static Optional<String> of(Failure failure) {
-        var servers = String.join(", ", failure.shown().missingServers());
+    static Optional<String> of(Explanation explanation) {
+        var servers = String.join(", ", explanation.shown().missingServers());
         return servers.isEmpty() ? Optional.empty()
-                : Optional.of(TEXT.formatted(servers, wayOut(failure.test())));
+                : Optional.of(TEXT.formatted(servers, wayOut(explanation.subject())));
     }
 
     private static String wayOut(Subject test) {

@@ -1,5 +1,6 @@
 package dev.detsim.runner.report;
 
+import dev.detsim.runner.summary.Remedy;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,9 +31,7 @@ public final class Plain {
 
     /** The beginning of a line that may have megabytes. */
     public static String line(String line) {
-        return line.length() <= MOST_LETTERS ? line
-                : "%s … and %,d more characters".formatted(line.substring(0, MOST_LETTERS),
-                        line.length() - MOST_LETTERS);
+        return Remedy.shortened(line, MOST_LETTERS, " … and %,d more characters"::formatted);
     }
 
     /** Returns a line of at most {@code most} characters; a longer one loses its middle. */

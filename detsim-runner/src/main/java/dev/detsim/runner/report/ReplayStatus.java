@@ -10,18 +10,18 @@ final class ReplayStatus {
     }
 
     /** Returns the warning for a replay that diverged; it shows at most {@code frames} frames of each run. */
-    static Optional<String> divergence(Failure failure, int frames) {
-        var first = failure.first();
-        return failure.again().run().filter(_ -> !failure.isDeterministic())
+    static Optional<String> divergence(Explanation explanation, int frames) {
+        var first = explanation.first();
+        return explanation.replay().run().filter(_ -> !explanation.isDeterministic())
                 .map(replay -> """
                         DOES NOT REPRODUCE: seed %d diverged when it was replayed %s. The failure is real, and this report describes the run that \
                         failed. %s
                           first run: %s
                           replay:    %s
                         %s"""
-                        .formatted(first.seed(), where(failure), cause(first), outcome(first), outcome(replay),
-                                Parting.of(failure.again().divergence(), first, replay, frames))
-                        + failure.again().third().map(
+                        .formatted(first.seed(), where(explanation), cause(first), outcome(first), outcome(replay),
+                                Parting.of(explanation.replay().divergence(), first, replay, frames))
+                        + explanation.replay().repetition().map(
                                 _ -> "\nThe failure repeats in the JVM of the sweep, so it depends on that JVM's state.")
                                 .orElse(""));
     }
@@ -32,25 +32,28 @@ final class ReplayStatus {
     }
 
     /** Returns the line with the result of the replay and the identity of the run. */
-    static String line(Failure failure) {
-        var replay = failure.again().run();
-        if (failure.isLost()) {
-            return "Replay: " + replay.map(run -> failure.isDeterministic()
-                    ? "its JVM ended again: " + Failure.headline(run) : "diverged").orElseGet(() -> skipped(failure));
+    static String line(Explanation explanation) {
+        var replay = explanation.replay().run();
+        if (explanation.failure().isLost()) {
+            return "Replay: " + replay.map(run -> explanation.isDeterministic()
+                    ? "its JVM ended again: " + Failure.headline(run) : "diverged")
+                    .orElseGet(() -> skipped(explanation));
         }
-        var status = replay.isEmpty() ? skipped(failure)
-                : failure.isDeterministic() ? "verified " + where(failure) : "diverged";
-        var original = Failure.headline(failure.first());
-        return "Replay: %s (%s)%s".formatted(status, identity(failure.shown()),
-                original.equals(Failure.headline(failure.shown())) ? "" : "; the first run's message was: " + original);
+        var status = replay.isEmpty() ? skipped(explanation)
+                : explanation.isDeterministic() ? "verified " + where(explanation) : "diverged";
+        var original = Failure.headline(explanation.first());
+        return "Replay: %s (%s)%s".formatted(status, identity(explanation.shown()),
+                original.equals(Failure.headline(explanation.shown())) ? ""
+                        : "; the first run's message was: " + original);
     }
 
-    private static String skipped(Failure failure) {
-        return "not verified" + failure.again().remark().map(reason -> ", because " + reason).orElse("");
+    private static String skipped(Explanation explanation) {
+        return "not verified" + explanation.replay().remark().map(reason -> ", because " + reason).orElse("");
     }
 
-    private static String where(Failure failure) {
-        return failure.again().remark().map(reason -> "in the same JVM, because " + reason).orElse("in a fresh JVM");
+    private static String where(Explanation explanation) {
+        return explanation.replay().remark().map(reason -> "in the same JVM, because " + reason)
+                .orElse("in a fresh JVM");
     }
 
     /** Returns when and how a run ended. */

@@ -23,16 +23,16 @@ final class ReportText {
     private static final int MOST_FRAMES = 3;
     private static final int RACING_FRAMES = 5;
     private static final int MOST_RACING_FRAMES = 16;
-    private final Failure failure;
+    private final Explanation explanation;
     private final Story story;
     private final FailureMessage message;
     private final String command;
     private final Settings options;
 
-    ReportText(Failure failure, String command, Settings options) {
-        this.failure = failure;
-        this.story = new Story(failure);
-        this.message = new FailureMessage(failure.toldRun());
+    ReportText(Explanation explanation, String command, Settings options) {
+        this.explanation = explanation;
+        this.story = new Story(explanation);
+        this.message = new FailureMessage(explanation.toldRun());
         this.command = command;
         this.options = options;
     }
@@ -53,23 +53,24 @@ final class ReportText {
         head.addAll(cause(story.hasRace() ? MOST_ITEMS / 2 : MOST_ITEMS, MOST_FRAMES));
         var tail = new ArrayList<String>();
         if (story.events().stream().noneMatch(event -> event.kind() == Kind.ACCESS || event.kind() == Kind.DISK)) {
-            LastValues.of(failure.told().writes(), 2).ifPresent(tail::add);
+            LastValues.of(explanation.told().writes(), 2).ifPresent(tail::add);
         }
         if (!message.listsThreads()) {
-            section("Blocked threads:", Plain.first(failure.told().waiting(), MOST_ITEMS)).ifPresent(tail::add);
-            section("Threads that could not be stopped:", Plain.first(failure.leftovers(), MOST_ITEMS))
+            section("Blocked threads:", Plain.first(explanation.told().waiting(), MOST_ITEMS)).ifPresent(tail::add);
+            section("Threads that could not be stopped:", Plain.first(explanation.leftovers(), MOST_ITEMS))
                     .ifPresent(tail::add);
         }
-        SpeedUpNotice.of(failure.first()).ifPresent(tail::add);
-        RaceNotice.section(failure.first().races()).ifPresent(tail::add);
+        SpeedUpNotice.of(explanation.first()).ifPresent(tail::add);
+        RaceNotice.section(explanation.first().races()).ifPresent(tail::add);
         tail.addAll(Plain.first(others(), MOST_ITEMS));
         original().ifPresent(tail::add);
-        tail.add(ReplayStatus.line(failure));
+        tail.add(ReplayStatus.line(explanation));
         tail.addAll(footer);
         // The first screen also holds the heading, the row of the failure, and for a race the first blocked thread.
         long room = Math.min(
                 FIRST_SCREEN
-                        - (story.hasRace() || failure.told().events().stream().noneMatch(TraceEvent::isFault) ? 4 : 2),
+                        - (story.hasRace() || explanation.told().events().stream().noneMatch(TraceEvent::isFault) ? 4
+                                : 2),
                 CONSOLE_LINES - lineCount(tail)) - lineCount(head);
         chain(Math.clamp(room, FEWEST_EVENTS, MOST_EVENTS)).ifPresent(head::add);
         return String.join("\n", head) + "\n" + String.join("\n", tail);
@@ -81,16 +82,16 @@ final class ReportText {
         text.addAll(message.brief());
         text.addAll(cause(Integer.MAX_VALUE, Integer.MAX_VALUE));
         chain(Story.LINES_IN_FILES).ifPresent(text::add);
-        LastValues.of(failure.told().writes(), Integer.MAX_VALUE).ifPresent(text::add);
-        section("Blocked threads:", failure.told().waiting()).ifPresent(text::add);
-        SpeedUpNotice.of(failure.first()).ifPresent(text::add);
-        RaceNotice.of(failure.test().spoken(), failure.first().races()).ifPresent(text::add);
-        section("Threads that could not be stopped:", failure.leftovers()).ifPresent(text::add);
+        LastValues.of(explanation.told().writes(), Integer.MAX_VALUE).ifPresent(text::add);
+        section("Blocked threads:", explanation.told().waiting()).ifPresent(text::add);
+        SpeedUpNotice.of(explanation.first()).ifPresent(text::add);
+        RaceNotice.of(explanation.subject().spoken(), explanation.first().races()).ifPresent(text::add);
+        section("Threads that could not be stopped:", explanation.leftovers()).ifPresent(text::add);
         text.addAll(others());
-        text.add(ReplayStatus.line(failure));
+        text.add(ReplayStatus.line(explanation));
         text.addAll(footer);
         text.add("Options: " + options.given().spoken());
-        failure.shown().failure().ifPresent(thrown -> text.add("Exception:\n" + Frames.stackTrace(thrown)));
+        explanation.shown().failure().ifPresent(thrown -> text.add("Exception:\n" + Frames.stackTrace(thrown)));
         if (!story.events().isEmpty()) {
             text.add("Recorded events%s (all faults and process changes, and some of the other events):\n%s"
                     .formatted(whichRun(), Timeline.full(story.events())));
@@ -103,30 +104,33 @@ final class ReportText {
     }
 
     private String headline() {
-        return "seed %d %s: %s".formatted(failure.shown().seed(), Failure.verb(failure.first()), message.headline());
+        return "seed %d %s: %s".formatted(explanation.shown().seed(), Failure.verb(explanation.first()),
+                message.headline());
     }
 
     private List<String> cause(int items, int frames) {
-        var input = failure.first().recording().input().filter(generated -> !generated.text().isEmpty())
+        var input = explanation.first().recording().input().filter(generated -> !generated.text().isEmpty())
                 .map(generated -> "Input: " + Plain.line(generated.text()));
         return Stream
-                .of(input, Optional.of("reproduce: " + command), OverflowNotice.of(failure.first()), classification(),
-                        ReplayStatus.divergence(failure, frames),
-                        MissingServers.of(failure), OldTools.of(failure.shown().failure()),
+                .of(input, Optional.of("reproduce: " + command), OverflowNotice.of(explanation.first()),
+                        classification(),
+                        ReplayStatus.divergence(explanation, frames),
+                        MissingServers.of(explanation), OldTools.of(explanation.shown().failure()),
                         story.decisiveMoments(Math.clamp(frames, RACING_FRAMES, MOST_RACING_FRAMES)),
-                        trigger(items), WriteNotice.missing(failure.told(), options.output()))
+                        trigger(items), StageGaps.lines(explanation),
+                        WriteNotice.missing(explanation.told(), options.output()))
                 .flatMap(Optional::stream).toList();
     }
 
     private Optional<String> classification() {
-        return failure.diagnosis().filter(_ -> failure.test().isOrdinary())
+        return explanation.diagnosis().filter(_ -> explanation.subject().isOrdinary())
                 .map(diagnosis -> "Classification: " + diagnosis.text());
     }
 
     /** A failure that every seed has needs no trigger. */
     private Optional<String> trigger(int items) {
-        boolean isCertain = failure.diagnosis().filter(found -> found.category().needsNoTrigger()).isPresent();
-        return isCertain ? Optional.empty() : Optional.of(MinimalTrigger.of(failure, items));
+        boolean isCertain = explanation.diagnosis().filter(found -> found.category().needsNoTrigger()).isPresent();
+        return isCertain ? Optional.empty() : Optional.of(MinimalTrigger.of(explanation, items));
     }
 
     private Optional<String> chain(int lines) {
@@ -135,7 +139,7 @@ final class ReportText {
             return Optional.empty();
         }
         var label = rows.stream().map(Row::event).allMatch(ReportText::isOfThreads) ? "Interleaving" : "Timeline";
-        var run = failure.toldRun();
+        var run = explanation.toldRun();
 
         rows.add(new Row(new TraceEvent(run.steps(), run.nanos(), "", "", Kind.PROCESS,
                 "the test fails"),
@@ -154,18 +158,19 @@ final class ReportText {
 
     /** The reproduce command replays the original run, whose message can have other values. */
     private Optional<String> original() {
-        return Optional.of(Failure.headline(failure.shown())).filter(own -> !own.equals(message.headline()))
+        return Optional.of(Failure.headline(explanation.shown())).filter(own -> !own.equals(message.headline()))
                 .map("Before shrinking: "::concat);
     }
 
     private String whichRun() {
-        return failure.reduction().isPresent() ? " of the minimal run"
-                : failure.isDeterministic() ? "" : " of the run that failed";
+        return explanation.tellsMinimalRun() ? " of the minimal run"
+                : explanation.isDeterministic() ? "" : " of the run that failed";
     }
 
     private List<String> others() {
-        var failed = FailureGroup.of(failure.test(), failure.others().stream().filter(other -> !LostSeed.is(other)).toList());
-        var lost = failure.others().stream().filter(LostSeed::is);
+        var failed = FailureGroup.of(explanation.subject(),
+                explanation.failure().others().stream().filter(other -> !LostSeed.is(other)).toList());
+        var lost = explanation.failure().others().stream().filter(LostSeed::is);
         return Stream.concat(failed.stream().map(group -> "Also failed: " + group.line()),
                 lost.map(other -> "Also lost: seed %d: %s".formatted(other.seed(), Failure.headline(other)))).toList();
     }

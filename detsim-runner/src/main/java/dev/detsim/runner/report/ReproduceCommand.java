@@ -9,6 +9,7 @@ import dev.detsim.runner.sweep.Subject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -119,6 +120,10 @@ public final class ReproduceCommand {
     }
 
     private static Stream<String> options(List<Setting> settings, UserProperties properties) {
-        return Stream.concat(settings.stream().map(setting -> "-D" + setting), properties.printable());
+        Predicate<Setting> isLast = setting -> setting.knob() == Knob.FINGERPRINT;
+        return Stream
+                .of(settings.stream().filter(isLast.negate()).map(setting -> "-D" + setting), properties.printable(),
+                        settings.stream().filter(isLast).map(setting -> "-D" + setting))
+                .flatMap(words -> words);
     }
 }

@@ -119,16 +119,17 @@ public record SeedReport(long seed, String headline, String command, Optional<St
     }
 
     /** A failure with all that is known of it. */
-    static SeedReport of(Failure failure, String command, Optional<String> script, String report) {
-        var shown = failure.shown();
-        var again = failure.again();
-        var story = new Story(failure);
-        return new SeedReport(failure.first().seed(), Plain.text(Failure.headline(shown)), command, script,
-                again.run().map(_ -> failure.isDeterministic()), again.remark(), Cause.of(shown.failure()),
-                seconds(shown.nanos()), shown.steps(), Figures.hash(shown.hash()), failure.date().map(Object::toString),
-                failure.reduction().map(Needs::of), failure.told().waiting(), failure.first().races(),
-                Event.of(story.events()), Steps.of(failure, story), Optional.of(Plain.text(report)),
-                Optional.of(failure.diagnosis().orElseGet(Diagnosis.Category.UNKNOWN::alone).text()), Check.SEEDS,
+    static SeedReport of(Explanation explanation, String command, Optional<String> script, String report) {
+        var shown = explanation.shown();
+        var replay = explanation.replay();
+        var story = new Story(explanation);
+        return new SeedReport(explanation.first().seed(), Plain.text(Failure.headline(shown)), command, script,
+                replay.run().map(_ -> explanation.isDeterministic()), replay.remark(), Cause.of(shown.failure()),
+                seconds(shown.nanos()), shown.steps(), Figures.hash(shown.hash()),
+                explanation.failure().date().map(Object::toString),
+                explanation.reduction().map(Needs::of), explanation.told().waiting(), explanation.first().races(),
+                Event.of(story.events()), Steps.of(explanation, story), Optional.of(Plain.text(report)),
+                Optional.of(explanation.diagnosis().orElseGet(Diagnosis.Category.UNKNOWN::alone).text()), Check.SEEDS,
                 List.of(), Optional.empty());
     }
 

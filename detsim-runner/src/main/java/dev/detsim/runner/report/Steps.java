@@ -30,12 +30,12 @@ final class Steps {
     }
 
     /** The steps of a failure, the last of which is that the test fails. */
-    static List<String> of(Failure failure, Story story) {
+    static List<String> of(Explanation explanation, Story story) {
         var steps = new Steps(story.events().stream().allMatch(ReportText::isOfThreads) ? story.events()
                 : story.chain(MOST_EVENTS).stream().map(CausalChain.Row::event).toList());
         steps.addAll();
-        var place = failure.shown().failure().flatMap(Frames::origin).map(frame -> " at " + frame).orElse("");
-        steps.steps.add(plain("The test fails%s: %s".formatted(place, literal(Failure.headline(failure.shown())))));
+        var place = explanation.shown().failure().flatMap(Frames::origin).map(frame -> " at " + frame).orElse("");
+        steps.steps.add(plain("The test fails%s: %s".formatted(place, literal(Failure.headline(explanation.shown())))));
         return steps.steps;
     }
 

@@ -26,16 +26,16 @@ final class Story {
     /** The number of lines of the chain in files, which have more room than the console. */
     static final int LINES_IN_FILES = 48;
 
-    private final Failure failure;
+    private final Explanation explanation;
     private final Optional<RacingPair> pair;
     private final CausalChain chain;
     private final Optional<Stall> stall;
 
-    Story(Failure failure) {
-        this.failure = failure;
-        var run = failure.toldRun();
+    Story(Explanation explanation) {
+        this.explanation = explanation;
+        var run = explanation.toldRun();
         // Without a detailed run, the report shows the minimal run and not the pair's.
-        pair = cause().pair().filter(_ -> failure.again().analysis().run().isPresent());
+        pair = cause().pair().filter(_ -> explanation.details().isPresent());
         var passing = twins().map(twins -> twins.passing().recording().evidence().history()).orElse(List.of());
         var history = untilFailure(run);
         stall = Stall.in(history, run.recording().evidence().suspects())
@@ -60,15 +60,15 @@ final class Story {
     }
 
     private Cause cause() {
-        return failure.reduction().map(Reduction::cause).orElse(Cause.UNKNOWN);
+        return explanation.reduction().map(Reduction::cause).orElse(Cause.UNKNOWN);
     }
 
     boolean hasRace() {
         return cause().pair().isPresent();
     }
 
-    Optional<Analysis.Twins> twins() {
-        return failure.again().analysis().run().flatMap(Analysis.DetailedRun::twins);
+    Optional<DetailedRun.Twins> twins() {
+        return explanation.details().flatMap(DetailedRun::twins);
     }
 
     /** Returns the sections on a stall, on recovery, and on the two racing accesses or the window of a fault, with at most so many frames of each stack. */
@@ -88,7 +88,7 @@ final class Story {
 
     /** Returns the recorded events, and the reads, writes and other events of the chain that a recording does not keep. */
     List<TraceEvent> events() {
-        var recorded = failure.told().events();
+        var recorded = explanation.told().events();
         var onChain =
                 chain(LINES_IN_FILES).stream().map(Row::event).filter(event -> event.kind() != Kind.LINK).toList();
         var known = onChain.stream().collect(Collectors.toSet());

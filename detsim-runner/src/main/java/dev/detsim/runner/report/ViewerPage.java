@@ -23,21 +23,23 @@ final class ViewerPage {
      * Returns what the report says about the page; empty if the run recorded no events. If no detailed run has written a page, the recorded
      * events are written to {@code fallback}.
      */
-    static Optional<String> write(Failure failure, Story story, Path fallback, Settings options) throws IOException {
-        var complete = failure.again().analysis().run().flatMap(Analysis.DetailedRun::page);
+    static Optional<String> write(Explanation explanation, Story story, Path fallback, Settings options)
+            throws IOException {
+        var complete = explanation.details().flatMap(DetailedRun::page);
         var events = story.events();
         if (complete.isEmpty() && events.isEmpty()) {
             return Optional.empty();
         }
         if (complete.isEmpty()) {
-            var run = failure.toldRun();
-            new Recording(events, events.size(), Folds.NONE).writeTo(fallback.toString(), failure.test().qualified(),
+            var run = explanation.toldRun();
+            new Recording(events, events.size(), Folds.NONE).writeTo(fallback.toString(),
+                    explanation.subject().qualified(),
                     run.seed(), run.failure().map(thrown -> new Ending.Failed(run.steps(), thrown.toString())));
         }
         TraceViewer.addStory(complete.orElse(fallback),
                 story.decisiveMoments(FRAMES).map(text -> text + "\n\n").orElse("")
                         + Timeline.linkable(story.chain(Story.LINES_IN_FILES)));
-        if (failure.reduction().isPresent()) {
+        if (explanation.tellsMinimalRun()) {
             List<TraceEvent> trigger = events.stream().filter(TraceEvent::isDisturbance).toList();
             TraceViewer.markTrigger(complete.orElse(fallback), trigger);
             var requested = options.files().events().map(Path::toString)

@@ -16,6 +16,7 @@ import dev.detsim.runner.report.Figures;
 import dev.detsim.runner.report.Omissions;
 import dev.detsim.runner.report.Progress;
 import dev.detsim.runner.trial.UndisturbedRun;
+import dev.detsim.runner.verdict.Check;
 import dev.detsim.runner.verdict.Finding;
 import java.util.List;
 import java.util.Optional;
@@ -97,10 +98,12 @@ public final class FaultSearch {
         int count = Math.ceilDiv(Math.max(0, parts() - first), step);
         var all = new AtomicReference<>(FaultResults.NONE);
         var failed = new AtomicInteger();
+        var ran = new AtomicInteger();
         var clocks = runs.trial().around().clocks();
         long began = clocks.nanos();
         runs.forEach(count, index -> {
             var tree = runPart(first + index * step);
+            ran.incrementAndGet();
             all.accumulateAndGet(tree.results(), FaultResults::plus);
             return !tree.isFatal() && failed.addAndGet(tree.results().findings().size()) < mostFailures;
         }, done -> "%s of %s, %s, %s failed%s".formatted(Figures.count(done), Figures.count(count, "case"),
@@ -108,6 +111,7 @@ public final class FaultSearch {
                 Figures.count(failed.get()), done == 0 ? ""
                         : ", about " + Progress.roughly(Math.min(runs.deadline().remaining().toNanos(),
                                 (clocks.nanos() - began) / done * (count - done))) + " left"));
+        runs.record().addProgress(Check.FAULTS, Math.max(1.0, ran.get()) / Math.max(1, count));
         return requireNonNull(all.get());
     }
 

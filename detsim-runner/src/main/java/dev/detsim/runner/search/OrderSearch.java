@@ -41,6 +41,7 @@ public final class OrderSearch {
     private final List<String> names;
     private final TestRuns runs;
     private final Consumer<String> progress;
+    private final BooleanSupplier isCanceled;
     private final Map<String, List<String>> failedAfter = new LinkedHashMap<>();
     private final Map<String, List<String>> passedAfter = new HashMap<>();
     private final Set<List<String>> tried = new HashSet<>();
@@ -52,10 +53,11 @@ public final class OrderSearch {
     private boolean wasSplit;
 
     /** Creates a search in the named tests. Those of a class must be adjacent. */
-    public OrderSearch(List<String> names, TestRuns runs, Consumer<String> progress) {
+    public OrderSearch(List<String> names, TestRuns runs, Consumer<String> progress, BooleanSupplier isCanceled) {
         this.names = names;
         this.runs = runs;
         this.progress = progress;
+        this.isCanceled = isCanceled;
     }
 
     /**
@@ -80,40 +82,42 @@ public final class OrderSearch {
                     + " did not run in these orders, such as " + unseen.getFirst()
                     + ". To see why, run that test with -Ddetsim.after=" + names.getFirst());
         }
-        var leaking = !deadline.isOver() ? runs.leavingBusyThreads(alwaysPassed()) : List.<String>of();
+        var leaking = hasTime(!deadline.isOver()) ? runs.leavingBusyThreads(alwaysPassed()) : List.<String>of();
         double share = leaking.isEmpty() ? 1 : 0.5;
         furtherOrders().takeWhile(_ -> hasTime(deadline.usedShare() < share)).forEach(this::observe);
         progress.accept("tried " + Figures.count(tried.size(), "order") + "; examining the tests that failed");
-        examineAll(Deadline.after(Collections.max(List.of(time.dividedBy(2), LEAST_EXAMINATION)), clock)::isOver);
-        if (!leaking.isEmpty() && !deadline.isOver()) {
+        examineAll(Deadline.after(Collections.max(List.of(time.dividedBy(2), LEAST_EXAMINATION)), clock));
+        if (!leaking.isEmpty() && hasTime(!deadline.isOver())) {
             progress.accept(
                     "running tests after the " + Figures.count(leaking.size(), "test") + " whose threads stay at work");
-            new LeakSearch(runs, leaking).search(alwaysPassed(), deadline::isOver, this::add);
+            new LeakSearch(runs, leaking).search(alwaysPassed(), () -> !hasTime(!deadline.isOver()), this::add);
         }
         progress.accept("found "
                 + Figures.count(findings.values().stream().mapToInt(List::size).sum(), "order-dependent test"));
         return findings;
     }
 
-    /** Returns whether the search had the time for all of its orders. */
+    /** Returns whether the search had the time for all of its orders, for examining each failed test, and for the leak search. */
     public boolean isComplete() {
         return isComplete;
     }
 
+    /** Call this only if work remains, because the search counts as incomplete once it returns false. */
     private boolean hasTime(boolean isLeft) {
-        isComplete &= isLeft;
-        return isLeft;
+        boolean continues = isLeft && !isCanceled.getAsBoolean();
+        isComplete &= continues;
+        return continues;
     }
 
     /** Tests that have also passed come first, because the others are probably just broken. */
-    private void examineAll(BooleanSupplier isOver) {
+    private void examineAll(Deadline deadline) {
         var left = new ArrayDeque<>(failedAfter.keySet().stream()
                 .sorted(Comparator.comparing(test -> !passedAfter.containsKey(test))).toList());
-        while (!left.isEmpty() && !isOver.getAsBoolean()) {
+        while (!left.isEmpty() && hasTime(!deadline.isOver())) {
             String test = left.removeFirst();
             examine(test).ifPresent(dependence -> add(test, dependence));
         }
-        if (!left.isEmpty()) {
+        if (!left.isEmpty() && !isCanceled.getAsBoolean()) {
             progress.accept("warning: the time ran out before " + Figures.count(left.size(), "failed test")
                     + " could be examined, such as "
                     + left.getFirst() + ". Raise detsim.hunt, or select fewer tests");

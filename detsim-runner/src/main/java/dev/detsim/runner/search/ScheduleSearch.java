@@ -107,7 +107,9 @@ public final class ScheduleSearch {
     private Result withFailure(ScheduleRound.Failed failed, String detail) {
         var location = Figures.count(failed.preemptions(), "preemption");
         return new Result(List.of("a schedule with %s fails%s".formatted(location, detail)),
-                Optional.of(FailingCases.of(0, location, runs.identity().key(failed.run()), failed.run(), failed.plan())), runs.coverage());
+                Optional.of(
+                        FailingCases.of(0, location, runs.identity().key(failed.run()), failed.run(), failed.plan())),
+                runs.coverage());
     }
 
     /** Its own time limit is the normal end of a search that has completed a bound. */

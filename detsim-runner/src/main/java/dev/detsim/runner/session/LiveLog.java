@@ -1,8 +1,9 @@
 package dev.detsim.runner.session;
 
+import dev.detsim.RunResult;
 import dev.detsim.runner.executor.FindingLog;
-import dev.detsim.runner.identity.FailureIdentity;
 import dev.detsim.runner.identity.FailureKey;
+import dev.detsim.runner.launch.GradleWorker;
 import dev.detsim.runner.phase.Phase;
 import dev.detsim.runner.report.Failure;
 import dev.detsim.runner.report.Plain;
@@ -30,6 +31,7 @@ final class LiveLog implements FindingLog {
     /** Pause between two batches, as a multiple of the time that the last save took. */
     private static final int PAUSE_FACTOR = 5;
 
+    private final Setup setup;
     private final Trial trial;
     private final List<Phase> phases;
     private final Runnable save;
@@ -40,8 +42,9 @@ final class LiveLog implements FindingLog {
     private Instant nextBatch = Instant.MIN;
     private Optional<Duration> spent = Optional.empty();
 
-    LiveLog(Trial trial, List<Phase> phases, Runnable save) {
-        this.trial = trial;
+    LiveLog(Setup setup, List<Phase> phases, Runnable save) {
+        this.setup = setup;
+        this.trial = setup.trial();
         this.phases = phases;
         this.save = save;
     }
@@ -65,6 +68,16 @@ final class LiveLog implements FindingLog {
         return hasUnsaved;
     }
 
+    /** Prints the failure of a seed that has run before its subject's turn. That turn records it. */
+    synchronized void announceEarly(RunResult run) {
+        var options = trial.plan().options(run.seed());
+        var outcome = setup.triage().classify(trial.subject(), options, run, _ -> false);
+        if (outcome.hasFailed()) {
+            announce(new Finding(Check.SEEDS, trial.subject(), 0, new Finding.Seed(options.plan()), outcome.run(),
+                    outcome.failures()));
+        }
+    }
+
     /** Saves and prints everything. */
     synchronized void flush() {
         if (publish(Integer.MAX_VALUE)) {
@@ -82,7 +95,7 @@ final class LiveLog implements FindingLog {
         nextBatch = start.plus(took.multipliedBy(1L + PAUSE_FACTOR));
     }
 
-    /** A single seed prints its own result, and the report on a data race follows at once. */
+    /** The first finding with each failure gets its command. A single seed prints its own result, and the report on a data race follows at once. */
     private void announce(Finding finding) {
         if (phases.stream().anyMatch(phase -> phase.check() == finding.check() && phase.announce(finding))
                 || (trial.isSingleSeed() && finding.check() == Check.SEEDS)
@@ -90,15 +103,31 @@ final class LiveLog implements FindingLog {
             return;
         }
         boolean isFirst = finding.origin() instanceof Finding.Seed && named++ < MOST_NAMED;
+        var lines = new ArrayList<String>();
+        boolean isNew = false;
         for (String test : finding.failures().keySet()) {
             var run = finding.run().of(test);
-            if ((keys.size() < MOST_DISTINCT && keys.add(FailureIdentity.of(trial.subject()).key(run))) || isFirst) {
-                trial.print("detsim: " + (finding.origin() instanceof Finding.Seed
-                        ? Failure.inBrief(finding.subject(), run)
-                        : Plain.text("%s: a run of the check [%s] failed: %s".formatted(finding.subject().spoken(),
-                                finding.check(), Failure.headline(run)))));
+            if (keys.size() < MOST_DISTINCT && keys.add(setup.triage().identity().key(run))) {
+                isNew = true;
+                lines.add(headline(finding, run));
+                lines.addAll(Failure.firstLines(run));
+            } else if (isFirst && lines.isEmpty()) {
+                lines.add(headline(finding, run));
             }
-            isFirst = false;
         }
+        if (isNew) {
+            var own = setup.trialOf(finding, "");
+            lines.add("reproduce: " + own.reportWriter().commandWithAdvice(own.failure(finding.run(), List.of())));
+            GradleWorker.show(Plain.text(String.join("\n", lines)));
+        }
+        if (!lines.isEmpty()) {
+            trial.print(Plain.text(String.join("\n", lines)));
+        }
+    }
+
+    private static String headline(Finding finding, RunResult run) {
+        return "detsim: " + (finding.origin() instanceof Finding.Seed ? Failure.inBrief(finding.subject(), run)
+                : "%s: a run of the check [%s] failed: %s".formatted(finding.subject().spoken(), finding.check(),
+                        Failure.headline(run)));
     }
 }

@@ -19,7 +19,9 @@ import dev.detsim.runner.sweep.Variety;
 import dev.detsim.runner.trial.Trial;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,14 +30,15 @@ final class PendingSweep implements TimeBudget.Claim {
     /** Maximum number of events that the outline of a waiting result keeps. */
     private static final int KEPT_EVENTS = 1 << 14;
 
-    private final Supplier<Trial> setUp;
+    private final Supplier<Setup> setUp;
     private final SeedProcesses jvms;
     private final Variety variety = new Variety();
     private @Nullable Trial trial;
+    private Consumer<RunResult> announcer = _ -> {};
     private FirstSeeds first = FirstSeeds.NONE;
     private boolean hasEnded;
 
-    PendingSweep(Supplier<Trial> setUp, SeedProcesses jvms) {
+    PendingSweep(Supplier<Setup> setUp, SeedProcesses jvms) {
         this.setUp = setUp;
         this.jvms = jvms;
     }
@@ -43,7 +46,11 @@ final class PendingSweep implements TimeBudget.Claim {
     @Override
     public void runBatch() {
         try (var interrupts = Interrupts.suspend()) {
-            trial = trial == null ? setUp.get() : trial;
+            if (trial == null) {
+                var setup = setUp.get();
+                trial = setup.trial();
+                announcer = new LiveLog(setup, List.of(), () -> {})::announceEarly;
+            }
             int count = Math.min(trial.plan().parallel(), trial.plan().seeds().count() - first.runs().size());
             if (count > 0 && !hasEnded) {
                 run(trial, trial.plan().seeds().part(first.runs().size(), count));
@@ -72,6 +79,7 @@ final class PendingSweep implements TimeBudget.Claim {
                 @Override
                 public RunResult admit(RunResult run) {
                     variety.add(run);
+                    announcer.accept(run);
                     runs.add(Outlines.thinned(run, KEPT_EVENTS));
                     return run;
                 }

@@ -34,7 +34,7 @@ public final class Probes {
     public void during(Subject subject, Runnable search) {
         var setup = runner.setUp(subject, defaults);
         var context = new RunContext(new TestRecord(subject, false), setup.triage(), runner.resources().jvms(),
-                new LiveLog(setup.trial(), List.of(), () -> {}), () -> false, Set.of(), TimeShare.until(Deadline.NONE));
+                new LiveLog(setup, List.of(), () -> {}), () -> false, Set.of(), TimeShare.until(Deadline.NONE));
         try (var _ = Interrupts.suspend();
                 var runs = new Runs(context, setup.trial(), Check.TEST_ORDER, () -> Deadline.NONE)) {
             runs.forEach(1, _ -> {

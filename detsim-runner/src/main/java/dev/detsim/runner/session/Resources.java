@@ -1,19 +1,20 @@
 package dev.detsim.runner.session;
 
+import dev.detsim.runner.failure.ExplanationTime;
 import dev.detsim.runner.failure.ReportedCauses;
 import dev.detsim.runner.jvm.SeedProcesses;
-import dev.detsim.runner.trial.Budget;
 
 /**
  * What all tests of a test run share.
  *
  * @param jvms    the forked JVMs that run seeds
- * @param budget  the CPU time for replaying and shrinking
+ * @param explain the CPU time for replaying and shrinking
  * @param results the JSON report and the other result files
  * @param summary the rows of the closing table
  * @param causes  the causes that have a report
  * @param time    the real time for the checks
  */
-record Resources(SeedProcesses jvms, Budget budget, ResultFiles results, RunSummary summary, ReportedCauses causes,
+record Resources(SeedProcesses jvms, ExplanationTime explain, ResultFiles results, RunSummary summary,
+        ReportedCauses causes,
         TimeBudget time) {
 }

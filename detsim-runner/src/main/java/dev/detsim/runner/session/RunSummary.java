@@ -11,12 +11,14 @@ import dev.detsim.runner.summary.ClosingTable;
 import dev.detsim.runner.summary.SummaryRow;
 import dev.detsim.runner.summary.SummaryRow.Section;
 import dev.detsim.runner.sweep.StopReason;
+import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.verdict.Check;
 import dev.detsim.runner.verdict.Coverage;
 import dev.detsim.runner.verdict.TestOutcome;
 import dev.detsim.runner.verdict.TestRecord;
 import dev.detsim.runner.verdict.TestResult;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -31,6 +33,9 @@ import java.util.stream.Stream;
 public final class RunSummary {
     /** Maximum number of failures of one test for which baseline entries are computed. */
     private static final int MOST_FINDINGS = 1000;
+
+    /** The factor by which an extrapolated time is raised, because the runs of a check differ. */
+    private static final double MARGIN = 2;
 
     private final Optional<Path> baselineFile;
     private final Consumer<String> console;
@@ -76,7 +81,8 @@ public final class RunSummary {
             run.swept().filter(_ -> run.time().isBudgeted()).ifPresent(sweep -> addSeeds(run, sweep));
             run.record().races().forEach(race -> put(new SummaryRow(Section.RACE, race.memory(), 0,
                     "%s and %s, in %s".formatted(race.first().place(), race.second().place(),
-                            run.record().subject().qualified()))));
+                            nameOf(run.record().subject())))));
+            addBudgetFactors(run);
             if (baselineFile.isPresent() && !run.record().isShard()) {
                 addKnown(run.record());
                 addEntries(run.record(), run.setup().triage());
@@ -89,17 +95,42 @@ public final class RunSummary {
         int planned = sweep.trial().plan().seeds().count();
         var stop = sweep.result().earlyStop().orElse(ran == planned ? StopReason.COMPLETE : StopReason.FAILED);
         var subject = run.record().subject();
-        var row = new SummaryRow(ran == planned ? Section.ALL_SEEDS : Section.SOME_SEEDS, subject.qualified(), 0,
+        if (stop == StopReason.REFUSED) {
+            return; // The table lists the refused tests, and the sweep of the others.
+        }
+        var row = new SummaryRow(ran == planned ? Section.ALL_SEEDS : Section.SOME_SEEDS, nameOf(subject), 0,
                 SummaryRow.share(ran, planned) + "  " + stop
                         + (stop == StopReason.OUT_OF_TIME ? "; " + run.time().variety().level() : ""));
-        rows.putIfAbsent(row.section() + subject.id(), row);
+        rows.putIfAbsent(row.section() + (subject.isOrdinary() ? row.subject() : subject.id()), row);
     }
 
     /** One order search serves all classes. */
     private void addIncomplete(TestRecord record, Coverage check) {
-        var name = check.check() == Check.TEST_ORDER ? "all plain tests" : record.subject().qualified();
-        rows.putIfAbsent(Section.INCOMPLETE + name + check.text(),
-                new SummaryRow(Section.INCOMPLETE, name, 0, check.text()));
+        var name = check.check() == Check.TEST_ORDER ? "all plain tests" : nameOf(record.subject());
+        var section = check.status() == StopReason.OUT_OF_TIME ? Section.OUT_OF_TIME : Section.INCOMPLETE;
+        rows.putIfAbsent(section + name + check.text(),
+                new SummaryRow(section, check.check().toString(), name, 0, check.text()));
+    }
+
+    /** The name of a selection of several methods would list them all. */
+    private static String nameOf(Subject subject) {
+        return subject.isOrdinary() && subject.selected().values().stream().mapToInt(List::size).sum() > 1
+                ? subject.type().getName() : subject.qualified();
+    }
+
+    private void addBudgetFactors(SubjectRun run) {
+        var budget = run.setup().trial().settings().execution().budget().filter(_ -> run.time().isBudgeted());
+        run.record().checks().stream().filter(check -> check.status() == StopReason.OUT_OF_TIME).forEach(check -> run
+                .record()
+                .progress(check.check())
+                .ifPresent(done -> budget.ifPresent(given -> addBudgetFactor(check.check(), given, MARGIN / done))));
+    }
+
+    /** Notes the factor by which the budget has to grow for a check to finish. */
+    void addBudgetFactor(Check check, Duration budget, double factor) {
+        long seconds = (long) Math.ceil((double) budget.toMillis() * factor / 1000);
+        rows.put(Section.ENOUGH_BUDGET + check.toString() + seconds,
+                new SummaryRow(Section.ENOUGH_BUDGET, check.toString(), "", seconds, ""));
     }
 
     private void addKnown(TestRecord record) {

@@ -1,17 +1,23 @@
 package dev.detsim.runner.session;
 
 import dev.detsim.core.run.Worlds;
+import dev.detsim.runner.executor.LastWords;
 import dev.detsim.runner.executor.RunContext;
 import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.phase.Phase;
 import dev.detsim.runner.phase.SeedPhase;
+import dev.detsim.runner.report.FailureGroup;
+import dev.detsim.runner.report.Plain;
+import dev.detsim.runner.report.VisibleProperties;
 import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.sweep.StopReason;
 import dev.detsim.runner.sweep.TimeShare;
 import dev.detsim.runner.trial.PlannedRun;
 import dev.detsim.runner.verdict.Check;
 import dev.detsim.runner.verdict.Coverage;
+import dev.detsim.runner.verdict.Finding;
 import dev.detsim.runner.verdict.Refusal;
 import dev.detsim.runner.verdict.TestRecord;
 import java.time.Instant;
@@ -20,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Runs the phases of one subject in order, and then writes the reports on what they have found. */
 final class SubjectRun {
@@ -28,7 +35,7 @@ final class SubjectRun {
     private final TestRecord record;
     private final LiveLog log;
     private final RunContext context;
-    private final Explanations explanations;
+    private final FindingReports reports;
     private final Instant began = Instant.now();
 
     SubjectRun(Setup setup, List<Phase> phases, TestRecord record, Resources resources, BooleanSupplier isCanceled,
@@ -36,10 +43,10 @@ final class SubjectRun {
         this.setup = setup;
         this.phases = phases;
         this.record = record;
-        log = new LiveLog(setup.trial(), phases, () -> resources.results().saveInterim(this));
+        log = new LiveLog(setup, phases, () -> resources.results().saveInterim(this));
         context = new RunContext(record, setup.triage(), resources.jvms(), log, isCanceled,
                 ConcurrentHashMap.newKeySet(), time);
-        explanations = new Explanations(setup, context, resources.budget(), resources.causes());
+        reports = new FindingReports(setup, context, resources);
     }
 
     void run() {
@@ -62,14 +69,19 @@ final class SubjectRun {
                     : run(phase, deadlines.of(phase, phases.subList(index + 1, phases.size()))));
         }
         if (!record.isShard()) {
-            explanations.write();
+            reports.write();
             PlannedRun.sign(trial);
         }
         phases.forEach(phase -> phase.conclude(record));
+        if (trial.settings().mode() instanceof Mode.SingleSeed && record.failures() == 0
+                && trial.settings().output().fingerprint().isEmpty()) {
+            VisibleProperties.of(trial.around().system(), trial.subject().isOrdinary()).hint().ifPresent(trial::say);
+        }
     }
 
     private Coverage run(Phase phase, Supplier<Deadline> deadline) {
-        try (var runs = new Runs(context, setup.trial(), phase.check(), deadline)) {
+        try (var _ = LastWords.of(this::printFailuresSoFar);
+                var runs = new Runs(context, setup.trial(), phase.check(), deadline)) {
             var coverage = phase.run(runs);
             if (coverage.isIncomplete() && phase.check() != Check.SEEDS && !runs.hasFailed()) {
                 setup.trial().warn(coverage.text());
@@ -77,6 +89,17 @@ final class SubjectRun {
             return coverage;
         } finally {
             log.flush();
+        }
+    }
+
+    /** Counts the failures of a check that the user has stopped. Their commands have been printed. */
+    private void printFailuresSoFar() {
+        var failed = record.findings().stream().filter(Finding::isOfSweep).map(Finding::run).toList();
+        if (!failed.isEmpty()) {
+            setup.trial()
+                    .say(FailureGroup.of(record.subject(), failed).stream()
+                            .map(group -> "\n  " + Plain.text(group.line()))
+                            .collect(Collectors.joining("", "the failures until the JVM was shut down:", "")));
         }
     }
 
@@ -108,8 +131,8 @@ final class SubjectRun {
         return record;
     }
 
-    Explanations explanations() {
-        return explanations;
+    FindingReports reports() {
+        return reports;
     }
 
     Instant began() {

@@ -3,6 +3,7 @@ package dev.detsim.runner.session;
 import dev.detsim.core.run.BuggifyCoverage;
 import dev.detsim.runner.corpus.Corpus;
 import dev.detsim.runner.corpus.UnusedPlans;
+import dev.detsim.runner.failure.ExplanationTime;
 import dev.detsim.runner.failure.ReportedCauses;
 import dev.detsim.runner.fix.EarlierReport;
 import dev.detsim.runner.jvm.SeedProcessPool;
@@ -12,12 +13,12 @@ import dev.detsim.runner.report.NeverHeld;
 import dev.detsim.runner.summary.SummaryRow;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.sweep.Tally;
-import dev.detsim.runner.trial.Budget;
 import dev.detsim.runner.trial.Build;
 import dev.detsim.runner.trial.Defaults;
 import dev.detsim.runner.trial.Planner;
 import dev.detsim.runner.trial.RunFiles;
 import dev.detsim.runner.trial.Surroundings;
+import dev.detsim.runner.verdict.Check;
 import dev.detsim.runner.verdict.TestResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -55,9 +56,10 @@ public final class SubjectRunner implements AutoCloseable {
         this.created = around.start().get().time();
         this.settings = settings.given().randomBase() ? settings.withBase(pickBase(around)) : settings;
         this.jvms = new SeedProcessPool(around.jvms(), around.system());
-        this.corpus = settings.files().corpus().map(Corpus::new);
-        this.resources = new Resources(jvms, new Budget(around.jvms(), settings.execution().explain()),
-                new ResultFiles(this.settings, corpus, around.console().err()::println),
+        this.corpus = Corpus.of(settings.files().corpus());
+        this.resources = new Resources(jvms, new ExplanationTime(settings.execution()),
+                new ResultFiles(this.settings, corpus.filter(_ -> settings.files().corpus().isPresent()),
+                        around.console().err()::println),
                 new RunSummary(settings.files().baseline(), around.console().err()::println),
                 new ReportedCauses(),
                 new TimeBudget(
@@ -97,9 +99,14 @@ public final class SubjectRunner implements AutoCloseable {
                     print("detsim: running the first seed of each test, to divide detsim.budget");
                     resources.results().started(subject); // A JVM that dies from now on leaves an unfinished report.
                 }
-                return setUp(subject, defaults).trial();
+                return setUp(subject, defaults);
             }, jvms));
         }
+    }
+
+    /** Returns the time for which a prepared subject has run. Call it after all are prepared, because the first call may run more seeds of each. */
+    public Duration timeAhead(Subject subject) {
+        return resources.time().timeAhead(subject);
     }
 
     /** Starts a test. {@code isSelected} tells for which test IDs of a plain class the test framework expects a result. */
@@ -108,8 +115,8 @@ public final class SubjectRunner implements AutoCloseable {
     }
 
     /** Starts a test that replays a plan, whatever the other tests do. */
-    public TestSession openReplay(Path plan) {
-        return new TestSession(this, settings.replaying(plan), _ -> true, () -> false);
+    public TestSession openReplay(Path plan, BooleanSupplier isCanceled) {
+        return new TestSession(this, settings.replaying(plan), _ -> true, isCanceled);
     }
 
     /** Returns the rows of the closing table. */
@@ -144,6 +151,7 @@ public final class SubjectRunner implements AutoCloseable {
     private Inputs begin(ClassLoader loader) {
         RunFiles.makeAnew(settings.files(), Build.around());
         corpus.ifPresent(Corpus::checkDirectory);
+        corpus.flatMap(Corpus::hiddenPlans).ifPresent(this::print);
         var read = Inputs.read(settings, created);
         unusedPlans().ifPresent(plans -> plans.checkAll(loader));
         resources.summary().checkNames(read.baseline(), loader);
@@ -199,6 +207,8 @@ public final class SubjectRunner implements AutoCloseable {
 
     /** The Maven plugin prints one table for the whole build. Without it, a run of simulations prints a table only for a budget or a baseline. */
     private void closeSummary() {
+        settings.execution().budget().ifPresent(budget -> resources.summary().addBudgetFactor(Check.RACES, budget,
+                resources.time().factorForAllChecks()));
         var table = resources.summary().table();
         String directory = around.system().getProperty(SummaryRow.DIRECTORY);
         if (directory != null) {

@@ -103,13 +103,14 @@ record TestReports(Settings settings, List<SubjectRun> runs) {
         return runs.stream().sorted(Comparator.comparing(run -> run.record() != verdict.source()))
                 .flatMap(run -> run.record().findings().stream()
                         .filter(finding -> finding.failures().containsKey(verdict.id()))
-                        .filter(finding -> keys.add(run.setup().triage().identity().key(finding.failureOf(verdict.id())))
+                        .filter(finding -> keys
+                                .add(run.setup().triage().identity().key(finding.failureOf(verdict.id())))
                                 || (finding.origin() instanceof Finding.Seed
                                         && finding.subject().equals(verdict.source().subject())
                                         && (finding.check() == Check.SEEDS
                                                 || finding.check() == Check.EARLIER_FAILURES)))
                         .limit(MOST_FAILURES)
-                        .map(finding -> run.explanations().describe(finding, verdict.id(), verdict.source().subject())))
+                        .map(finding -> run.reports().describe(finding, verdict.id(), verdict.source().subject())))
                 .limit(MOST_FAILURES).toList();
     }
 

@@ -5,6 +5,7 @@ import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.sweep.FirstSeeds;
 import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.sweep.SweepResult;
 import dev.detsim.runner.sweep.TimeShare;
 import dev.detsim.runner.sweep.Variety;
 import dev.detsim.runner.sweep.Variety.Level;
@@ -36,7 +37,13 @@ public final class TimeBudget {
     /** The start-up of a new JVM with its agent, as a multiple of the time that this JVM's first run has spent on warming up. */
     private static final int START_UP_FACTOR = 3;
 
+    /** The factor by which an estimate of the needed time is raised. */
+    private static final double MARGIN = 1.5;
+    /** The share with which a sweep that never completes still leaves time for its other checks, apart from their runs. */
+    private static final Duration LEAST_SHARE = Duration.ofSeconds(10);
+
     private final LongSupplier clock;
+    private final long total;
     private final long overtime;
     private final Map<Subject, Claim> waiting = new LinkedHashMap<>();
     /** The remaining nanoseconds; negative during the overtime. */
@@ -44,6 +51,11 @@ public final class TimeBudget {
     /** The subject that has warmed up this JVM. */
     private Optional<Claim> earliest = Optional.empty();
     private boolean hasStarted;
+    /** The expected nanoseconds for all seeds and checks of the subjects so far. */
+    private double forAllSeeds;
+    /** The same for only a few seeds of each. */
+    private double forFewSeeds;
+    private Duration longestFirstBatch = Duration.ZERO;
 
     /** A subject that waits for its share. */
     interface Claim {
@@ -67,6 +79,7 @@ public final class TimeBudget {
     TimeBudget(Duration whole, LongSupplier clock) {
         this.clock = clock;
         unspent = Math.max(0, whole.toNanos());
+        total = unspent;
         overtime = (long) (OVERTIME * (double) unspent);
     }
 
@@ -98,11 +111,10 @@ public final class TimeBudget {
 
     /** Runs the checks and reports of a subject. If no subject was added, it gets an equal share with those that are {@code left}. */
     void spend(Subject subject, long left, Consumer<TimeShare> checks) {
-        if (!hasStarted) {
-            hasStarted = true;
-            measureWarm();
-        }
+        var ahead = timeAhead(subject);
         var claim = Optional.ofNullable(waiting.remove(subject));
+        double expected = claim.map(Claim::neededNanos).orElse(0.0);
+        long before = unspent;
         var others = earliest.isPresent() ? demandsOf(waiting.values().stream())
                 : Collections.nCopies(Math.toIntExact(Math.max(0, left - 1)),
                         new Demand(Level.INTERLEAVINGS.weight(), Double.POSITIVE_INFINITY));
@@ -114,6 +126,32 @@ public final class TimeBudget {
         charge(() -> checks.accept(new TimeShare(Deadline.after(share, clock), limits(others.isEmpty()),
                 claim.map(Claim::first).orElse(FirstSeeds.NONE), claim.map(Claim::variety).orElseGet(Variety::new),
                 byLevel)));
+        var first = claim.map(Claim::first).orElse(FirstSeeds.NONE);
+        forAllSeeds += (double) ahead.toNanos() + Math.max(expected, (double) (before - unspent));
+        forFewSeeds += (double) ahead.plus(first.detectorTime()).multipliedBy(2).plus(LEAST_SHARE).toNanos();
+        longestFirstBatch = Collections.max(List.of(longestFirstBatch, first.coldTime()));
+    }
+
+    /** Returns the time for which a subject has run before its turn. The first call runs the second batches of all subjects. */
+    Duration timeAhead(Subject subject) {
+        if (!hasStarted) {
+            hasStarted = true;
+            measureWarm();
+        }
+        return Duration
+                .ofNanos(Stream.ofNullable(waiting.get(subject)).flatMap(claim -> claim.first().batches().stream())
+                        .mapToLong(SweepResult.Cost::wallNanos).sum());
+    }
+
+    /**
+     * Estimates the factor by which the budget has to grow so that each subject gets its race detection. That takes either the time for all
+     * seeds, or an overtime in which the detector's JVM can start. See {@link TimeShare#allowsNewJvm}.
+     */
+    double factorForAllChecks() {
+        double newJvm = 2.0 * (double) earliest.map(Claim::first).map(TimeBudget::startUp).orElse(Duration.ZERO)
+                .plus(longestFirstBatch).toNanos();
+        double enough = Math.min(MARGIN * (forAllSeeds + newJvm), forFewSeeds + MARGIN * newJvm / OVERTIME);
+        return Math.max(MARGIN, enough / (double) Math.max(1, total));
     }
 
     /** The reports of one subject leave half of the time to later subjects, which may fail too. */

@@ -8,6 +8,7 @@ import dev.detsim.core.trace.DeviceCall;
 import dev.detsim.core.trace.Handover;
 import dev.detsim.core.trace.Recording;
 import dev.detsim.core.trace.RecordingPlan;
+import dev.detsim.runner.sweep.Sweep;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
 
 /**
  * Runs candidates, and tells whether they fail like the original run. Time is measured as a share of the budget, from 0 to 1. A run that would
- * probably end after the current deadline is not started, and counts as not failing.
+ * probably end after the current deadline is not started. Like a run without a result, it counts as not failing, and as a refusal.
  */
 final class Attempts {
     /** A candidate is cut off after this many times the virtual duration of the original run, because one that hangs would use up the budget. */
@@ -37,10 +38,8 @@ final class Attempts {
     /** The plans that did not fail. Their hash codes would not do, because those of neighbouring cuts and delays collide. */
     private final Set<RunPlan> rejected = new HashSet<>();
     private final Set<Map.Entry<RunPlan, Handover.Script>> rejectedScripts = new HashSet<>();
-    /** The number of steps of each plan's run. */
-    private final Map<RunPlan, Long> steps = new HashMap<>();
-    /** The nanoseconds by which each plan's run has exceeded the delay budget. */
-    private final Map<RunPlan, Long> excessDelays = new HashMap<>();
+    /** The run of each plan, without its events. */
+    private final Map<RunPlan, RunResult> runs = new HashMap<>();
     private long allowedExcessDelay;
     private double deadline = 1;
     private double lastCost = 1;
@@ -83,7 +82,7 @@ final class Attempts {
         return isOver;
     }
 
-    /** Returns how often a run was refused for lack of time. A search during which this grows is incomplete. */
+    /** Returns how often a run was refused for lack of time, or had no result. A search during which this grows is incomplete. */
     long refusals() {
         return refusals;
     }
@@ -99,7 +98,7 @@ final class Attempts {
 
     /** Returns false for a plan that has not run yet. */
     private boolean isOverDelayed(RunPlan plan) {
-        return excessDelays.getOrDefault(plan, 0L) > allowedExcessDelay;
+        return earlierRun(plan).map(Attempts::excessDelay).orElse(0L) > allowedExcessDelay;
     }
 
     /** Returns whether a trigger that has run meets the condition of {@link #fails(RunPlan)} on delays. */
@@ -113,28 +112,26 @@ final class Attempts {
             return false;
         }
         double before = usedTime.getAsDouble();
-        boolean fails = isAlike(run(plan, Optional.empty()), plan);
+        var fails = run(plan, Optional.empty()).map(run -> isAlike(run, plan));
         double cost = usedTime.getAsDouble() - before;
         expectedCost = Math.min(cost, lastCost);
         lastCost = cost;
-
-        if (!fails) {
+        if (!fails.orElse(true)) {
             rejected.add(plan);
         }
-        return fails;
+        return fails.orElse(false);
     }
 
     /** Returns the recording of a plan's run, with its delays but without source locations; empty if the run does not fail. */
     Optional<Recording> recording(RunPlan plan) {
         return isOver() ? Optional.empty()
-                : Optional
-                        .of(run(plan, Optional.of(new RecordingPlan(Long.MAX_VALUE, Optional.empty()).withSwitches())))
+                : run(plan, Optional.of(new RecordingPlan(Long.MAX_VALUE, Optional.empty()).withSwitches()))
                         .filter(run -> isAlike(run, plan)).map(RunResult::recording);
     }
 
     /** Returns the run of a plan, whether it fails or not; empty if there is no time. */
     Optional<RunResult> result(RunPlan plan) {
-        return isOver() ? Optional.empty() : Optional.of(run(plan, Optional.empty()));
+        return isOver() ? Optional.empty() : run(plan, Optional.empty());
     }
 
     /** Returns whether the run of a plan has the original failure. */
@@ -143,17 +140,30 @@ final class Attempts {
         return isAlike.test(run) && !(isShortened(plan) && run.nanos() > timeout.toNanos());
     }
 
-    private RunResult run(RunPlan plan, Optional<RecordingPlan> recording) {
-        var run = runner.run(isShortened(plan) ? plan.limited(timeout) : plan, recording);
-        steps.put(plan, run.steps());
-        excessDelays.put(plan, excessDelay(run));
+    private Optional<RunResult> run(RunPlan plan, Optional<RecordingPlan> recording) {
+        var run = tryRun(plan, recording);
+        run.ifPresent(result -> runs.put(plan, Sweep.withoutEvents(result)));
         return run;
     }
 
-    /** Returns the length of a trigger's run. */
+    private Optional<RunResult> tryRun(RunPlan plan, Optional<RecordingPlan> recording) {
+        try {
+            return Optional.of(runner.run(isShortened(plan) ? plan.limited(timeout) : plan, recording));
+        } catch (NoResultException e) {
+            refusals++;
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the run of a plan without its events; empty if it has not run. */
+    Optional<RunResult> earlierRun(RunPlan plan) {
+        return Optional.ofNullable(runs.get(plan));
+    }
+
+    /** Returns the length of a trigger's run; the maximum if that is unknown. */
     long steps(Trigger trigger) {
         var plan = trigger.toPlan();
-        return Optional.ofNullable(steps.get(plan)).orElseGet(() -> run(plan, Optional.empty()).steps());
+        return earlierRun(plan).or(() -> run(plan, Optional.empty())).map(RunResult::steps).orElse(Long.MAX_VALUE);
     }
 
     /** Returns the recording of a plan's run under a script; empty if the run does not fail. */
@@ -162,17 +172,18 @@ final class Attempts {
         if (rejectedScripts.contains(key) || isOver()) {
             return Optional.empty();
         }
-        var run = runner.run(isShortened(plan) ? plan.limited(timeout) : plan, Optional.of(RecordingPlan.of(script)));
-        if (!isAlike(run, plan)) {
+        var run = tryRun(plan, Optional.of(RecordingPlan.of(script)));
+        if (run.filter(result -> !isAlike(result, plan)).isPresent()) {
             rejectedScripts.add(key);
         }
-        return Optional.of(run.recording()).filter(_ -> !rejectedScripts.contains(key));
+        return run.map(RunResult::recording).filter(_ -> !rejectedScripts.contains(key));
     }
 
     /** Returns some calls of a plan's run, whether it fails or not; none if there is no time. */
     List<DeviceCall> calls(RunPlan plan, DeviceCall.Query query) {
         return isOver() ? List.of()
-                : run(plan, Optional.of(RecordingPlan.of(query))).recording().evidence().calls();
+                : run(plan, Optional.of(RecordingPlan.of(query))).map(run -> run.recording().evidence().calls())
+                        .orElse(List.of());
     }
 
     private boolean isShortened(RunPlan plan) {

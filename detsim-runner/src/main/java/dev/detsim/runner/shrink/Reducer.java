@@ -1,28 +1,22 @@
 package dev.detsim.runner.shrink;
 
 import dev.detsim.RunResult;
-import dev.detsim.core.plan.Delay;
-import dev.detsim.core.plan.FaultEvent;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.process.Region;
-import dev.detsim.core.trace.Disturbance;
-import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.RecordingPlan;
-import dev.detsim.core.trace.Strike;
+import dev.detsim.runner.sweep.Sweep;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.DoubleSupplier;
 import java.util.function.Predicate;
 
-/** Shrinks a failing run to its minimal trigger with {@link Passes}, and then looks for its cause with {@link CauseSearch}. */
+/** Shrinks a failing run to its minimal trigger with {@link Passes}. */
 public final class Reducer {
     /** The share of the time that the passes may use. The rest is for the search for the cause. */
     private static final double SHARE_OF_PASSES = 0.75;
-    /** The share of the time after the passes that may be used to show that no part can be removed. */
-    private static final double SHARE_OF_MINIMALITY_CHECK = 0.25;
+
     /** Number of final steps for which source locations are recorded, which take some microseconds each. Delays always get theirs. */
     public static final long LOCATED_STEPS = 20_000;
 
@@ -33,7 +27,7 @@ public final class Reducer {
     /** Runs plans. */
     @FunctionalInterface
     public interface Runner {
-        /** Returns the run of a plan, recorded if there is a recording plan. */
+        /** Returns the run of a plan, recorded if there is a recording plan, or throws a {@link NoResultException}. */
         RunResult run(RunPlan plan, Optional<RecordingPlan> recording);
     }
 
@@ -59,8 +53,8 @@ public final class Reducer {
                 || failed.recording().dated() || !Region.drawn(plan.key()).equals(Region.USUAL);
     }
 
-    /** Shrinks a failed run with this plan. The result is empty if there was nothing to learn, or if the plan no longer fails. */
-    public Optional<Reduction> of(RunResult failed, String planText) {
+    /** Shrinks a failed run with this plan. The result is empty if the plan no longer fails. */
+    public Optional<Shrunk> shrink(RunResult failed, String planText) {
         var original = triggerOf(planText);
         var isAlike = alike(failed);
         var repeated = runner.run(original.toPlan(), Optional.empty());
@@ -71,9 +65,18 @@ public final class Reducer {
         attempts.allowDelaysOf(repeated);
         var smallest = attempts.within(SHARE_OF_PASSES, () -> Passes.shrink(original, Passes.all(), attempts));
         var recording = new RecordingPlan(Math.max(0, failed.steps() - LOCATED_STEPS), Optional.empty()).withSwitches();
-        return Optional.of(runner.run(smallest.toPlan(), Optional.of(recording)))
-                .filter(isAlike).map(run -> reduction(original, smallest, run, attempts))
-                .filter(Reduction::isInformative);
+        return Optional.of(new Shrunk(original, smallest, attempts,
+                () -> recorded(smallest, recording).or(() -> attempts.earlierRun(smallest.toPlan()))
+                        .or(() -> Optional.of(Sweep.withoutEvents(repeated))).filter(isAlike)));
+    }
+
+    /** Returns empty if the run has no result. The trigger is then reported without its events. */
+    private Optional<RunResult> recorded(Trigger trigger, RecordingPlan recording) {
+        try {
+            return Optional.of(runner.run(trigger.toPlan(), Optional.of(recording)));
+        } catch (NoResultException e) {
+            return Optional.empty();
+        }
     }
 
     /** Finds the racing accesses of a failed run without shrinking it. The result is empty if the plan has faults. */
@@ -99,42 +102,5 @@ public final class Reducer {
     private Predicate<RunResult> alike(RunResult failed) {
         return run -> failed.failure()
                 .flatMap(thrown -> run.failure().filter(other -> isSameFailure.test(thrown, other))).isPresent();
-    }
-
-    private static Reduction reduction(Trigger original, Trigger smallest, RunResult run, Attempts attempts) {
-        var needed = smallest.parts().stream().distinct().toList();
-        var delays = run.events().stream().filter(event -> event.kind() == Kind.HOLD_UP).toList();
-        int preemptions = (int) needed.stream().filter(Part::isPreemption).count();
-        var faults = Part.injected(needed, FaultEvent.class).map(fault -> needed(fault, run)).toList();
-        var plan = lastingPlan(smallest, run, attempts);
-        boolean isMinimal = attempts.within(SHARE_OF_MINIMALITY_CHECK, () -> Passes.isMinimal(smallest, attempts));
-        return new Reduction(disturbances(original.parts()), disturbances(needed) - preemptions, preemptions,
-                original.operations().size(), smallest.operations(), faults, delays, run, plan,
-                isMinimal, new CauseSearch(original, smallest, attempts).run(run));
-    }
-
-    private static int disturbances(List<Part> parts) {
-        return (int) Part.injected(parts, Disturbance.class).count();
-    }
-
-    private static NeededFault needed(FaultEvent fault, RunResult run) {
-        return new NeededFault(fault, run.recording().strikes().stream().filter(strike -> strike.listed().equals(fault))
-                .findFirst().map(Strike::words));
-    }
-
-    /**
-     * Returns the plan of the minimal run, in the form that is most likely to survive an edit. The new positions of its delays select the same
-     * visits. A fault that is named by its place may last for a slightly different time, so that plan has to fail again.
-     */
-    private static String lastingPlan(Trigger minimal, RunResult run, Attempts attempts) {
-        var strikes = run.recording().strikes();
-        var delays =
-                strikes.stream().map(Strike::byPlace).filter(Delay.class::isInstance).map(Delay.class::cast).toList();
-        var named = delays.isEmpty() ? minimal : minimal.withDelays(delays);
-        var faults = named.faults().stream().map(fault -> FaultIsolation.byPlace(fault, strikes)).toList();
-        return Optional.of(named.withFaults(faults).toPlan()).filter(_ -> !faults.equals(named.faults()))
-                .flatMap(placed -> attempts.result(placed).filter(other -> attempts.isAlike(other, placed))
-                        .map(other -> PlanText.of(placed, other)))
-                .orElseGet(() -> PlanText.of(named.toPlan(), run));
     }
 }

@@ -25,9 +25,19 @@ import java.util.stream.Stream;
 public record Reduction(int all, int needed, int switches, int allOperations, List<String> operations,
         List<NeededFault> faults, List<TraceEvent> holdUps, RunResult run, String plan, boolean isDone, Cause cause) {
     /** Returns whether the result tells more than the original run does. */
-    boolean isInformative() {
+    public boolean isInformative() {
         return all + allOperations + needed + switches > 0 || cause.pair().isPresent()
                 || !cause.environment().isEmpty();
+    }
+
+    /** Returns whether shrinking has ended early, and before it could remove anything. */
+    public boolean isUnchanged() {
+        return !isDone && all + allOperations > 0 && needed >= all && operations.size() >= allOperations;
+    }
+
+    Reduction with(Cause found) {
+        return new Reduction(all, needed, switches, allOperations, operations, faults, holdUps, run, plan, isDone,
+                found);
     }
 
     /** Returns a copy that counts the faults, delays and operations of a larger plan, from which shrinking began. */

@@ -8,9 +8,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The result of a whole build: what was simulated, what was not, and the failures in the order in which to look at them. */
 public record ClosingTable(List<SummaryRow> rows) {
+    /** Maximum length of a line. Entries of the baseline are exempt, because users copy and search them. */
+    private static final int WIDTH = 150;
+    /** A longer name does not widen the first column. */
+    private static final int LONGEST_ALIGNED_NAME = 70;
+    private static final String CONTINUATION = " ".repeat(8);
+
     /** The two columns of a line. */
     record Line(String name, String text) {
     }
@@ -28,14 +35,39 @@ public record ClosingTable(List<SummaryRow> rows) {
                 simulated, simulated == 1 ? "test" : "tests", count(Section.UNSIMULATED), count(Section.FAILED))));
         add(lines, "Failures, the likeliest bugs first:", FailureRows.of(in(Section.FAILED)));
         add(lines, "Data races:", Section.RACE);
-        add(lines, "Incomplete checks:", Section.INCOMPLETE);
+        add(lines, "Incomplete checks:", incomplete());
         add(lines, "Seeds within detsim.budget:", seeds());
         add(lines, "Not simulated:", Section.UNSIMULATED);
-        add(lines, "Known failures from the baseline:", Section.KNOWN);
-        add(lines, "Baseline entries that no longer fail; remove them if their bugs are fixed:", Section.STALE);
+        addEntries(lines, "Known failures from the baseline:", Section.KNOWN);
+        addEntries(lines, "Baseline entries that no longer fail; remove them if their bugs are fixed:", Section.STALE);
         add(lines, "Baseline entries that name no test; correct or remove them:", Section.MISSING);
-        add(lines, "To accept the new failures, add these lines to the baseline:", Section.NEW_ENTRY);
+        addEntries(lines, "To accept the new failures, add these lines to the baseline:", Section.NEW_ENTRY);
         return lines;
+    }
+
+    /** A check that has run out of time in several tests is stated once, with their names below it. */
+    private List<Line> incomplete() {
+        var lines = new ArrayList<>(linesOf(Section.INCOMPLETE));
+        in(Section.OUT_OF_TIME).stream()
+                .collect(Collectors.groupingBy(SummaryRow::rank, TreeMap::new, Collectors.toList()))
+                .forEach((check, missed) -> {
+                    if (missed.size() == 1) {
+                        lines.add(new Line(missed.get(0).subject(), missed.get(0).text() + enoughBudget(check)));
+                    } else {
+                        lines.add(new Line(String.format(Locale.ROOT, "%,d sweeps", missed.size()),
+                                check + ": out of time" + enoughBudget(check)));
+                        missed.stream().map(SummaryRow::subject).distinct()
+                                .forEach(name -> lines.add(new Line("  " + name, "")));
+                    }
+                });
+        return lines;
+    }
+
+    private String enoughBudget(String check) {
+        return in(Section.ENOUGH_BUDGET).stream().filter(row -> row.rank().equals(check)).map(SummaryRow::tests)
+                .max(Long::compare)
+                .map(seconds -> seconds <= 120 ? (seconds + 9) / 10 * 10 + "s" : (seconds + 59) / 60 + "m")
+                .map("; about -Ddetsim.budget=%s would suffice"::formatted).orElse("");
     }
 
     private List<Line> seeds() {
@@ -50,16 +82,46 @@ public record ClosingTable(List<SummaryRow> rows) {
     }
 
     private void add(List<String> lines, String heading, Section section) {
-        add(lines, heading, in(section).stream().map(row -> new Line(name(row), row.text())).toList());
+        add(lines, heading, linesOf(section));
     }
 
     private static void add(List<String> lines, String heading, List<Line> own) {
-        int width = own.stream().mapToInt(line -> line.name().length()).max().orElse(0);
-        if (!own.isEmpty()) {
-            lines.add(heading);
+        aligned(heading, own).forEach(line -> lines.addAll(wrapped(line)));
+    }
+
+    private void addEntries(List<String> lines, String heading, Section section) {
+        lines.addAll(aligned(heading, linesOf(section)));
+    }
+
+    private List<Line> linesOf(Section section) {
+        return in(section).stream().map(row -> new Line(name(row), row.text())).toList();
+    }
+
+    private static List<String> aligned(String heading, List<Line> own) {
+        int width = own.stream().filter(line -> !line.text().isEmpty()).mapToInt(line -> line.name().length())
+                .filter(length -> length <= LONGEST_ALIGNED_NAME).max().orElse(0);
+        return own.isEmpty() ? List.of() : Stream.concat(Stream.of(heading), own.stream()
+                .map(line -> ("  " + line.name() + " ".repeat(Math.max(0, width - line.name().length()) + 2)
+                        + line.text()).stripTrailing()))
+                .toList();
+    }
+
+    /** Breaks a line at spaces, and between the methods of a selection. A longer word stays whole. */
+    private static List<String> wrapped(String line) {
+        var lines = new ArrayList<String>();
+        String rest = line;
+        while (rest.length() > WIDTH) {
+            int indent = rest.length() - rest.stripLeading().length();
+            int end = Math.max(rest.lastIndexOf(' ', WIDTH), rest.lastIndexOf('+', WIDTH - 1) + 1);
+            end = end > indent ? end : rest.indexOf(' ', Math.max(WIDTH, indent));
+            if (end < 0) {
+                break;
+            }
+            lines.add(rest.substring(0, end).stripTrailing());
+            rest = CONTINUATION + rest.substring(end).stripLeading();
         }
-        own.forEach(line -> lines.add(
-                ("  " + line.name() + " ".repeat(width - line.name().length() + 2) + line.text()).stripTrailing()));
+        lines.add(rest);
+        return lines;
     }
 
     private static String name(SummaryRow row) {

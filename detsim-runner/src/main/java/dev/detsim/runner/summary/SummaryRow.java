@@ -33,7 +33,12 @@ public record SummaryRow(Section section, String rank, String subject, long test
 
     /** The parts of the table, in their order. */
     public enum Section {
-        SIMULATED, FAILED, RACE, INCOMPLETE, UNSIMULATED, KNOWN, STALE,
+        SIMULATED, FAILED, RACE, INCOMPLETE,
+        /** An incomplete check that has run out of time. Its rank is the name of the check. */
+        OUT_OF_TIME,
+        /** The budget with which the check that its rank names would finish. It holds seconds in place of a number of tests. */
+        ENOUGH_BUDGET,
+        UNSIMULATED, KNOWN, STALE,
         /** A test that the baseline names, and that one module does not have. */
         MISSING,
         /** A test that the baseline names, and that one module has. It is not printed. */

@@ -12,6 +12,8 @@ public enum StopReason {
     REFUSED("not simulated"),
     /** The test run was canceled or interrupted. */
     CANCELED("canceled"),
+    /** detsim itself has failed. */
+    ERROR("ended with an error"),
     /** It has tested nothing. */
     NOT_RUN("not run");
 

@@ -14,13 +14,17 @@ import dev.detsim.runner.jvm.SeedProcesses;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Searches;
 import dev.detsim.runner.option.Settings;
+import dev.detsim.runner.report.Failure;
 import dev.detsim.runner.report.FailureReport;
 import dev.detsim.runner.report.Fingerprint;
 import dev.detsim.runner.report.Fingerprints;
+import dev.detsim.runner.report.VisibleProperties;
 import dev.detsim.runner.sweep.Deadline;
+import dev.detsim.runner.sweep.LostSeed;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.sweep.SweepPlan;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -65,12 +69,20 @@ public record Trial(Subject subject, SimBody body, SweepPlan plan, RaceRules rac
 
     /** Returns what its runs depend on apart from their seeds. */
     public Fingerprint fingerprint() {
-        return Fingerprints.of(subject.type(), around.system());
+        return Fingerprints.of(subject.type(), around.system())
+                .with(VisibleProperties.of(around.system(), subject.isOrdinary()));
     }
 
     /** Returns the writer of its failure reports. */
     public FailureReport reportWriter() {
         return new FailureReport(around.tool(), fingerprint(), settings, around.replays());
+    }
+
+    /** Returns a failing run of this trial, given the other failing seeds that its report mentions. */
+    public Failure failure(RunResult run, List<RunResult> others) {
+        var date = plan.options(run.seed()).plan().date();
+        return new Failure(subject, run, others,
+                Optional.of(date).filter(_ -> run.recording().dated() || LostSeed.is(run)));
     }
 
     /** Runs its body in this JVM. */

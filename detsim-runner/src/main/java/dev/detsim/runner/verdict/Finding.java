@@ -34,6 +34,11 @@ public record Finding(Check check, Subject subject, int order, Origin origin, Ru
     public record Saved(String file, RunPlan variant) implements Origin {
     }
 
+    /** Returns whether it is a seed that has run as in a sweep, and not a run of a search or of the race detector. */
+    public boolean isOfSweep() {
+        return origin instanceof Seed && check != Check.RACES;
+    }
+
     /** Returns the failure of one of its tests. */
     public Throwable failureOf(String test) {
         return requireNonNull(failures.get(test));

@@ -102,7 +102,7 @@ public final class Judge {
 
     private Optional<Throwable> failure(TestRecord record, String id) {
         return error(record, id).or(() -> findingsOf(record, id).findFirst()
-                .map(first -> record.explanation(id).map(TestRecord.Explanation::report).orElse(first.failureOf(id))));
+                .map(first -> record.explanation(id).map(TestRecord.Report::error).orElse(first.failureOf(id))));
     }
 
     private static Optional<Throwable> error(TestRecord record, String id) {

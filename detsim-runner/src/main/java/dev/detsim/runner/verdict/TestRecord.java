@@ -37,20 +37,21 @@ public final class TestRecord {
     private final Map<Check, Coverage> coverage = new EnumMap<>(Check.class);
     private final List<Coverage> gaps = new ArrayList<>();
     private final Map<Check, Long> runs = new EnumMap<>(Check.class);
+    private final Map<Check, Double> progress = new EnumMap<>(Check.class);
     private final Map<String, Evidence> evidence = new LinkedHashMap<>();
     private final List<Finding> findings = new ArrayList<>();
     private final List<Throwable> errors = new ArrayList<>();
-    private final Map<String, Explanation> explanations = new HashMap<>();
+    private final Map<String, Report> reports = new HashMap<>();
     private final Map<Check, Map<KnownFailure, Long>> known = new EnumMap<>(Check.class);
     private final Map<String, Race> races = new TreeMap<>();
     private Optional<String> effectOfRaces = Optional.empty();
     private Optional<Refusal> refusal = Optional.empty();
 
     /** The report of a test's first failure, as the exception that a test framework shows, the class of that failure, and its cause. */
-    public record Explanation(Throwable report, Diagnosis diagnosis, Optional<SummaryRow.Group> group) {
-        /** Creates the explanation of a failure whose cause cannot be compared with others. */
-        public Explanation(Throwable report, Diagnosis diagnosis) {
-            this(report, diagnosis, Optional.empty());
+    public record Report(Throwable error, Diagnosis diagnosis, Optional<SummaryRow.Group> group) {
+        /** Creates the report on a failure whose cause cannot be compared with others. */
+        public Report(Throwable error, Diagnosis diagnosis) {
+            this(error, diagnosis, Optional.empty());
         }
     }
 
@@ -80,6 +81,16 @@ public final class TestRecord {
     /** Notes tests that a check has left out, although it has ended normally. */
     public synchronized void addGap(Coverage gap) {
         gaps.add(gap);
+    }
+
+    /** Notes the fraction of its work that a check has done, if it can tell. */
+    public synchronized void addProgress(Check check, double fraction) {
+        progress.put(check, fraction);
+    }
+
+    /** Returns that fraction. */
+    public synchronized Optional<Double> progress(Check check) {
+        return Optional.ofNullable(progress.get(check));
     }
 
     /** Counts a run of a check. */
@@ -123,8 +134,8 @@ public final class TestRecord {
     }
 
     /** Attaches a report to a failed test. The test fails without one too. */
-    public synchronized void explain(String test, Explanation explanation) {
-        explanations.putIfAbsent(test, explanation);
+    public synchronized void explain(String test, Report report) {
+        reports.putIfAbsent(test, report);
     }
 
     public Subject subject() {
@@ -188,8 +199,8 @@ public final class TestRecord {
         return List.copyOf(errors);
     }
 
-    synchronized Optional<Explanation> explanation(String test) {
-        return Optional.ofNullable(explanations.get(test));
+    synchronized Optional<Report> explanation(String test) {
+        return Optional.ofNullable(reports.get(test));
     }
 
     /** Returns the number of a check's runs with each known failure. */

@@ -48,13 +48,13 @@ public record TestResult(Verdict whole, Map<String, Verdict> tests, List<Refusal
 
         /** Returns the class of its failure. */
         public Diagnosis diagnosis() {
-            return source.explanation(id).map(TestRecord.Explanation::diagnosis)
+            return source.explanation(id).map(TestRecord.Report::diagnosis)
                     .orElseGet(Diagnosis.Category.UNKNOWN::alone);
         }
 
         /** Returns the cause under which the closing table may list it with other tests. */
         public Optional<SummaryRow.Group> group() {
-            return source.explanation(id).flatMap(TestRecord.Explanation::group);
+            return source.explanation(id).flatMap(TestRecord.Report::group);
         }
 
         /** Returns the check that has failed the test, or else the sweep. */

@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each letter stands for one round: the test passes, fails alike, has another failure or is not reached, or the run times out. */
 class PlainComparisonTest {
-    private static final FailureKey FAILURE = new FailureKey("AssertionError", List.of("A.test:1"), "", Optional.empty());
+    private static final FailureKey FAILURE =
+            new FailureKey("AssertionError", List.of("A.test:1"), "", Optional.empty());
     private static final FailureKey OTHER = new FailureKey("LinkageError", List.of("A.test:1"), "", Optional.empty());
 
     private final Map<FailureKey, List<String>> confirmed = new HashMap<>();

@@ -122,7 +122,8 @@ class CauseKeysTest {
     @Test
     void testCodeIsWhatLiesBesideTheTestClass() {
         var isTestCode = TestCode.of(CauseKeysTest.class);
-        assertThat(isTestCode).accepts(ReductionsTest.class.getName(), "dev.detsim.runner.summary.ClosingTableTest")
+        assertThat(isTestCode)
+                .accepts(FailureIdentityTest.class.getName(), "dev.detsim.runner.summary.ClosingTableTest")
                 .rejects(CauseKeys.class.getName(), Test.class.getName(), "no.Such");
     }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class FailureIdentityTest {
-    
+
     private static final FailureIdentity IDENTITY = FailureIdentity.of(Named.of(FailureIdentityTest.class, "test"));
 
     @Test
@@ -32,7 +32,8 @@ class FailureIdentityTest {
         assertThat(key("lost key 'ab'")).isEqualTo(key("lost key 'cd'"));
         assertThat(key("can't read, won't retry")).isNotEqualTo(key("can't write, won't retry"));
         assertThat(Stream.of(new IllegalStateException(), new NullPointerException())
-                .map(cause -> IDENTITY.key(new AssertionError("request failed", new ExecutionException("task", cause)))))
+                .map(cause -> IDENTITY
+                        .key(new AssertionError("request failed", new ExecutionException("task", cause)))))
                 .doesNotHaveDuplicates();
     }
 
@@ -74,8 +75,6 @@ class FailureIdentityTest {
         assertThat(keyAt("p.Check:1", "p.Cart:5", "p.Loop:7", "t.Test:20"))
                 .isEqualTo(keyAt("p.Check:1", "p.Cart$Proxy7:-1", "p.Cart:5", "p.Loop:9", "p.Pool:2", "t.Test:20"));
     }
-
-    
 
     private static FailureKey keyAt(String... frames) {
         var thrown = new AssertionError("broken");

@@ -14,8 +14,8 @@ import dev.detsim.core.trace.TraceEvent;
 import dev.detsim.runner.Named;
 import dev.detsim.runner.jvm.Replays;
 import dev.detsim.runner.option.Settings;
-import dev.detsim.runner.report.Failure.Again;
 import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.verdict.TestRecord;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -85,13 +85,13 @@ class ConsoleReportTest {
 
     @Test
     void anErrorInTheExplanationLeavesTheSeedTheFailureAndTheCommand() {
-        var failure = new Failure(TEST, failed("order 7 is missing"), Again.never(""), List.of());
+        var failure = Explained.of(TEST, failed("order 7 is missing"), Replay.never(""), List.of());
         Replays broken = (_, _, _) -> {
             throw new NoClassDefFoundError("Viewer");
         };
         var writer = new FailureReport(LaunchTool.MAVEN, FINGERPRINT, Settings.DEFAULT, broken);
 
-        assertThat(writer.error(failure, Again.WHOLE).toString()).containsSubsequence("seed 8 failed: ",
+        assertThat(writer.error(failure).toString()).containsSubsequence("seed 8 failed: ",
                 "order 7 is missing\nreproduce: ",
                 "detsim.seed=8", "could not explain", "NoClassDefFoundError: Viewer");
         assertThat(writer.data(failure).command()).contains("detsim.seed=8");
@@ -121,7 +121,7 @@ class ConsoleReportTest {
 
     @Test
     void theNamedFilesExistAndHaveWhatTheConsoleOmits() {
-        assertThat(FailureFiles.of(replays(), TEST, SEED, Again.WHOLE).orElseThrow().saveOutput(OUTPUT)).isTrue();
+        assertThat(FailureFiles.of(replays(), TEST, SEED, TestRecord.WHOLE).orElseThrow().saveOutput(OUTPUT)).isTrue();
         var console = error().toString();
         var log = directory.resolve("orders-8.log");
         var page = directory.resolve("orders-8.html");
@@ -186,7 +186,7 @@ class ConsoleReportTest {
         var run = new RunResult(SEED, Optional.of(new AssertionError(String.join("\n", MESSAGE))), events.size(),
                 events.size() * MILLISECOND, 1, recording, new TreeMap<>(), List.of(), Map.of());
         return new FailureReport(LaunchTool.MAVEN, FINGERPRINT, options, replays)
-                .error(new Failure(TEST, run, Again.inFreshJvm(run, Optional.empty()), List.of()), Again.WHOLE);
+                .error(Explained.of(TEST, run, Replay.inFreshJvm(run, Optional.empty()), List.of()));
     }
 
     /** Hundreds of restarts, with one fault and one warning in their middle. */

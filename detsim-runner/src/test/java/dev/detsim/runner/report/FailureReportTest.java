@@ -2,6 +2,7 @@ package dev.detsim.runner.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.EscapeError;
 import dev.detsim.Leftover;
 import dev.detsim.RunResult;
 import dev.detsim.core.trace.Fold;
@@ -20,7 +21,6 @@ import dev.detsim.runner.jvm.Replays;
 import dev.detsim.runner.option.KnobSource;
 import dev.detsim.runner.option.Knobs;
 import dev.detsim.runner.option.Settings;
-import dev.detsim.runner.report.Failure.Again;
 import dev.detsim.tests.runner.Samples;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -80,8 +80,8 @@ class FailureReportTest {
         var divergence = new Divergence(23, new Divergence.Seen("this JVM, after other seeds", Optional.of(one)),
                 new Divergence.Seen("a fresh JVM", Optional.of(other)));
         Golden.assertMatches("report-parting.txt", report(LaunchTool.MAVEN, knobs(Map.of()),
-                new Failure(Named.of(Samples.Outcomes.class, "chosen"), run(thrown("broken"), 1, List.of()),
-                        Again.inFreshJvm(run(thrown("broken"), 2, List.of()), Optional.of(divergence)),
+                Explained.of(Named.of(Samples.Outcomes.class, "chosen"), run(thrown("broken"), 1, List.of()),
+                        Replay.inFreshJvm(run(thrown("broken"), 2, List.of()), Optional.of(divergence)),
                         List.of())));
     }
 
@@ -93,12 +93,12 @@ class FailureReportTest {
         var hangs = new RunResult(8402, Optional.of(thrown("it still runs")), 12_345, 10 * SECOND + 1, 1, recording,
                 new TreeMap<>(), List.of(), Map.of());
         Golden.assertMatches("report-waiting.txt", report(LaunchTool.MAVEN, knobs(Map.of()),
-                new Failure(Named.of(Samples.Outcomes.class, "chosen"), hangs, again(hangs), List.of())));
+                Explained.of(Named.of(Samples.Outcomes.class, "chosen"), hangs, again(hangs), List.of())));
     }
 
     @Test
     void anotherMessageOfTheSameRunIsSaid() {
-        assertThat(report(LaunchTool.MAVEN, knobs(Map.of()), new Failure(Named.of(Samples.Outcomes.class, "chosen"),
+        assertThat(report(LaunchTool.MAVEN, knobs(Map.of()), Explained.of(Named.of(Samples.Outcomes.class, "chosen"),
                 run(thrown("Object@1"), 1, List.of()),
                 again(run(thrown("Object@2"), 1, List.of())),
                 List.of()))).startsWith("seed 8402 failed: java.lang.AssertionError: Object@2\n").contains(
@@ -110,8 +110,8 @@ class FailureReportTest {
     void withoutAnotherJvmItIsRunAgainInThisOne() {
         var run = run(thrown("broken"), 1, List.of());
         assertThat(report(LaunchTool.MAVEN, knobs(Map.of()),
-                new Failure(Named.of(Samples.Outcomes.class, "chosen"), run,
-                        Again.here(run, "another JVM could not be started"), List.of())))
+                Explained.of(Named.of(Samples.Outcomes.class, "chosen"), run,
+                        Replay.here(run, "another JVM could not be started", Optional.empty()), List.of())))
                 .contains(
                         "\nReplay: verified in the same JVM, because another JVM could not be started " + IDENTITY
                                 + "\n");
@@ -124,8 +124,8 @@ class FailureReportTest {
                         "BLOCKED\n    waits for java.lang.Object\n        at com.acme.Worker.run(Worker.java:7)")),
                 Map.of());
         Golden.assertMatches("report-tainted.txt", report(LaunchTool.MAVEN, knobs(Map.of()),
-                new Failure(Named.of(Samples.Outcomes.class, "chosen"), first,
-                        Again.never("a thread of the simulation could not be stopped, and there is no other JVM"),
+                Explained.of(Named.of(Samples.Outcomes.class, "chosen"), first,
+                        Replay.never("a thread of the simulation could not be stopped, and there is no other JVM"),
                         List.of())));
     }
 
@@ -133,8 +133,29 @@ class FailureReportTest {
     void longMessagesDoNotHideTheCommand() throws Exception {
         var thrown = thrown("\nExpecting actual:\n  1\nto be equal to:\n  2\n");
         Golden.assertMatches("report-long-message.txt", report(LaunchTool.MAVEN, knobs(Map.of()),
-                new Failure(Named.of(Samples.Outcomes.class, "chosen"), run(thrown, 1, List.of()),
+                Explained.of(Named.of(Samples.Outcomes.class, "chosen"), run(thrown, 1, List.of()),
                         again(run(thrown, 1, List.of())), List.of())));
+    }
+
+    @Test
+    void aLongMessageKeepsItsRemedy() {
+        var refusal = new EscapeError("a process on a system where [ptrace] fails " + "x".repeat(2_000),
+                "use Linux 5.6 or later, and do not run the JVM under strace. Start a container with --cap-add=SYS_PTRACE");
+        for (var thrown : List.of(refusal, new IllegalStateException("cannot start", refusal),
+                new RuntimeException(refusal))) {
+            var run = run(thrown, 1, List.of());
+            assertThat(Failure.headline(run) + Failure.firstLines(run)).hasSizeLessThan(2_000)
+                    .contains("Instead, use Linux 5.6 or later", "Start a container with --cap-add=SYS_PTRACE.",
+                            "Detsim.escape(");
+        }
+    }
+
+    @Test
+    void aMessageOfManyLinesKeepsItsLastSentences() {
+        var run =
+                run(thrown("lost writes" + "\n  7".repeat(250) + "\nRaise the timeout of the workload."), 1, List.of());
+        assertThat(Failure.firstLines(run)).containsSequence("  … and 246 more",
+                "  Raise the timeout of the workload.");
     }
 
     @Test
@@ -142,7 +163,7 @@ class FailureReportTest {
         var thrown = thrown("not sorted:" + "\n  7".repeat(250));
         var run = run(thrown, 1, List.of());
         assertThat(report(LaunchTool.MAVEN, knobs(Map.of()),
-                new Failure(Named.of(Samples.Outcomes.class, "chosen"), run, again(run), List.of())))
+                Explained.of(Named.of(Samples.Outcomes.class, "chosen"), run, again(run), List.of())))
                 .contains(
                         "\n    7\n  … and 245 more\n  at com.acme.Test.run(Unknown Source)\nreproduce: ");
     }
@@ -165,32 +186,31 @@ class FailureReportTest {
                 "jdk.internal.reflect.DirectMethodHandleAccessor",
                 "dev.detsim.junit.host.SimulationMethod", "dev.detsim.core.world.World"));
         var error = new FailureReport(LaunchTool.OTHER, FINGERPRINT, knobs(Map.of()), Replays.NONE)
-                .error(new Failure(Named.of(Samples.Outcomes.class, "chosen"), run(thrown, 1, List.of()),
-                        Again.never("it was not asked for"), List.of()), Again.WHOLE);
+                .error(Explained.of(Named.of(Samples.Outcomes.class, "chosen"), run(thrown, 1, List.of()),
+                        Replay.never("it was not asked for"), List.of()));
         assertThat(classes(error)).containsExactly("com.acme.Test", "dev.detsim.samples.raft.Log");
         assertThat(error).hasCause(thrown);
         assertThat(classes(cause)).containsExactly("com.acme.Server");
     }
 
-    private static String report(LaunchTool tool, Settings knobs, Failure failure) {
+    private static String report(LaunchTool tool, Settings knobs, Explanation failure) {
         return report(tool, knobs, failure, Replays.NONE);
     }
 
-    private static String report(LaunchTool tool, Settings knobs, Failure failure, Replays replays) {
+    private static String report(LaunchTool tool, Settings knobs, Explanation failure, Replays replays) {
         return new FailureReport(tool, FINGERPRINT, knobs, replays).text(failure);
     }
 
-    private static Failure failure(RunResult again) {
+    private static Explanation failure(RunResult again) {
         var first = run(thrown("two leaders in term 7"), 0xabc, events());
-        return new Failure(Named.of(Samples.Outcomes.class, "chosen"), first,
-                first.isSameAs(again) ? again(again) : Again.inFreshJvm(again, Optional.empty()),
+        return Explained.of(Named.of(Samples.Outcomes.class, "chosen"), first,
+                first.isSameAs(again) ? again(again) : Replay.inFreshJvm(again, Optional.empty()),
                 List.of(new RunResult(8410, Optional.of(thrown("lost write")), 1, 1, 1,
                         Recording.NONE, new TreeMap<>(), List.of(), Map.of())));
     }
 
-    private static Again again(RunResult run) {
-        return Again.inFreshJvm(run, Optional.empty()).taking(Map.of(),
-                new Analysis(Analysis.Shrinking.ATTEMPTED, Map.of()));
+    private static Replay again(RunResult run) {
+        return Replay.inFreshJvm(run, Optional.empty());
     }
 
     private static RunResult again(long hash) {

@@ -12,16 +12,17 @@ import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.Recording;
 import dev.detsim.core.trace.TraceEvent;
 import dev.detsim.runner.Named;
-import dev.detsim.runner.report.Analysis.Shrinking;
-import dev.detsim.runner.report.Failure.Again;
+import dev.detsim.runner.report.StageGap.Reason;
 import dev.detsim.runner.shrink.Cause;
 import dev.detsim.runner.shrink.NeededFault;
 import dev.detsim.runner.shrink.Reduction;
+import dev.detsim.runner.verdict.TestRecord;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -95,24 +96,36 @@ class MinimalTriggerTest {
                         + "shrinking ran out of time, so a smaller trigger may exist (raise detsim.explain)");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1554 | not found; shrinking ran out of time before it could remove any of the 1,554 faults and delays (raise detsim.explain)
+            1500 | 1,500 injected delays (shrunk from 1,554 faults and delays); shrinking ran out of time, so a smaller trigger may exist (raise detsim.explain)
+            """)
+    void listsNoArbitraryDelays(int left, String text) {
+        var delays = List.of(interruption(new Payload.Delay(5_000_000, false, Location.UNKNOWN)));
+        assertThat(section(new Reduction(1554, left, 0, 0, List.of(), List.of(), delays, RUN, "", false, Cause.UNKNOWN),
+                4))
+                .isEqualTo("Minimal trigger: " + text);
+    }
+
     @Test
     void namesTheBudgetIfThatHasStoppedShrinking() {
         var unfinished = new Reduction(9, 2, 0, 0, List.of(), List.of(), List.of(), RUN, "", false, Cause.UNKNOWN);
-        assertThat(MinimalTrigger.of(failure(RUN, Map.of(Failure.Again.WHOLE, unfinished), Shrinking.OUT_OF_BUDGET), 4))
+        assertThat(MinimalTrigger.of(failure(RUN, Optional.of(unfinished), Reason.OUT_OF_BUDGET), 4))
                 .endsWith("(raise detsim.budget)");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            ATTEMPTED    | no injected fault or delay; the seed's interleaving or random values cause the failure
             SINGLE_SEED  | not computed for a single seed; to shrink it, run with -Ddetsim.base=8 -Ddetsim.seeds=2
             OUT_OF_TIME  | not computed, because the CPU time for shrinking ran out; raise detsim.explain
             OUT_OF_BUDGET | not computed, because the time for this report ran out; raise detsim.budget
-            UNSAFE       | not computed, because the run hangs or ends its JVM
-            NOT_REPLAYED | not computed, because no fresh JVM reproduced the run
+            SKIPPED      | not computed, because of a reason
+            NO_RESULT    | not computed, because shrinking did not finish
+            ERROR        | not computed, because shrinking did not finish
             """)
-    void saysWhyThereIsNoTrigger(Shrinking shrinking, String reason) {
-        assertThat(MinimalTrigger.of(failure(RUN, Map.of(), shrinking), 4)).isEqualTo("Minimal trigger: " + reason);
+    void saysWhyThereIsNoTrigger(Reason gap, String reason) {
+        assertThat(MinimalTrigger.of(failure(RUN, Optional.empty(), gap), 4)).isEqualTo("Minimal trigger: " + reason);
     }
 
     @Test
@@ -120,9 +133,11 @@ class MinimalTriggerTest {
         var crash = new TraceEvent(1, 1, "n1", "", Kind.PROCESS,
                 new Payload.ProcessChange(Payload.ProcessChange.Transition.CRASHED, "is killed"),
                 TraceEvent.Reach.NONE);
-        assertThat(MinimalTrigger.of(failure(run(List.of(crash)), Map.of(), Shrinking.ATTEMPTED), 4))
+        assertThat(MinimalTrigger.of(failure(run(List.of(crash)), Optional.empty()), 4))
                 .isEqualTo(
-                        "Minimal trigger: none found; shrinking could not isolate a randomly injected fault or delay");
+                        "Minimal trigger: no random fault or delay; the run still has the faults that the test injects itself");
+        assertThat(MinimalTrigger.of(failure(RUN, Optional.empty()), 4))
+                .endsWith("no injected fault or delay; the seed's interleaving or random values cause the failure");
         var minimal = new Reduction(3, 0, 0, 0, List.of(), List.of(), List.of(), run(List.of(crash)), "", true,
                 Cause.UNKNOWN);
         assertThat(section(minimal, 4)).isEqualTo(
@@ -130,13 +145,16 @@ class MinimalTriggerTest {
     }
 
     private static String section(Reduction minimal, int most) {
-        return MinimalTrigger.of(failure(RUN, Map.of(Again.WHOLE, minimal), Shrinking.ATTEMPTED), most);
+        return MinimalTrigger.of(minimal.isDone() ? failure(RUN, Optional.of(minimal))
+                : failure(RUN, Optional.of(minimal), Reason.OUT_OF_TIME), most);
     }
 
-    private static Failure failure(RunResult run, Map<String, Reduction> reductions, Shrinking shrinking) {
-        return new Failure(Named.of(MinimalTriggerTest.class, "test"), run,
-                Again.inFreshJvm(run, Optional.empty()).taking(reductions, new Analysis(shrinking, Map.of())),
-                List.of());
+    private static Explanation failure(RunResult run, Optional<Reduction> trigger, Reason... gaps) {
+        return new Explanation(
+                new Failure(Named.of(MinimalTriggerTest.class, "test"), run, List.of(), Optional.empty()),
+                TestRecord.WHOLE, Replay.inFreshJvm(run, Optional.empty()), trigger, Optional.empty(), Optional.empty(),
+                Stream.of(gaps).map(reason -> new StageGap(Stage.SHRINKING, reason, "of a reason")).toList(),
+                Optional.empty());
     }
 
     private static RunResult run(List<TraceEvent> events) {

@@ -7,7 +7,6 @@ import dev.detsim.SimBody;
 import dev.detsim.core.trace.Recording;
 import dev.detsim.runner.Named;
 import dev.detsim.runner.jvm.Codec;
-import dev.detsim.runner.report.Failure.Again;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.tests.runner.Samples;
 import java.util.List;
@@ -64,6 +63,6 @@ class MissingServersTest {
         var run = new RunResult(1, Optional.of(new AssertionError("broken")), 1, 1, 1, Recording.NONE,
                 new TreeMap<>(Map.of("not in the world: a counter", 1L)), List.of(), List.of(), Map.of(), servers);
         var transferred = (RunResult) Codec.decoded(Codec.encoded(run));
-        return MissingServers.of(new Failure(test, transferred, Again.never("it was not asked for"), List.of()));
+        return MissingServers.of(Explained.of(test, transferred, Replay.never("it was not asked for"), List.of()));
     }
 }

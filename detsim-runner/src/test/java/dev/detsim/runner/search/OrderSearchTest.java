@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The search on model suites, in which each test changes a set of flags or requires one. */
@@ -25,7 +27,12 @@ class OrderSearchTest {
             .flatMap(type -> IntStream.range(0, 7).mapToObj(method -> type + "#m" + method)).toList();
 
     /** A suite without threads. The model gets a test and the flags of its simulation, and returns whether the test passes. */
-    private record Suite(BiPredicate<String, Set<String>> model, boolean areClassesIsolated) implements TestRuns {
+    private record Suite(BiPredicate<String, Set<String>> model, boolean areClassesIsolated,
+            List<String> leaking) implements TestRuns {
+        Suite(BiPredicate<String, Set<String>> model, boolean areClassesIsolated) {
+            this(model, areClassesIsolated, List.of());
+        }
+
         @Override
         public SequencedMap<String, Boolean> undisturbed(List<String> names, int seed) {
             var flags = new HashSet<String>();
@@ -41,13 +48,13 @@ class OrderSearchTest {
 
         @Override
         public List<String> leavingBusyThreads(List<String> names) {
-            return List.of();
+            return leaking;
         }
     }
 
     private static Map<Dependence, List<String>> search(BiPredicate<String, Set<String>> model) {
         return new OrderSearch(NAMES, new Suite(model, false), _ -> {
-        }).search(Duration.ofMinutes(1), () -> 0);
+        }, () -> false).search(Duration.ofMinutes(1), () -> 0);
     }
 
     static Stream<Arguments> pairs() {
@@ -89,7 +96,7 @@ class OrderSearchTest {
         var suite =
                 new Suite((test, flags) -> flags.add(test) && !(test.endsWith("#m3") && flags.contains("A#m0")), true);
         var found = new OrderSearch(NAMES, suite, _ -> {
-        }).search(Duration.ofMinutes(1), () -> 0);
+        }, () -> false).search(Duration.ofMinutes(1), () -> 0);
         assertThat(found.values()).containsExactly(List.of("A#m3"));
     }
 
@@ -97,10 +104,40 @@ class OrderSearchTest {
     void saysHowManyFailedTestsWereNotExamined() {
         var minutes = new AtomicLong();
         var lines = new ArrayList<String>();
-        new OrderSearch(NAMES, new Suite((test, _) -> !test.startsWith("B"), false), lines::add)
+        new OrderSearch(NAMES, new Suite((test, _) -> !test.startsWith("B"), false), lines::add, () -> false)
                 .search(Duration.ZERO, () -> Duration.ofMinutes(minutes.incrementAndGet()).toNanos());
         assertThat(lines)
                 .anyMatch(line -> line.startsWith("warning: the time ran out before 7 failed tests could be examined"));
+    }
+
+    @Test
+    void isIncompleteIfTheTimeEndsTheExamination() {
+        var minutes = new AtomicLong();
+        var isExamining = new AtomicBoolean();
+        var search = new OrderSearch(NAMES, new Suite((test, _) -> !test.startsWith("B"), false),
+                line -> isExamining.compareAndSet(false, line.contains("examining")), () -> false);
+        search.search(Duration.ofMinutes(1),
+                () -> Duration.ofMinutes(isExamining.get() ? minutes.incrementAndGet() : 0).toNanos());
+        assertThat(search.isComplete()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"examining, false", "stay at work, false", "no such line, true"})
+    void isIncompleteIfTheTimeSkipsOrCutsTheLeakSearch(String lastLine, boolean isComplete) {
+        var isOver = new AtomicBoolean();
+        var search = new OrderSearch(NAMES, new Suite((_, _) -> true, false, List.of("A#m0")),
+                line -> isOver.compareAndSet(false, line.contains(lastLine)), () -> false);
+        search.search(Duration.ofMinutes(1), () -> Duration.ofMinutes(isOver.get() ? 2 : 0).toNanos());
+        assertThat(search.isComplete()).isEqualTo(isComplete);
+    }
+
+    @Test
+    void stopsWhenTheTestRunIsCanceled() {
+        var lines = new ArrayList<String>();
+        var search = new OrderSearch(NAMES, new Suite((_, _) -> true, false), lines::add, () -> true);
+        search.search(Duration.ofMinutes(1), () -> 0);
+        assertThat(search.isComplete()).isFalse();
+        assertThat(lines).anyMatch(line -> line.startsWith("tried 2 orders"));
     }
 
     @Test

@@ -69,7 +69,7 @@ class ReducerTest {
 
     @Test
     void saysWhichFaultsAndHoldUpsAreNeeded() {
-        var reduction = new Reducer((plan, _) -> run(plan), ReducerTest::isSame, () -> 0).of(FAILED, PLAN).get();
+        var reduction = shrink(new Reducer((plan, _) -> run(plan), ReducerTest::isSame, () -> 0), PLAN).get();
         assertThat(reduction).usingRecursiveComparison().ignoringFields("run", "plan", "cause").isEqualTo(
                 new Reduction(4, 2, 0, 0, List.of(), List.of(new NeededFault(PAUSE, Optional.empty())), List.of(),
                         FAILED, "", true, Cause.UNKNOWN));
@@ -90,6 +90,34 @@ class ReducerTest {
                 .contains("\nfault pause n2 at 1.5s for 0.2s\n");
     }
 
+    private static Optional<Reduction> shrink(Reducer reducer, String plan) {
+        return reducer.shrink(FAILED, plan).flatMap(shrunk -> shrunk.record().map(shrunk::withCause));
+    }
+
+    @Test
+    void aCandidateWithoutAResultIsNotTakenForAPass() {
+        Reducer.Runner runner = (plan, _) -> {
+            if (!PlanText.of(plan).contains("kill")) {
+                throw new NoResultException("its JVM died");
+            }
+            return run(plan);
+        };
+        assertThat(shrink(new Reducer(runner, ReducerTest::isSame, () -> 0), PLAN)).get()
+                .matches(reduction -> reduction.needed() == 3 && !reduction.isDone());
+    }
+
+    @Test
+    void theSmallestTriggerSurvivesTheLossOfItsRecording() {
+        Reducer.Runner runner = (plan, recording) -> {
+            if (recording.isPresent()) {
+                throw new NoResultException("its time is over");
+            }
+            return run(plan);
+        };
+        assertThat(shrink(new Reducer(runner, ReducerTest::isSame, () -> 0), PLAN)).get()
+                .matches(reduction -> reduction.needed() == 2);
+    }
+
     private static Reduction reduced(List<Strike> strikes, Function<RunPlan, RunResult> byPlace) {
         Reducer.Runner runner = (plan, recording) -> {
             var isPlaced = plan.faults().orElseThrow().stream().anyMatch(fault -> fault.place().isPresent());
@@ -99,7 +127,7 @@ class ReducerTest {
                             List.of(),
                             Map.of());
         };
-        return new Reducer(runner, ReducerTest::isSame, () -> 0).of(FAILED, PLAN).orElseThrow();
+        return shrink(new Reducer(runner, ReducerTest::isSame, () -> 0), PLAN).orElseThrow();
     }
 
     /** Fails wherever thread 1 makes room for thread 2, as the run did that had neither faults nor hold-ups. */
@@ -117,7 +145,7 @@ class ReducerTest {
                 "seed 8\nswitches accesses 8 starts 4 others 16 with plain memory\ndelays listed\nschedule listed\n"
                         + "turn test.1/1 65ns 4\nturn test.1/2 65ns 4\n";
         assertThat(Reducer.canReduce(FAILED, races)).isTrue();
-        assertThat(new Reducer(runner, ReducerTest::isSame, () -> 0).of(FAILED, races)).get()
+        assertThat(shrink(new Reducer(runner, ReducerTest::isSame, () -> 0), races)).get()
                 .matches(reduction -> reduction.all() == 0 && reduction.needed() == 0 && reduction.switches() == 1)
                 .extracting(Reduction::plan).asString()
                 .endsWith("\nswitches accesses 0 starts 0 others 0 with plain memory\ndelays listed\n" + needed
@@ -132,12 +160,12 @@ class ReducerTest {
 
     @Test
     void saysThatTheTimeWasOver() {
-        assertThat(new Reducer((plan, _) -> run(plan), ReducerTest::isSame, () -> 1).of(FAILED, PLAN)).get()
+        assertThat(shrink(new Reducer((plan, _) -> run(plan), ReducerTest::isSame, () -> 1), PLAN)).get()
                 .matches(reduction -> reduction.needed() == 4 && !reduction.isDone());
     }
 
     @Test
     void saysNothingOfWhatIsNotTheSameWhenItRunsAgain() {
-        assertThat(new Reducer((_, _) -> result(""), ReducerTest::isSame, () -> 0).of(FAILED, PLAN)).isEmpty();
+        assertThat(shrink(new Reducer((_, _) -> result(""), ReducerTest::isSame, () -> 0), PLAN)).isEmpty();
     }
 }

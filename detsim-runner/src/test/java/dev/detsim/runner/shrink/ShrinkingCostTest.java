@@ -42,7 +42,8 @@ class ShrinkingCostTest {
         };
         return new Reducer(runner, (one, other) -> one.toString().equals(other.toString()),
                 () -> (double) runs / budget)
-                .of(result("lost"), plan(delays)).orElseThrow();
+                .shrink(result("lost"), plan(delays)).flatMap(found -> found.record().map(found::withCause))
+                .orElseThrow();
     }
 
     @Tag("slow")

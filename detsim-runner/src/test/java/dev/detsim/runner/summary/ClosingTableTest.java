@@ -57,6 +57,31 @@ class ClosingTableTest {
                   E.e                     1 of 10 seeds  not classified""");
     }
 
+    @Test
+    void aLongRowIsWrappedAndWidensNoOther() {
+        String methods = "Shop." + "sellsTheLastItemOnce+".repeat(20) + "closes";
+        String entry = "Shop.sells :: " + "a long message ".repeat(20) + ":: id 1";
+        var lines = new ClosingTable(List.of(new SummaryRow(Section.UNSIMULATED, methods, 1, "a reason ".repeat(30)),
+                new SummaryRow(Section.UNSIMULATED, "Till", 1, "another reason"),
+                new SummaryRow(Section.NEW_ENTRY, entry, 0, ""))).lines();
+
+        assertThat(lines).contains("  Till  another reason").endsWith("  " + entry);
+        assertThat(lines.subList(0, lines.size() - 1)).allMatch(line -> line.length() <= 150);
+        assertThat(String.join("", lines).replace(" ", "")).contains(methods + "areason".repeat(30));
+    }
+
+    @Test
+    void aMissedCheckIsStatedOnceWithTheLargestEstimate() {
+        var lines = new ClosingTable(List.of(new SummaryRow(Section.OUT_OF_TIME, "races", "A", 0, "races: out of time"),
+                new SummaryRow(Section.OUT_OF_TIME, "races", "B", 0, "races: out of time"),
+                new SummaryRow(Section.ENOUGH_BUDGET, "races", "", 95, ""),
+                new SummaryRow(Section.ENOUGH_BUDGET, "races", "", 181, ""),
+                new SummaryRow(Section.ENOUGH_BUDGET, "faults", "", 900, ""))).lines();
+
+        assertThat(lines).endsWith("Incomplete checks:",
+                "  2 sweeps  races: out of time; about -Ddetsim.budget=4m would suffice", "    A", "    B");
+    }
+
     private static SummaryRow failed(String test, Diagnosis diagnosis, String cause, boolean hasReport) {
         return SummaryRow.failed(test, 2, 10, diagnosis)
                 .in(Optional.of(new Group(new CommonCause(cause, "the " + cause), hasReport)));

@@ -89,7 +89,7 @@ class JudgeTest {
                 case REFUSAL -> record.add(new Refusal("a process", Optional.empty()));
                 case OUT_OF_TIME -> record.add(ended(Check.SEEDS, StopReason.OUT_OF_TIME));
                 case CANCELED -> record.request(Check.RACES);
-                case REPORT -> record.explain("a", new TestRecord.Explanation(bug, Diagnosis.Category.FAULT.alone()));
+                case REPORT -> record.explain("a", new TestRecord.Report(bug, Diagnosis.Category.FAULT.alone()));
                 case NEXT_SUBJECT -> records.add(new TestRecord(CLASS, false));
             }
         }
@@ -126,9 +126,9 @@ class JudgeTest {
         pass(record, WHOLE, 0);
         record.add(finding(check, 0, WHOLE, bug));
         assertThat(whole(record).thrown()).containsSame(bug);
-        var report = new TestRecord.Explanation(new AssertionError("report"), Diagnosis.Category.FAULT.alone());
+        var report = new TestRecord.Report(new AssertionError("report"), Diagnosis.Category.FAULT.alone());
         record.explain(WHOLE, report);
-        assertThat(whole(record)).isEqualTo(new TestOutcome.Failed(report.report()));
+        assertThat(whole(record)).isEqualTo(new TestOutcome.Failed(report.error()));
         assertThat(judge(record).listed()).singleElement()
                 .extracting(TestResult.Verdict::diagnosis, TestResult.Verdict::check)
                 .containsExactly(report.diagnosis(), check);

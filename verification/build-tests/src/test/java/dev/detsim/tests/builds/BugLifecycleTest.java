@@ -138,8 +138,8 @@ class BugLifecycleTest {
         project.edit("build.gradle", "useJUnitPlatform\\(\\)", "$0; testLogging.events 'passed', 'failed'");
         var command = BuildTool.GRADLE_PLUGIN.command(List.of("SeedsTest"), Map.of("explain", "0"), false);
 
-        assertThat(project.run(command + " --quiet -Dfirst=1")).containsOnlyOnce("reproduce: ").contains("-Dfirst=1");
-        assertThat(project.run(command + " -Dsecond=2")).containsOnlyOnce("reproduce: ")
+        assertThat(project.run(command + " --quiet -Dfirst=1")).containsOnlyOnce("Fingerprint: ").contains("-Dfirst=1");
+        assertThat(project.run(command + " -Dsecond=2")).containsOnlyOnce("Fingerprint: ")
                 .contains("Reusing configuration cache", "-Dsecond=2").doesNotContain("-Dfirst");
         assertThat(project.run(command + " --info")).containsOnlyOnce("Full report: ");
     }

@@ -4,6 +4,8 @@ import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,21 +15,31 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.detsim.RunResult;
+import dev.detsim.Simulator;
+import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.plan.StatedFailure;
 import dev.detsim.junit.Simulation;
 import dev.detsim.runner.executor.RunTarget;
-import dev.detsim.runner.failure.FailurePipeline;
+import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.failure.Explainer;
 import dev.detsim.runner.jvm.PlainJvm;
+import dev.detsim.runner.jvm.SeedProcess;
 import dev.detsim.runner.jvm.SeedProcesses;
+import dev.detsim.runner.jvm.SpareJvm;
 import dev.detsim.runner.option.Knob;
 import dev.detsim.runner.option.Knobs;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.report.ReportFile;
 import dev.detsim.runner.summary.SummaryRow;
+import dev.detsim.runner.sweep.SeedRunner;
+import dev.detsim.runner.trial.Sides;
 import dev.detsim.runner.verdict.Judge;
 import dev.detsim.runner.verdict.TestOutcome;
 import dev.detsim.runner.verdict.TestResult;
 import java.io.PrintStream;
+import java.util.Set;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,11 +71,23 @@ class RunnerBoundaryTest {
                         .orShould().callMethod(Settings.class, "mode")),
         PHASES_START_NO_JVM(resideInAnyPackage("dev.detsim.runner.phase", "dev.detsim.runner.search"), StartsAJvm.class,
                 subjects -> noClasses().that(subjects).should().dependOnClassesThat().belongToAnyOf(SeedProcesses.class,
-                        RunTarget.class, PlainJvm.class, FailurePipeline.class)),
+                        RunTarget.class, PlainJvm.class, Explainer.class)),
         PHASES_NEITHER_JUDGE_NOR_REPORT(resideInAnyPackage("dev.detsim.runner.phase", "dev.detsim.runner.search"),
                 CreatesAPass.class,
                 subjects -> noClasses().that(subjects).should().dependOnClassesThat().belongToAnyOf(Judge.class,
                         TestOutcome.class, ReportFile.class, SummaryRow.class)),
+        ONLY_EXPERIMENTS_START_A_RUN_AFTER_A_FINDING(
+                resideInAnyPackage("dev.detsim.runner.failure", "dev.detsim.runner.shrink", "dev.detsim.runner.cause",
+                        "dev.detsim.runner.report")
+                        .or(simpleName("FindingReports"))
+                        .and(DescribedPredicate.not(nameMatching(".*\\.Experiment(s|Jvms)(\\$.*)?"))),
+                RunsASeed.class, subjects -> noClasses().that(subjects).should().accessTargetWhere(
+                        describe("starts a run", RunnerBoundaryTest::startsARun))),
+        ONLY_THE_IDENTITY_COMPARES_FAILURES(
+                resideInAnyPackage("dev.detsim.runner..", "dev.detsim.junit..")
+                        .and(resideOutsideOfPackage("dev.detsim.runner.identity")),
+                ComparesFailures.class, subjects -> noClasses().that(subjects).should().accessTargetWhere(
+                        describe("compares failures", RunnerBoundaryTest::comparesFailures))),
         ONLY_THE_PARSER_READS_OPTION_TEXT(resideOutsideOfPackage("dev.detsim.runner.option"), ReadsOptionText.class,
                 subjects -> noClasses().that(subjects).should().callMethodWhere(
                         describe("reads one option", RunnerBoundaryTest::readsOneOption)));
@@ -97,6 +121,33 @@ class RunnerBoundaryTest {
         return subjects -> noClasses().that(subjects).should().dependOnClassesThat(resideInAnyPackage(packages));
     }
 
+    private static boolean startsARun(JavaAccess<?> access) {
+        var owner = access.getTargetOwner();
+        return JavaClass.Predicates
+                .belongToAnyOf(SeedProcess.class, SeedProcesses.class, SeedRunner.class, SpareJvm.class, Runs.class,
+                        RunTarget.class, Sides.class, Simulator.class)
+                .test(owner) || owner.getSimpleName().equals("ExperimentJvms")
+                || Set.of("Worlds.run", "Trial.runHere", "Trial.forks", "PlainJvm.results")
+                        .contains(owner.getSimpleName() + "." + access.getName());
+    }
+
+    private static boolean comparesFailures(JavaAccess<?> access) {
+        return Set.of("StatedFailure.matches", "StatedFailure.patternOf", "FailureKey.<init>")
+                .contains(access.getTargetOwner().getSimpleName() + "." + access.getName());
+    }
+
+    record RunsASeed(SeedRunner runner) {
+        RunResult run() {
+            return runner.run(RunOptions.of(0), _ -> {});
+        }
+    }
+
+    record ComparesFailures(StatedFailure stated) {
+        boolean isStated(Throwable thrown) {
+            return stated.matches(thrown);
+        }
+    }
+
     private static boolean readsOneOption(JavaMethodCall call) {
         return call.getTargetOwner().isEquivalentTo(Knobs.class)
                 && call.getTarget().getRawParameterTypes().stream().anyMatch(type -> type.isEquivalentTo(Knob.class));
@@ -127,7 +178,7 @@ class RunnerBoundaryTest {
     record UsesTheEngine(Simulation annotation) {
     }
 
-    record StartsAJvm(FailurePipeline pipeline) {
+    record StartsAJvm(Explainer explainer) {
     }
 
     record Prints(PrintStream out) {

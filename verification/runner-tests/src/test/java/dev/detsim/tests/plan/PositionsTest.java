@@ -129,7 +129,8 @@ class PositionsTest {
 
         for (var failed : failures) {
             var whole = planOf(RunOptions.of(failed.seed()), ORIGINAL);
-            var shrunk = reducer.of(failed, whole).orElseThrow().plan();
+            var shrunk = reducer.shrink(failed, whole).flatMap(found -> found.record().map(found::withCause))
+                    .orElseThrow().plan();
 
             assertThat(delays(whole)).allMatch(delay -> delay.position().isPresent());
             assertThat(run(whole, ORIGINAL).hash()).isEqualTo(failed.hash());

@@ -82,6 +82,7 @@ class ShrunkDelaysTest {
             return run(recording.map(RunOptions.of(plan)::recorded).orElse(RunOptions.of(plan)), false);
         };
         return new Reducer(runner, (one, other) -> one.getClass() == other.getClass(),
-                () -> runs.doubleValue() / RUNS_PER_FAILURE).of(failed, planText).orElseThrow().plan();
+                () -> runs.doubleValue() / RUNS_PER_FAILURE).shrink(failed, planText)
+                .flatMap(found -> found.record().map(found::withCause)).orElseThrow().plan();
     }
 }

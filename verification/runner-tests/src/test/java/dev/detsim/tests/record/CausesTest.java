@@ -76,7 +76,7 @@ class CausesTest {
                 .map(MatchResult::group).distinct().toList();
         assertThat(order).as(report).hasSize(1);
         var sent = "sends " + order.getFirst() + " to server at CausePrograms.submit(";
-        assertThat(report).containsSubsequence(sent, "throws HttpTimeoutException: request timed out", sent);
+        assertThat(report).containsSubsequence(sent, "creates HttpTimeoutException: request timed out", sent);
     }
 
     @Test

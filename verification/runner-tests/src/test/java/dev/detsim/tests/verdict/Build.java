@@ -72,6 +72,14 @@ record Build(Path home, List<String> tests, List<String> options) {
         return runInChildJvm(jvmOptions, List.of(this)).getFirst();
     }
 
+    /** Runs the tests in a new JVM with this working directory. */
+    BuildResult runIn(Path workingDirectory) throws Exception {
+        Path directory = save();
+        int status = AnotherJvm.of(BuildMain.class, directory.toString()).withAgent()
+                .under("sh", "-c", "cd \"$0\" && exec \"$@\"", workingDirectory.toString()).limit(HANG).run().status();
+        return BuildResult.read(directory, status);
+    }
+
     /** Runs builds one after another in one new JVM. */
     static List<BuildResult> runInChildJvm(List<String> jvmOptions, List<Build> builds) throws Exception {
         var directories = new ArrayList<String>();

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -45,7 +46,8 @@ record BuildResult(Path directory, int status, String console, List<String> juni
     /** Returns the rows under a heading of the closing table. */
     List<String> section(String heading) {
         return table.stream().dropWhile(line -> !line.startsWith(heading)).skip(1)
-                .takeWhile(line -> line.startsWith(" ")).map(String::strip).toList();
+                .takeWhile(line -> line.startsWith(" ")).collect(Collectors.joining("\n"))
+                .replaceAll("\n {8}(?=\\S)", " ").lines().map(String::strip).toList();
     }
 
     /** Returns whether a section has a row for the test or for its whole class. */

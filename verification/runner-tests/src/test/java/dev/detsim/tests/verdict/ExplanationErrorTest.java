@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.Sim;
 import dev.detsim.junit.Simulation;
-import dev.detsim.runner.failure.FailurePipeline;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,7 +20,8 @@ class ExplanationErrorTest {
 
         assertThat(result.console()).containsSubsequence("seed 1 failed: ", "order 7 is missing", "reproduce: ",
                 "detsim.seed=1",
-                "detsim could not explain this failure", "NoClassDefFoundError: Replay");
+                "detsim could not explain this failure", "NoClassDefFoundError: Replay",
+                "Incomplete stage: replay, because detsim failed with");
         assertThat(result.failures("fails")).singleElement().extracting(failure -> failure.text("headline")).asString()
                 .contains("order 7 is missing");
     }
@@ -35,7 +35,7 @@ class ExplanationErrorTest {
         }
     }
 
-    /** Throws an error into the stages before the report, which has a handler of its own. */
+    /** Throws an error into the replay. */
     private static final class BreaksReplay extends AssertionError {
         private static final long serialVersionUID = 1L;
 
@@ -46,8 +46,7 @@ class ExplanationErrorTest {
         @Override
         public StackTraceElement[] getStackTrace() {
             if (StackWalker.getInstance().walk(
-                    frames -> frames.anyMatch(frame -> frame.getClassName().equals(FailurePipeline.class.getName())
-                            && frame.getMethodName().equals("shrunk")))) {
+                    frames -> frames.anyMatch(frame -> frame.getClassName().endsWith(".Replayer")))) {
                 throw new NoClassDefFoundError("Replay");
             }
             return super.getStackTrace();

@@ -1,0 +1,13 @@
+package dev.detsim.core.plan;
+
+import dev.detsim.core.trace.CounterNames;
+import java.time.Duration;
+
+/**
+ * The time after which a run is ended without a result. Such a run has the counter {@link CounterNames#CUT_OFF}.
+ *
+ * @param cpu  the CPU time of the whole JVM
+ * @param real the real time
+ */
+public record CutOff(Duration cpu, Duration real) {
+}

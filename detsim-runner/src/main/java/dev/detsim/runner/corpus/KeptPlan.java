@@ -1,0 +1,83 @@
+package dev.detsim.runner.corpus;
+
+import dev.detsim.RunResult;
+import dev.detsim.core.plan.PlanText;
+import dev.detsim.runner.command.Shell;
+import dev.detsim.runner.identity.FailureIdentity;
+import dev.detsim.runner.jvm.Replays;
+import dev.detsim.runner.option.Mode;
+import dev.detsim.runner.report.Explanation;
+import dev.detsim.runner.report.Failure;
+import dev.detsim.runner.report.FailureFiles;
+import dev.detsim.runner.report.Plain;
+import dev.detsim.runner.shrink.Reduction;
+import dev.detsim.runner.trial.Trial;
+import dev.detsim.runner.verdict.Finding;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Prepares the one step that turns a reported failure into a regression test: a copy of its plan into the {@linkplain Corpus#DEFAULT default corpus}. */
+public final class KeptPlan {
+    private KeptPlan() {
+    }
+
+    /**
+     * Saves the plan of a failure beside its report, and returns the explanation with the command that keeps it. There is no command if the
+     * plan has a file already, or if {@code detsim.corpus} saves it.
+     *
+     * @param unshrunk the plan to save if there is no minimal one
+     */
+    public static Explanation offer(Trial trial, Finding finding, Explanation explanation, String unshrunk) {
+        if (trial.settings().files().corpus().isPresent() || finding.origin() instanceof Finding.Saved
+                || explanation.first().steps() == 0) {
+            return explanation;
+        }
+        var plan =
+                explanation.trigger().filter(_ -> explanation.isDeterministic()).map(Reduction::plan).orElse(unshrunk);
+        var target = Corpus.DEFAULT.toAbsolutePath();
+        try {
+            var name = new Corpus(target).fileFor(trial.subject(), finding.nameOf(explanation.test()),
+                    explanation.first().seed());
+            return explanation.keptBy(save(trial, explanation, plan).map(file -> "mkdir -p %s && cp %s %s"
+                    .formatted(Shell.word(target.toString()), Shell.word(file.toString()),
+                            Shell.word(name.toString()))));
+        } catch (IOException | UncheckedIOException e) {
+            trial.warn("cannot save the plan of this failure: " + e + ". Save it with detsim.planTo");
+            return explanation;
+        }
+    }
+
+    /** A replay does not shrink, so it names the plan of the sweep that has found the same failure. */
+    private static Optional<Path> save(Trial trial, Explanation explanation, String plan) throws IOException {
+        var replays = trial.around().replays();
+        var ofSweep = file(replays, explanation);
+        var own =
+                file(FailureFiles.destination(replays, trial.settings().mode(), explanation.wasShrunk()), explanation);
+        if (ofSweep.isEmpty() || own.isEmpty()) {
+            return Optional.empty();
+        } else if (!own.equals(ofSweep) && trial.settings().mode() instanceof Mode.SingleSeed
+                && states(ofSweep.get(), explanation.first())) {
+            return ofSweep;
+        }
+        return Optional.of(Files.writeString(own.get(),
+                Corpus.text(trial.subject(), Plain.text(Failure.headline(explanation.first())), plan)));
+    }
+
+    private static Optional<Path> file(Replays replays, Explanation explanation) {
+        return FailureFiles.of(replays, explanation.subject(), explanation.first().seed(), explanation.test())
+                .map(files -> files.plan("keep"));
+    }
+
+    private static boolean states(Path plan, RunResult run) throws IOException {
+        try {
+            return Files.exists(plan) && PlanText.parse(Files.readString(plan)).failure()
+                    .flatMap(stated -> run.failure().filter(thrown -> FailureIdentity.matches(stated, thrown)))
+                    .isPresent();
+        } catch (IllegalArgumentException malformed) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,233 @@
+package dev.detsim.runner.failure;
+
+import dev.detsim.RunResult;
+import dev.detsim.core.plan.RunOptions;
+import dev.detsim.runner.compare.Divergence;
+import dev.detsim.runner.compare.Outlines;
+import dev.detsim.runner.executor.RunContext;
+import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.jvm.Conditions;
+import dev.detsim.runner.jvm.PlainJvm;
+import dev.detsim.runner.jvm.ProcessDied;
+import dev.detsim.runner.jvm.SeedProcess;
+import dev.detsim.runner.jvm.SpareJvm;
+import dev.detsim.runner.sweep.Deadline;
+import dev.detsim.runner.sweep.LostSeed;
+import dev.detsim.runner.sweep.Seeds;
+import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.trial.PlanFile;
+import dev.detsim.runner.trial.Sides;
+import dev.detsim.runner.trial.Trial;
+import dev.detsim.runner.verdict.Finding;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+
+/**
+ * Makes every run after a finding. It chooses the JVM, and remembers results, so that the tests of a class share their experiments.
+ *
+ * <p>A run without a result throws a {@link NoResultException}, and leaves a gap in the current {@linkplain Stages stage}.
+ */
+final class Experiments implements AutoCloseable {
+    /** Number of results that are remembered. A search repeats only its latest runs. */
+    private static final int REMEMBERED = 256;
+    /** Number of deaths of a JVM after which no further one is started. */
+    private static final int MOST_DEATHS = 5;
+
+    private final Trial trial;
+    private final RunContext context;
+    private final Stages stages;
+    private final ExperimentJvms jvms;
+    /** Whether runs that record nothing use this JVM, whose code the sweep has compiled. */
+    private final boolean isWarm;
+    private final SequencedMap<Key, Planned> memory = new LinkedHashMap<>();
+    private final Map<Key, String> deaths = new LinkedHashMap<>();
+    private final Map<List<?>, Optional<PlainJvm.Results>> plainRuns = new HashMap<>();
+
+    private record Key(Subject subject, RunOptions options, boolean hasPlan) {
+    }
+
+    /** A run, and the text of the plan that lists all of its choices. That text is blank unless it was asked for. */
+    record Planned(RunResult run, String plan) {
+    }
+
+    Experiments(Trial trial, RunResult failed, RunContext context, Stages stages) {
+        this.trial = trial;
+        this.context = context;
+        this.stages = stages;
+        jvms = new ExperimentJvms(trial, stages);
+        boolean isForked = trial.needsOtherJvm() || trial.settings().execution().forks().isPresent();
+        isWarm = !isForked && failed.tests().isEmpty() && !failed.tainted();
+        if (isForked) {
+            jvms.takeFrom(() -> {
+                var fork = context.jvms().start(trial.subject().type(), trial.withPlanOptions(Conditions.FORK));
+                return jvms.limited(fork, fork.cpuNanos());
+            });
+        }
+    }
+
+    Stages stages() {
+        return stages;
+    }
+
+    /** Returns whether another JVM makes only the few runs that are recorded. */
+    boolean isWarm() {
+        return isWarm;
+    }
+
+    /** Makes later experiments run in this JVM. */
+    void useThisJvm() {
+        jvms.takeFrom(null);
+    }
+
+    /** Makes later experiments run in a JVM that has run nothing else. It starts with the first of them. */
+    void useFreshJvm(Conditions conditions) {
+        jvms.takeFrom(() -> start(conditions));
+    }
+
+    /** Does the same with the JVM that has started during the sweep. Returns false if there is none. */
+    boolean useSpareJvm() {
+        var _ = stages.requireTime();
+        var spare = new ArrayDeque<>(SpareJvm.take(trial.subject().type()).stream().toList());
+        jvms.takeFrom(() -> spare.isEmpty() ? start(Conditions.SAME_BRIEFLY) : jvms.limited(spare.remove(), 0));
+        return !spare.isEmpty();
+    }
+
+    private SeedProcess start(Conditions conditions) {
+        stages.requireTimeForNewJvm(context.time());
+        try {
+            return jvms.limited(trial.around().jvms().start(trial.subject().type(), conditions), 0);
+        } catch (IllegalStateException | UncheckedIOException e) {
+            throw stages.noResult(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Returns a run of a subject. */
+    RunResult run(Subject subject, RunOptions options) {
+        return remembered(new Key(subject, options, false)).run();
+    }
+
+    /** Returns a run with its plan. */
+    Planned runWithPlan(Subject subject, RunOptions options) {
+        return remembered(new Key(subject, options, true));
+    }
+
+    /** Returns a run that its stage can do without; empty if it is not remembered, and the stage's usual time is over. */
+    Optional<RunResult> runIfTime(Subject subject, RunOptions options) {
+        if (!memory.containsKey(new Key(subject, options, false)) && stages.usedShare() >= 1) {
+            var _ = stages.requireTime();
+            return Optional.empty();
+        }
+        return Optional.of(run(subject, options));
+    }
+
+    private Planned remembered(Key key) {
+        var known = memory.get(key);
+        if (known == null) {
+            if (deaths.containsKey(key) || deaths.size() >= MOST_DEATHS) {
+                throw stages
+                        .noResult(deaths.getOrDefault(key, "the JVMs of " + MOST_DEATHS + " experiments have died"));
+            }
+            try {
+                var made = withPlan(key.options(), key.hasPlan(), options -> isWarm && options.recording().isEmpty()
+                        ? jvms.runHere(key.subject(), options) : jvms.run(key.subject(), options));
+                known = new Planned(Outlines.thinned(made.run(), 0), made.plan());
+            } catch (ProcessDied death) {
+                deaths.put(key, describe("an experiment", death));
+                throw stages.noResult(describe("an experiment", death));
+            }
+        }
+        memory.putLast(key, known);
+        if (memory.size() > REMEMBERED) {
+            memory.pollFirstEntry();
+        }
+        return known;
+    }
+
+    /** Replays a run in the JVM that was chosen last. If the first run has ended its JVM, a second death is a result. */
+    Planned replay(RunResult first, RunOptions options, boolean hasPlan) {
+        try {
+            return withPlan(options, hasPlan, own -> jvms.run(trial.subject(), own));
+        } catch (ProcessDied death) {
+            if (LostSeed.is(first)) {
+                return new Planned(LostSeed.result(options.seed(), "the JVM that ran it " + death.getMessage()), "");
+            }
+            throw stages.noResult(describe("the replay", death));
+        } catch (IllegalStateException refused) {
+            throw stages.noResult(String.valueOf(refused.getMessage()));
+        }
+    }
+
+    /** Replays a run in this JVM, whatever time is left. The sweep has shown that it ends, and the user's files need it. */
+    Planned replayHere(RunOptions options, boolean hasPlan) {
+        return withPlan(options, hasPlan, own -> jvms.runHereWithoutLimit(trial.subject(), own));
+    }
+
+    /** Repeats the finding of a search as a sweep would have run it, whatever time is left. */
+    RunResult repeat(Finding finding) {
+        var _ = stages.timeLeft();
+        var one = trial.with(trial.plan().with(Seeds.of(List.of(finding.run().seed())), 1));
+        try (var runs = new Runs(context, one, finding.check(), () -> Deadline.NONE)) {
+            return runs.show().run();
+        }
+    }
+
+    /** Returns the first difference between this JVM and fresh ones, by further runs; empty if it is not found in time. */
+    Optional<Divergence> searchDivergence(Trial own, long seed) {
+        var sides = new Sides(own.with((_, conditions) -> start(conditions)), seed);
+        return Sides.search(sides.here(), sides.fresh()).or(sides::searchInCrowds);
+    }
+
+    /** Returns the first difference in the outlines of two runs. One run in this JVM adds the stack, if that {@code isSafe}. */
+    Optional<Divergence> compareOutlines(Trial own, RunResult first, RunResult replay, boolean isSafe) {
+        return Outlines.difference(new Outlines.Run("the first run", first), new Outlines.Run("the second run", replay),
+                isSafe ? List.of(new Sides(own, first.seed()).here()) : List.of());
+    }
+
+    /** Returns the results of the subject without simulation; empty if that run crashes, or exceeds its own timeout. */
+    Optional<PlainJvm.Results> runPlainly(PlainJvm.Setup setup, int round) {
+        return plainRuns.computeIfAbsent(List.of(setup, round), _ -> {
+            var left = stages.timeLeft();
+            var time = Collections.min(List.of(left.cpu(), left.real()));
+            long start = System.nanoTime();
+            var results = PlainJvm.results(trial.subject(), trial.around().system(), setup, round, time);
+            long nanos = System.nanoTime() - start;
+            stages.charge(nanos);
+            if (results.isEmpty() && Duration.ofNanos(nanos).compareTo(time) >= 0) {
+                throw stages.outOfTime();
+            }
+            return results;
+        });
+    }
+
+    @FunctionalInterface
+    private interface Run<E extends Exception> {
+        RunResult of(RunOptions options) throws E;
+    }
+
+    private static <E extends Exception> Planned withPlan(RunOptions options, boolean hasPlan, Run<E> run) throws E {
+        if (!hasPlan) {
+            return new Planned(run.of(options), "");
+        }
+        try (var file = new PlanFile()) {
+            String name = options.planFile().orElse(file.name());
+            return new Planned(run.of(options.planWrittenTo(name)), PlanFile.read(name));
+        }
+    }
+
+    private static String describe(String what, ProcessDied death) {
+        return "the JVM of " + what + " died: it " + String.valueOf(death.getMessage()).lines().findFirst().orElse("");
+    }
+
+    @Override
+    public void close() {
+        jvms.close();
+    }
+}

@@ -1,0 +1,169 @@
+package dev.detsim.runner.failure;
+
+import dev.detsim.RunResult;
+import dev.detsim.runner.executor.RunContext;
+import dev.detsim.runner.report.DetailedRun;
+import dev.detsim.runner.report.Explanation;
+import dev.detsim.runner.report.Replay;
+import dev.detsim.runner.report.Stage;
+import dev.detsim.runner.report.StageGap;
+import dev.detsim.runner.report.StageGap.Reason;
+import dev.detsim.runner.shrink.Reduction;
+import dev.detsim.runner.summary.Diagnosis;
+import dev.detsim.runner.sweep.Deadline;
+import dev.detsim.runner.sweep.Tally;
+import dev.detsim.runner.trial.RunFiles;
+import dev.detsim.runner.trial.Trial;
+import dev.detsim.runner.verdict.Evidence;
+import dev.detsim.runner.verdict.Finding;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Explains the tests that one finding has failed, one after the other, and writes their reports. */
+public final class Explainer implements AutoCloseable {
+    private final Request request;
+    private final RunContext context;
+    private final Grouping grouping;
+    private final Stages stages;
+    private final Experiments experiments;
+    /** The run to explain, after the stage that all tests share. */
+    private @Nullable RunResult found;
+    private Replayer.@Nullable Replayed replayed;
+    private boolean hasMinimalPlan;
+
+    /**
+     * What to explain.
+     *
+     * @param trial  the trial that repeats the finding
+     * @param tests  the IDs of the tests that get a report
+     * @param others further failing seeds, which the report mentions; absent if the input of a property is not to be shrunk
+     * @param files  the files that the user has asked for
+     */
+    public record Request(Finding finding, Trial trial, List<String> tests, Optional<List<RunResult>> others,
+            RunFiles files) {
+    }
+
+    /** Creates an explainer whose experiments end with {@code time}, or at the deadline in real time. */
+    public Explainer(Request request, RunContext context, Grouping grouping, ExplanationTime time, Deadline realTime) {
+        this.request = request;
+        this.context = context;
+        this.grouping = grouping;
+        stages = new Stages(request.trial(), time, realTime, context.isCanceled());
+        experiments = new Experiments(request.trial(), request.finding().run(), context, stages);
+    }
+
+    /** Takes a test through all stages. Returns empty if the finding of a search has passed when it was repeated. */
+    public Optional<ReportedFailure> explain(String id) {
+        var run = input();
+        var test = new FailedTest(InputShrinker.withInputOf(run, request.trial()), run, id);
+        if ((!run.tainted() && !Tally.hasFailed(run.of(id))) || (test.isPlain() && !run.tests().containsKey(id))) {
+            return Optional.empty();
+        }
+        var known = stages.run(Stage.CLASSIFICATION, () -> grouping.knownException(test, experiments));
+        if (known.isPresent()) {
+            return Optional.of(reports(test).withoutExperiments(known.get()));
+        }
+        var replay = replay(test);
+        var skipped = whyNotShrunk(test, replay);
+        var classifier = classifier(test, replay);
+        var search = new TriggerSearch(test, experiments, replay);
+        var races = new RaceSearch(search, classifier.isPresent() && grouping.includes(id)
+                && replay.replay().run().filter(run::isSameAs).isPresent());
+        skipped.ifPresent(stages::add);
+
+        var early = classifier.flatMap(own -> classify(own::beforeShrinking));
+        boolean shrinks = skipped.isEmpty() && early.filter(certain -> certain.category().needsNoTrigger()).isEmpty()
+                && !(grouping.maySkipShrinking() && grouping.isRepeat(id, stages.run(Stage.GROUPING, races::bisect)));
+        var trigger = (shrinks ? stages.run(Stage.SHRINKING, search::shrink) : Optional.<TriggerSearch.Found>empty())
+                .map(shrunk -> stages.run(Stage.CAUSE, () -> search.withCause(shrunk), _ -> shrunk.trigger()))
+                .filter(minimal -> minimal.isInformative() || !minimal.isDone())
+                .map(minimal -> test.isPlain() ? minimal.of(id) : minimal);
+        var diagnosis = early.or(() -> classifier.flatMap(own -> classify(() -> own.afterShrinking(trigger))));
+        var race = stages.run(Stage.GROUPING, () -> races.complete(trigger, diagnosis));
+        var details = replay.isVerified() && !Replayer.isUnsafe(run) && !grouping.isRepeat(id, race)
+                ? stages.run(Stage.DETAILS,
+                        () -> new DetailedRuns(test, experiments, replay.watch(), skipped.isEmpty()).of(trigger))
+                : Optional.<DetailedRun>empty();
+
+        trigger.ifPresent(this::saveMinimalPlan);
+        var loader = test.trial().subject().type().getClassLoader();
+        return Optional.of(reports(test)
+                .write(new Explanation(reports(test).failure(), id, replay.replay().map(test::view), trigger,
+                        details, diagnosis.map(own -> NeededDelay.refined(own, trigger, race, loader)),
+                        stages.takeGaps(), Optional.empty()), race));
+    }
+
+    /** A search makes its runs without output, and may steer them in ways that a plan only imitates. Its finding therefore runs again. */
+    private RunResult input() {
+        if (found == null) {
+            var finding = request.finding();
+            found = !finding.isOfSweep()
+                    ? stages.run(Stage.REPLAY, () -> experiments.repeat(finding), _ -> finding.run())
+                    : stages.run(Stage.INPUT, () -> request.others()
+                            .map(others -> InputShrinker.shrink(request.trial(), finding.run(), others, experiments)))
+                            .orElse(finding.run());
+        }
+        return found;
+    }
+
+    private Replayer.Replayed replay(FailedTest test) {
+        if (replayed == null) {
+            reports(test).saveOutput();
+            replayed = stages.run(Stage.REPLAY,
+                    new Replayer(test.trial(), test.run(), experiments, request.files())::replay,
+                    reason -> Replayer.Replayed.unverified(Replay.never(reason)));
+        }
+        return replayed;
+    }
+
+    private static Optional<StageGap> whyNotShrunk(FailedTest test, Replayer.Replayed replayed) {
+        var replay = replayed.replay();
+        if (!replayed.isVerified()) {
+            return skipped(Reason.SKIPPED,
+                    replay.remark().filter(_ -> replay.run().stream().allMatch(test.run()::isSameAs))
+                            .orElse("no fresh JVM reproduced the run"));
+        }
+        return Replayer.isUnsafe(test.run()) ? skipped(Reason.SKIPPED, "the run hangs or ends its JVM")
+                : test.trial().isShrunk() ? Optional.empty() : skipped(Reason.SINGLE_SEED, "only one seed was to run");
+    }
+
+    private static Optional<StageGap> skipped(Reason reason, String text) {
+        return Optional.of(new StageGap(Stage.SHRINKING, reason, text));
+    }
+
+    /** If no fresh JVM has reproduced the failure of a plain test, runs in this JVM still classify it. */
+    private Optional<Classifier> classifier(FailedTest test, Replayer.Replayed replay) {
+        var trial = test.trial();
+        var options = trial.settings().execution();
+        boolean canRunHere = !options.explain().isZero() && options.forks().isEmpty() && !trial.needsOtherJvm()
+                && !test.run().tainted();
+        var passingSeed = context.record().evidence().getOrDefault(test.id(), Evidence.NONE).passingSeed();
+        return Optional
+                .of(new Classifier(test, experiments, request.tests().size() > 1 ? trial.subject() : test.subject(),
+                        passingSeed))
+                .filter(_ -> trial.isShrunk() && !Replayer.isUnsafe(test.run()) && (replay.isVerified() || canRunHere));
+    }
+
+    private Optional<Diagnosis> classify(Supplier<Optional<Diagnosis>> experiment) {
+        return stages.run(Stage.CLASSIFICATION, experiment,
+                reason -> Optional.of(Diagnosis.Category.UNKNOWN.with(reason)));
+    }
+
+    private void saveMinimalPlan(Reduction minimal) {
+        if (!hasMinimalPlan) {
+            hasMinimalPlan = true;
+            request.files().replacePlan(minimal.plan());
+        }
+    }
+
+    private Reports reports(FailedTest test) {
+        return new Reports(request, test, grouping);
+    }
+
+    @Override
+    public void close() {
+        experiments.close();
+    }
+}

@@ -1,0 +1,214 @@
+package dev.detsim.runner.session;
+
+import dev.detsim.EscapeError;
+import dev.detsim.core.plan.PlanSettings;
+import dev.detsim.runner.corpus.KeptPlan;
+import dev.detsim.runner.executor.RunContext;
+import dev.detsim.runner.failure.Explainer;
+import dev.detsim.runner.failure.Grouping;
+import dev.detsim.runner.failure.ReportedFailure;
+import dev.detsim.runner.identity.FailureIdentity;
+import dev.detsim.runner.identity.FailureKey;
+import dev.detsim.runner.launch.GradleWorker;
+import dev.detsim.runner.option.Mode;
+import dev.detsim.runner.report.Explanation;
+import dev.detsim.runner.report.Failure;
+import dev.detsim.runner.report.SeedReport;
+import dev.detsim.runner.summary.Diagnosis;
+import dev.detsim.runner.summary.SummaryRow;
+import dev.detsim.runner.sweep.DataRaceError;
+import dev.detsim.runner.sweep.Deadline;
+import dev.detsim.runner.sweep.LostSeed;
+import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.trial.RunFiles;
+import dev.detsim.runner.trial.Trial;
+import dev.detsim.runner.verdict.Evidence;
+import dev.detsim.runner.verdict.Finding;
+import dev.detsim.runner.verdict.TestRecord;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Chooses the findings of a subject that get a report, and attaches the reports to its record. Whatever happens here, the findings still fail their tests. */
+final class FindingReports {
+    /** Maximum number of reports on tests that already have one. */
+    private static final int MOST_FURTHER = 20;
+
+    private final Setup setup;
+    private final RunContext context;
+    private final Resources resources;
+    private final IdentityHashMap<Finding, Map<String, ReportedFailure>> reports = new IdentityHashMap<>();
+    /** The suffixes that keep the files of several reported plans with the same seed apart. */
+    private final IdentityHashMap<Finding, String> suffixes = new IdentityHashMap<>();
+
+    FindingReports(Setup setup, RunContext context, Resources resources) {
+        this.setup = setup;
+        this.context = context;
+        this.resources = resources;
+    }
+
+    /** Reports the first failure of each test, and the first seed of each further failure. */
+    void write() {
+        var realTime = context.time().limits().overrun().get();
+        var findings = context.record().findings();
+        var seen = new HashMap<String, Set<FailureKey>>();
+        int further = 0;
+        for (var finding : findings) {
+            var first = finding.failures().keySet().stream().filter(test -> !seen.containsKey(test)).toList();
+            var distinct = finding.failures().keySet().stream()
+                    .filter(test -> seen.computeIfAbsent(test, _ -> new HashSet<>()).add(keyOf(finding, test)))
+                    .toList();
+            boolean hasFurther =
+                    distinct.size() > first.size() && reportsEachFailure(finding) && further++ < MOST_FURTHER;
+            if (hasFurther || !first.isEmpty()) {
+                write(request(finding, hasFurther ? distinct : first, !first.isEmpty(), findings), first, realTime);
+            }
+        }
+    }
+
+    /** A search lists its further failures with their plans. A plain class continues after a failure without being asked to. */
+    private boolean reportsEachFailure(Finding finding) {
+        return finding.isOfSweep() && !LostSeed.is(finding.run())
+                && (finding.run().tests().isEmpty() || setup.trial().settings().overrides().wantsSeveralFailures());
+    }
+
+    private Explainer.Request request(Finding finding, List<String> tests, boolean isFirst, List<Finding> all) {
+        long namesakes = suffixes.keySet().stream().filter(other -> other.run().seed() == finding.run().seed()).count();
+        suffixes.put(finding, namesakes == 0 ? "" : "-" + (namesakes + 1));
+        var trial = trialOf(finding);
+        var others = all.stream().filter(other -> other.isOfSweep() && other.run().seed() != finding.run().seed())
+                .map(Finding::run).toList();
+        return new Explainer.Request(finding, trial, tests, Optional.of(others).filter(_ -> isFirst),
+                reports.isEmpty() ? RunFiles.of(trial) : RunFiles.of(trial).onlyOutput());
+    }
+
+    private void write(Explainer.Request request, List<String> first, Deadline realTime) {
+        var finding = request.finding();
+        if (finding.run().failure().orElse(null) instanceof DataRaceError) {
+            publish(TestRecord.WHOLE, guarded(request, TestRecord.WHOLE, () -> unclassified(races(request))), first);
+            return;
+        }
+        var written = new HashMap<String, ReportedFailure>();
+        reports.put(finding, written);
+        var grouping = new Grouping(request.trial(), resources.causes(), Set.copyOf(first),
+                first.stream().filter(this::alwaysFails).collect(Collectors.toSet()));
+        try (var explainer = new Explainer(request, context, grouping, resources.explain(), realTime)) {
+            for (String test : request.tests()) {
+                publish(test, guarded(request, test, () -> {
+                    var report = explainer.explain(test);
+                    report.ifPresent(own -> written.put(test, own));
+                    sayWhyItCounts(finding, test);
+                    return report.map(FindingReports::report).orElseGet(() -> unclassified(notReplayed(finding, test)));
+                }), first);
+            }
+        }
+    }
+
+    private static TestRecord.Report guarded(Explainer.Request request, String test,
+            Supplier<TestRecord.Report> report) {
+        try {
+            return report.get();
+        } catch (RuntimeException | LinkageError | AssertionError | VirtualMachineError e) {
+            var trial = request.trial();
+            return unclassified(
+                    trial.reportWriter().unexplained(trial.failure(request.finding().run().of(test), List.of()), e));
+        }
+    }
+
+    private void publish(String test, TestRecord.Report report, List<String> first) {
+        if (first.contains(test)) {
+            context.record().explain(test, report);
+        } else {
+            setup.trial().say("another failure:\n" + report.error());
+            GradleWorker.show("detsim: another failure:\n" + report.error());
+        }
+    }
+
+    private static TestRecord.Report report(ReportedFailure report) {
+        return new TestRecord.Report(report.error(),
+                report.explanation().diagnosis().orElseGet(Diagnosis.Category.UNKNOWN::alone),
+                report.cause().map(cause -> new SummaryRow.Group(cause, report.shared().isEmpty())));
+    }
+
+    private static TestRecord.Report unclassified(Throwable report) {
+        return new TestRecord.Report(report, Diagnosis.Category.UNKNOWN.alone());
+    }
+
+    /** Returns whether a test has run with several seeds, and has had the same failure in all of them. */
+    private boolean alwaysFails(String test) {
+        var failures = context.record().findings().stream()
+                .filter(finding -> finding.isOfSweep() && finding.failures().containsKey(test))
+                .map(finding -> keyOf(finding, test)).toList();
+        return failures.size() > 1 && Set.copyOf(failures).size() == 1
+                && context.record().evidence().getOrDefault(test, Evidence.NONE).passingSeed().isEmpty();
+    }
+
+    private FailureKey keyOf(Finding finding, String test) {
+        return setup.triage().identity().key(finding.failureOf(test));
+    }
+
+    /** Explains the two failures that look as if they should not count. */
+    private void sayWhyItCounts(Finding finding, String test) {
+        var thrown = finding.failureOf(test);
+        if (thrown instanceof EscapeError refused && finding.subject().isOrdinary()) {
+            setup.trial().say(
+                    "seed %d calls %s on its way to a failure. Other runs pass without that call, so the test fails"
+                            .formatted(finding.run().seed(), refused.call()));
+        }
+        if (!setup.triage().baseline().entriesFor(finding.nameOf(test)).isEmpty()) {
+            setup.triage().missingEntries(finding, test).stream()
+                    .filter(entry -> !FailureIdentity.matches(entry.symptom(), thrown))
+                    .forEach(entry -> setup.trial()
+                            .say("a suppressed exception is not in the baseline: " + entry.symptom()));
+        }
+    }
+
+    private Throwable races(Explainer.Request request) {
+        var finding = request.finding();
+        var trial = request.trial();
+        finding.run().races().forEach(context.record()::add);
+        var explanation = Explanation.withoutRuns(trial.failure(finding.run(), List.of()), TestRecord.WHOLE,
+                "a data race needs no replay");
+        return trial.reportWriter().ofRaces(
+                KeptPlan.offer(trial, finding, explanation, finding.planFor(TestRecord.WHOLE)),
+                context.record().races(), context.record().effectOfRaces());
+    }
+
+    private Throwable notReplayed(Finding finding, String test) {
+        var error = Failure.notReplayed(
+                setup.fileOf(finding).map("the plan [%s]"::formatted).orElse("seed " + finding.run().seed()),
+                Failure.headline(finding.run().of(test)));
+        error.addSuppressed(finding.failureOf(test));
+        return error;
+    }
+
+    private Trial trialOf(Finding finding) {
+        return setup.trialOf(finding, suffixes.getOrDefault(finding, ""));
+    }
+
+    /** Returns a test's failure for the JSON report, in an entry for this subject. */
+    SeedReport describe(Finding finding, String test, Subject listed) {
+        var trial = trialOf(finding);
+        var writer = trial.reportWriter();
+        var report = Optional.ofNullable(reports.getOrDefault(finding, Map.of()).get(test));
+        var data = report.map(own -> own.shared().map(other -> writer.data(own.explanation(), other))
+                .orElseGet(() -> writer.data(own.explanation())))
+                .orElseGet(() -> writer.brief(trial.failure(finding.run().of(test), List.of())));
+        boolean needsPlan = !finding.isOfSweep() || !finding.subject().equals(listed) || !listed.before().isEmpty()
+                || trial.settings().mode() instanceof Mode.PlanReplay
+                || report.flatMap(own -> own.explanation().first().recording().input())
+                        .filter(input -> !input.sample().isEmpty()).isPresent()
+                || (report.isPresent()
+                        && trial.plan().each().plan().settings().get(PlanSettings.Option.MEMORY).isPresent());
+        var ids = setup.triage().identity().entries(finding.nameOf(test), test, finding.failureOf(test)).stream()
+                .flatMap(entry -> entry.id().stream()).toList();
+        return data.foundBy(finding.check(), ids, !needsPlan ? Optional.empty()
+                : Optional.of(report.map(ReportedFailure::plan).orElseGet(() -> finding.planFor(test))));
+    }
+}

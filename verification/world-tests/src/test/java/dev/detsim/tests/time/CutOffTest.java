@@ -1,0 +1,52 @@
+package dev.detsim.tests.time;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.detsim.RunResult;
+import dev.detsim.SimBody;
+import dev.detsim.core.plan.CutOff;
+import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.run.Worlds;
+import dev.detsim.core.trace.CounterNames;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/** A run with a cut-off time ends at that time, wherever it is, and is otherwise the same run. */
+class CutOffTest {
+    private static final Duration NEVER = Duration.ofDays(1);
+    private static final Duration SOON = Duration.ofMillis(200);
+    private static final RunOptions ENDLESS = RunOptions.of(1).limited(Duration.ofDays(36_000)).watched(NEVER);
+
+    @Test
+    void endsARunThatMakesSteps() {
+        assertCutOff(Worlds.run(ENDLESS.cutOffAfter(new CutOff(NEVER, SOON)), _ -> {
+            while (true) {
+                Thread.sleep(1);
+            }
+        }));
+    }
+
+    @Test
+    void endsAStepThatOnlyComputes() {
+        assertCutOff(Worlds.run(ENDLESS.cutOffAfter(new CutOff(SOON, NEVER)), _ -> {
+            long odd = 1;
+            while (odd != 0) {
+                odd += 2;
+            }
+        }));
+    }
+
+    private static void assertCutOff(RunResult run) {
+        assertThat(run.counters()).containsKey(CounterNames.CUT_OFF);
+        assertThat(run.leftovers()).isEmpty();
+    }
+
+    @Test
+    void changesNothingInARunThatEndsInTime() {
+        SimBody body = _ -> Thread.ofPlatform().start(Thread::yield).join();
+        var run = Worlds.run(ENDLESS.cutOffAfter(new CutOff(NEVER, NEVER)), body);
+
+        assertThat(run.counters()).doesNotContainKey(CounterNames.CUT_OFF);
+        assertThat(run.hash()).isEqualTo(Worlds.run(ENDLESS, body).hash());
+    }
+}
