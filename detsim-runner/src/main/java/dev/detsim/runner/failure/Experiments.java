@@ -11,6 +11,7 @@ import dev.detsim.runner.jvm.PlainJvm;
 import dev.detsim.runner.jvm.ProcessDied;
 import dev.detsim.runner.jvm.SeedProcess;
 import dev.detsim.runner.jvm.SpareJvm;
+import dev.detsim.runner.report.Stage;
 import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.sweep.LostSeed;
 import dev.detsim.runner.sweep.Seeds;
@@ -22,6 +23,7 @@ import dev.detsim.runner.verdict.Finding;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -38,8 +40,10 @@ import java.util.SequencedMap;
 final class Experiments implements AutoCloseable {
     /** Number of results that are remembered. A search repeats only its latest runs. */
     private static final int REMEMBERED = 256;
-    /** Number of deaths of a JVM after which no further one is started. */
-    private static final int MOST_DEATHS = 5;
+    /** Number of deaths after which a stage starts no further JVM. */
+    private static final int MOST_DEATHS = 6;
+    /** Number of deaths after which an experiment counts as their cause. A JVM can also be killed from outside. */
+    private static final int MOST_DEATHS_OF_ONE = 2;
 
     private final Trial trial;
     private final RunContext context;
@@ -48,10 +52,13 @@ final class Experiments implements AutoCloseable {
     /** Whether runs that record nothing use this JVM, whose code the sweep has compiled. */
     private final boolean isWarm;
     private final SequencedMap<Key, Planned> memory = new LinkedHashMap<>();
-    private final Map<Key, String> deaths = new LinkedHashMap<>();
+    private final List<Death> deaths = new ArrayList<>();
     private final Map<List<?>, Optional<PlainJvm.Results>> plainRuns = new HashMap<>();
 
     private record Key(Subject subject, RunOptions options, boolean hasPlan) {
+    }
+
+    private record Death(Stage stage, Key key, String text) {
     }
 
     /** A run, and the text of the plan that lists all of its choices. That text is blank unless it was asked for. */
@@ -131,17 +138,14 @@ final class Experiments implements AutoCloseable {
     private Planned remembered(Key key) {
         var known = memory.get(key);
         if (known == null) {
-            if (deaths.containsKey(key) || deaths.size() >= MOST_DEATHS) {
-                throw stages
-                        .noResult(deaths.getOrDefault(key, "the JVMs of " + MOST_DEATHS + " experiments have died"));
-            }
+            refuseIfDeadly(key);
             try {
                 var made = withPlan(key.options(), key.hasPlan(), options -> isWarm && options.recording().isEmpty()
                         ? jvms.runHere(key.subject(), options) : jvms.run(key.subject(), options));
                 known = new Planned(Outlines.thinned(made.run(), 0), made.plan());
             } catch (ProcessDied death) {
-                deaths.put(key, describe("an experiment", death));
-                throw stages.noResult(describe("an experiment", death));
+                deaths.add(new Death(stages.current(), key, describe("an experiment", death)));
+                throw stages.noResult(deaths.getLast().text());
             }
         }
         memory.putLast(key, known);
@@ -149,6 +153,13 @@ final class Experiments implements AutoCloseable {
             memory.pollFirstEntry();
         }
         return known;
+    }
+
+    private void refuseIfDeadly(Key key) {
+        if (deaths.stream().filter(death -> death.stage() == stages.current()).count() >= MOST_DEATHS
+                || deaths.stream().filter(death -> death.key().equals(key)).count() >= MOST_DEATHS_OF_ONE) {
+            throw stages.noResult(deaths.getLast().text());
+        }
     }
 
     /** Replays a run in the JVM that was chosen last. If the first run has ended its JVM, a second death is a result. */

@@ -121,14 +121,21 @@ final class Stages {
 
     /** Returns the share of the current stage's usual time that is used; 1 or more if its search has to stop. */
     double usedShare() {
-        var use = use();
-        double ofUsual =
-                time.isSet() && (stage == Stage.INPUT || isShrinking()) ? 0 : (double) use.nanos() / USUAL.toNanos();
-        if (hasEnded()) {
-            return 1;
-        }
-        return !isShrinking() ? Math.max(limit.usedShare(), ofUsual)
-                : Math.max(shrinkingLimit().usedShare(), Math.min(ofUsual, (double) use.runs() / SHRINKING_RUNS));
+        return hasEnded() ? 1 : Math.max(ownLimit().usedShare(), shareOfUsualTime());
+    }
+
+    private Limit ownLimit() {
+        return isShrinking() ? shrinkingLimit() : limit;
+    }
+
+    private double shareOfUsualTime() {
+        double ofTime =
+                time.isSet() && (stage == Stage.INPUT || isShrinking()) ? 0 : (double) use().nanos() / USUAL.toNanos();
+        return isShrinking() ? Math.min(ofTime, (double) use().runs() / SHRINKING_RUNS) : ofTime;
+    }
+
+    Stage current() {
+        return stage;
     }
 
     private boolean hasEnded() {
@@ -182,8 +189,8 @@ final class Stages {
 
     /** Records that the current stage has run out of time, and returns the exception that ends it. */
     synchronized NoResultException outOfTime() {
-        var own = isShrinking() ? shrinkingLimit() : limit;
-        boolean isLate = own.real().usedShare() > own.cpu().usedShare() && own.real().usedShare() >= usedShare();
+        double real = ownLimit().real().usedShare();
+        boolean isLate = real > ownLimit().cpu().usedShare() && real >= Math.min(1, shareOfUsualTime());
         return new NoResultException(
                 (isLate ? note(Reason.OUT_OF_BUDGET, LATE)
                         : note(Reason.OUT_OF_TIME, stage == Stage.REPLAY ? time.whyOver() : SPENT)).text());

@@ -42,7 +42,7 @@ final class MinimalTrigger {
     }
 
     private static String unchanged(Reduction minimal, Explanation explanation) {
-        return "not found; shrinking %s before it could remove any of the %s%s".formatted(end(explanation),
+        return "not found; shrinking %s, and has removed nothing from %s%s".formatted(end(explanation),
                 original(minimal), remedy(explanation));
     }
 

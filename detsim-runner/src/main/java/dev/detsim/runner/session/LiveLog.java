@@ -8,6 +8,7 @@ import dev.detsim.runner.phase.Phase;
 import dev.detsim.runner.report.Failure;
 import dev.detsim.runner.report.Plain;
 import dev.detsim.runner.sweep.DataRaceError;
+import dev.detsim.runner.sweep.FirstSeeds;
 import dev.detsim.runner.trial.Trial;
 import dev.detsim.runner.verdict.Check;
 import dev.detsim.runner.verdict.Finding;
@@ -37,6 +38,7 @@ final class LiveLog implements FindingLog {
     private final Runnable save;
     private final List<Finding> queue = new ArrayList<>();
     private final Set<FailureKey> keys = new HashSet<>();
+    private final Set<Long> announcedSeeds = new HashSet<>();
     private int named;
     private boolean hasUnsaved;
     private Instant nextBatch = Instant.MIN;
@@ -78,6 +80,11 @@ final class LiveLog implements FindingLog {
         }
     }
 
+    /** Notes the seeds that {@link #announceEarly} has seen, so that they are not printed again. */
+    synchronized void skip(FirstSeeds first) {
+        first.runs().forEach(run -> announcedSeeds.add(run.seed()));
+    }
+
     /** Saves and prints everything. */
     synchronized void flush() {
         if (publish(Integer.MAX_VALUE)) {
@@ -115,14 +122,15 @@ final class LiveLog implements FindingLog {
                 lines.add(headline(finding, run));
             }
         }
+        if (lines.isEmpty() || (finding.check() == Check.SEEDS && announcedSeeds.contains(finding.run().seed()))) {
+            return;
+        }
         if (isNew) {
             var own = setup.trialOf(finding, "");
             lines.add("reproduce: " + own.reportWriter().commandWithAdvice(own.failure(finding.run(), List.of())));
             GradleWorker.show(Plain.text(String.join("\n", lines)));
         }
-        if (!lines.isEmpty()) {
-            trial.print(Plain.text(String.join("\n", lines)));
-        }
+        trial.print(Plain.text(String.join("\n", lines)));
     }
 
     private static String headline(Finding finding, RunResult run) {

@@ -44,6 +44,7 @@ final class SubjectRun {
         this.phases = phases;
         this.record = record;
         log = new LiveLog(setup, phases, () -> resources.results().saveInterim(this));
+        log.skip(time.first());
         context = new RunContext(record, setup.triage(), resources.jvms(), log, isCanceled,
                 ConcurrentHashMap.newKeySet(), time);
         reports = new FindingReports(setup, context, resources);

@@ -98,7 +98,7 @@ class MinimalTriggerTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            1554 | not found; shrinking ran out of time before it could remove any of the 1,554 faults and delays (raise detsim.explain)
+            1554 | not found; shrinking ran out of time, and has removed nothing from 1,554 faults and delays (raise detsim.explain)
             1500 | 1,500 injected delays (shrunk from 1,554 faults and delays); shrinking ran out of time, so a smaller trigger may exist (raise detsim.explain)
             """)
     void listsNoArbitraryDelays(int left, String text) {

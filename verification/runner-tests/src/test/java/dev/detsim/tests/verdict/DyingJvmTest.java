@@ -81,7 +81,7 @@ class DyingJvmTest {
     void inTheInput() throws Exception {
         kill(1, "InputShrinker");
         assertThat(report(Build.of(home, ExplainedSamples.Properties.class, "isSmall"), "isSmall"))
-                .contains("Incomplete stage: input, because the JVM of an experiment " + DIED, "Input: number = 10\n",
+                .contains("Incomplete stage: input, because the JVM of an experiment " + DIED, "= 10\nreproduce: ",
                         "Replay: verified in a fresh JVM");
     }
 
@@ -119,7 +119,7 @@ class DyingJvmTest {
         kill(1, "CauseSearch");
         assertThat(simulation())
                 .contains("Incomplete stage: cause, because the JVM of an experiment " + DIED, "Minimal trigger: 1 ")
-                .doesNotContain("Decisive moments", "ran out");
+                .doesNotContain("ran out");
     }
 
     @Test

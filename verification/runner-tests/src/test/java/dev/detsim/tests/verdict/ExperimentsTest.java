@@ -62,7 +62,7 @@ class ExperimentsTest {
     void aCandidateThatDoesNotEndIsCutOff() throws Exception {
         assertThat(report("endlessWhenShrunk", "explain=12s", "watchdog=1h", "delays=none"))
                 .contains(
-                        "Minimal trigger: not found; shrinking ran out of time before it could remove any of the 1 operation");
+                        "Minimal trigger: not found; shrinking ran out of time, and has removed nothing from 1 operation");
     }
 
     @Test

@@ -58,11 +58,11 @@ class FailureLoopTest {
 
     @Test
     void underABudgetAFirstSeedDoesNotWaitForItsTurn() throws Exception {
-        var console = Build.of(home, ExplainedSamples.Simulations.class, "ownKill", "passes").with("budget=1m").run()
+        var console = Build.of(home, ExplainedSamples.Simulations.class, "passes", "ownKill").with("budget=1m").run()
                 .console();
 
-        assertThat(console).containsSubsequence("ownKill: seed 0 failed: ", "reproduce: ", "ownKill: seed 0 failed: ",
-                "ownKill: replaying");
+        assertThat(console).containsOnlyOnce("ownKill: seed 0 failed: ").containsSubsequence("ownKill: seed 0 failed: ",
+                "reproduce: ", "passes: ran ", "ownKill: replaying");
     }
 
     @Test
