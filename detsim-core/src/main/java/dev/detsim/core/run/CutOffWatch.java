@@ -1,14 +1,15 @@
 package dev.detsim.core.run;
 
 import dev.detsim.core.plan.CutOff;
+import dev.detsim.core.world.diagnostics.Watchdog;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Tells when a run has used up its {@link CutOff} time. The CPU time counts from the first check, so that a short run pays nothing. */
+/** Tells when a run has used up its {@link CutOff} time. Both times count from the checks of the watchdog, so a short run pays nothing. */
 final class CutOffWatch {
     private final Optional<CutOff> time;
-    private final long start = System.nanoTime();
+    private Duration real = Duration.ZERO;
     private @Nullable Duration cpuAtStart;
     private boolean hasExpired;
 
@@ -16,15 +17,16 @@ final class CutOffWatch {
         this.time = time;
     }
 
-    /** Returns true at the first check after the time is over. */
+    /** Returns true at the first check after the time is over. Call it once in each {@link Watchdog#INTERVAL}. */
     boolean expires() {
         if (hasExpired || time.isEmpty()) {
             return false;
         }
-        var cpu = ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ofNanos(System.nanoTime()));
+        real = real.plus(Watchdog.INTERVAL);
+        var cpu = ProcessHandle.current().info().totalCpuDuration().orElse(real);
         cpuAtStart = cpuAtStart == null ? cpu : cpuAtStart;
         hasExpired = cpu.minus(cpuAtStart).compareTo(time.get().cpu()) >= 0
-                || Duration.ofNanos(System.nanoTime() - start).compareTo(time.get().real()) >= 0;
+                || real.compareTo(time.get().real()) >= 0;
         return hasExpired;
     }
 

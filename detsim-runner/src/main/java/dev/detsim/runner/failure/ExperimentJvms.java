@@ -76,9 +76,9 @@ final class ExperimentJvms implements AutoCloseable {
         return run;
     }
 
-    /** Returns a view of a JVM whose runs are charged and cut off. {@code paidNanos} is the CPU time that it has used for others. */
-    SeedProcess limited(SeedProcess jvm, long paidNanos) {
-        var paid = new AtomicLong(paidNanos);
+    /** Returns a view of a JVM whose runs are charged and cut off. */
+    SeedProcess limited(SeedProcess jvm) {
+        var paid = new AtomicLong();
         return new SeedProcess() {
             @Override
             public RunResult run(Subject subject, RunOptions options) throws ProcessDied {

@@ -73,10 +73,8 @@ final class Experiments implements AutoCloseable {
         boolean isForked = trial.needsOtherJvm() || trial.settings().execution().forks().isPresent();
         isWarm = !isForked && failed.tests().isEmpty() && !failed.tainted();
         if (isForked) {
-            jvms.takeFrom(() -> {
-                var fork = context.jvms().start(trial.subject().type(), trial.withPlanOptions(Conditions.FORK));
-                return jvms.limited(fork, fork.cpuNanos());
-            });
+            jvms.takeFrom(() -> jvms
+                    .limited(context.jvms().start(trial.subject().type(), trial.withPlanOptions(Conditions.FORK))));
         }
     }
 
@@ -103,14 +101,14 @@ final class Experiments implements AutoCloseable {
     boolean useSpareJvm() {
         var _ = stages.requireTime();
         var spare = new ArrayDeque<>(SpareJvm.take(trial.subject().type()).stream().toList());
-        jvms.takeFrom(() -> spare.isEmpty() ? start(Conditions.SAME_BRIEFLY) : jvms.limited(spare.remove(), 0));
+        jvms.takeFrom(() -> spare.isEmpty() ? start(Conditions.SAME_BRIEFLY) : jvms.limited(spare.remove()));
         return !spare.isEmpty();
     }
 
     private SeedProcess start(Conditions conditions) {
         stages.requireTimeForNewJvm(context.time());
         try {
-            return jvms.limited(trial.around().jvms().start(trial.subject().type(), conditions), 0);
+            return jvms.limited(trial.around().jvms().start(trial.subject().type(), conditions));
         } catch (IllegalStateException | UncheckedIOException e) {
             throw stages.noResult(String.valueOf(e.getMessage()));
         }
@@ -140,15 +138,15 @@ final class Experiments implements AutoCloseable {
         if (known == null) {
             refuseIfDeadly(key);
             try {
-                var made = withPlan(key.options(), key.hasPlan(), options -> isWarm && options.recording().isEmpty()
+                known = withPlan(key.options(), key.hasPlan(), options -> isWarm && options.recording().isEmpty()
                         ? jvms.runHere(key.subject(), options) : jvms.run(key.subject(), options));
-                known = new Planned(Outlines.thinned(made.run(), 0), made.plan());
+
             } catch (ProcessDied death) {
                 deaths.add(new Death(stages.current(), key, describe("an experiment", death)));
                 throw stages.noResult(deaths.getLast().text());
             }
         }
-        memory.putLast(key, known);
+        memory.putLast(key, new Planned(Outlines.thinned(known.run(), 0), known.plan()));
         if (memory.size() > REMEMBERED) {
             memory.pollFirstEntry();
         }

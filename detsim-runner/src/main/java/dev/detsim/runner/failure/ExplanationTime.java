@@ -12,7 +12,7 @@ public final class ExplanationTime {
     /** If the user has set the option, the classification and grouping of plain tests may exceed it by this much in total. */
     private static final Duration OVERTIME = Duration.ofSeconds(20);
     /** Otherwise, each stage that a report cannot do without gets at least this much. */
-    private static final Duration LEAST_BY_DEFAULT = Duration.ofMinutes(1);
+    private static final Duration LEAST_BY_DEFAULT = Duration.ofMinutes(2);
     private static final Duration DEFAULT = Duration.ofMinutes(5);
 
     private final Duration total;

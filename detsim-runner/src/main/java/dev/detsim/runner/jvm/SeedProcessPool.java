@@ -8,85 +8,105 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 /**
- * JVMs that are not ended when they are closed but kept for the next who wants one under the same conditions: what ran there
- * before must not matter. One that died or has a thread that could not be stopped is not given to anybody again, nor is one that was
- * started before the system properties of this JVM have changed, as tests do that run outside of worlds.
+ * Keeps closed JVMs for the next user who wants the same conditions and system properties. A JVM is not used again if one of its runs has
+ * thrown, is still running, or has left a thread behind. It is thread-safe.
  */
 public final class SeedProcessPool implements SeedProcesses, AutoCloseable {
     private final SeedProcesses source;
-    private final Properties system;
-    private final List<Shared> idle = new ArrayList<>();
+    private final Supplier<Map<Object, Object>> properties;
+    private final int mostOutdated;
+    /** The latest first. */
+    private final List<Kept> idle = new ArrayList<>();
 
-    /** None yet; {@code system} are the system properties of this JVM. */
-    public SeedProcessPool(SeedProcesses source, Properties system) {
-        this.source = source;
-        this.system = system;
-    }
-
-    @Override
-    public SeedProcess start(Class<?> test, Conditions conditions) {
-        var key = new Key(conditions, test.getClassLoader(), Map.copyOf(system));
-        return taken(key).orElseGet(() -> new Shared(key, source.start(test, conditions)));
-    }
-
-    private synchronized Optional<SeedProcess> taken(Key key) {
-        var outdated = idle.stream().filter(jvm -> !jvm.key.properties.equals(key.properties)).toList();
-        outdated.forEach(jvm -> jvm.jvm.close());
-        idle.removeAll(outdated);
-        var found = idle.stream().filter(jvm -> jvm.key.equals(key)).findFirst();
-        found.ifPresent(idle::remove);
-        return found.map(jvm -> jvm);
-    }
-
-    private synchronized void back(Shared jvm) {
-        idle.add(jvm);
-    }
-
-    /** Ends those that nobody has. */
-    @Override
-    public synchronized void close() {
-        idle.forEach(jvm -> jvm.jvm.close());
-        idle.clear();
-    }
-
+    /** All that a JVM takes from this one when it starts. */
     private record Key(Conditions conditions, ClassLoader loader, Map<Object, Object> properties) {
     }
 
-    private final class Shared implements SeedProcess {
-        private final Key key;
-        private final SeedProcess jvm;
-        private volatile boolean sound = true;
+    private record Kept(Key key, SeedProcess jvm) {
+    }
 
-        Shared(Key key, SeedProcess jvm) {
-            this.key = key;
-            this.jvm = jvm;
+    /** Creates a pool that ends its JVMs once the system properties of this one have changed, as tests outside of simulations may do. */
+    public SeedProcessPool(SeedProcesses source, Properties system) {
+        this(source, () -> Map.copyOf(system), 0);
+    }
+
+    /** Creates a pool that keeps so many JVMs with other properties than the current ones. */
+    public SeedProcessPool(SeedProcesses source, Supplier<Map<Object, Object>> properties, int mostOutdated) {
+        this.source = source;
+        this.properties = properties;
+        this.mostOutdated = mostOutdated;
+    }
+
+    /** The CPU time of the result leaves out that of earlier users. */
+    @Override
+    public SeedProcess start(Class<?> test, Conditions conditions) {
+        var key = new Key(conditions, test.getClassLoader(), properties.get());
+        return take(key).map(kept -> new Lease(kept, kept.jvm.cpuNanos()))
+                .orElseGet(() -> new Lease(new Kept(key, source.start(test, conditions)), 0));
+    }
+
+    private synchronized Optional<Kept> take(Key key) {
+        var outdated =
+                idle.stream().filter(kept -> !kept.key.properties.equals(key.properties)).skip(mostOutdated).toList();
+        outdated.forEach(kept -> kept.jvm.close());
+        idle.removeAll(outdated);
+        var found = idle.stream().filter(kept -> kept.key.equals(key)).findFirst();
+        found.ifPresent(idle::remove);
+        return found;
+    }
+
+    private synchronized void keep(Kept kept) {
+        idle.addFirst(kept);
+    }
+
+    /** Ends the JVMs that are not in use. */
+    @Override
+    public synchronized void close() {
+        idle.forEach(kept -> kept.jvm.close());
+        idle.clear();
+    }
+
+    /** One use of a JVM. */
+    private final class Lease implements SeedProcess {
+        private final Kept kept;
+        private final long cpuAtStart;
+        private final AtomicBoolean isClosed = new AtomicBoolean();
+        private final AtomicInteger unfinished = new AtomicInteger();
+
+        Lease(Kept kept, long cpuAtStart) {
+            this.kept = kept;
+            this.cpuAtStart = cpuAtStart;
         }
 
         @Override
         public RunResult run(Subject subject, RunOptions options) throws ProcessDied {
-            try {
-                var result = jvm.run(subject, options);
-                sound &= !result.tainted();
-                return result;
-            } catch (ProcessDied death) {
-                sound = false;
-                throw death;
+            unfinished.incrementAndGet();
+            var result = kept.jvm.run(subject, options);
+            if (!result.tainted()) {
+                unfinished.decrementAndGet();
             }
+            return result;
         }
 
         @Override
         public long cpuNanos() {
-            return jvm.cpuNanos();
+            return kept.jvm.cpuNanos() - cpuAtStart;
         }
 
         @Override
         public void close() {
-            if (sound) {
-                back(this);
+            if (isClosed.getAndSet(true)) {
+                return;
+            }
+            if (unfinished.get() == 0) {
+                keep(kept);
             } else {
-                jvm.close();
+                kept.jvm.close();
             }
         }
     }

@@ -53,20 +53,29 @@ public record RacePhase(SeedPhase seeds, boolean isRequested) implements Phase {
             return new Coverage(check(), StopReason.OUT_OF_TIME, 0, Optional.empty());
         }
         try {
-            var obstacle = runs.trial().subject().whyNotForkable().or(() -> search(runs, sweep))
-                    .map("data race detection did not run: "::concat);
-            obstacle.filter(_ -> isRequested).map(AssertionFailedError::new).ifPresent(runs.record()::fail);
-            return obstacle.map(why -> runs.coverage(StopReason.NOT_RUN, why)).orElseGet(runs::coverage);
+            return runs.trial().subject().whyNotForkable().or(() -> search(runs, sweep))
+                    .map(why -> didNotRun(why, runs))
+                    .orElseGet(runs::coverage);
         } catch (RuntimeException e) {
             return endedBy(e, runs);
         }
     }
 
-    /** An error of detsim fails only a test that has asked for the check. */
-    private Coverage endedBy(RuntimeException error, Runs runs) {
-        runs.trial().warn("data race detection has failed. Please report this error:");
-        error.printStackTrace(runs.trial().around().console().err());
+    private Coverage didNotRun(String obstacle, Runs runs) {
+        String text = "data race detection did not run: " + obstacle;
         if (isRequested) {
+            runs.record().fail(new AssertionFailedError(text));
+        }
+        return runs.coverage(StopReason.NOT_RUN, text);
+    }
+
+    /** An error of detsim fails only a test that has asked for the check. A JVM that cannot run the test refuses the first seed. */
+    private Coverage endedBy(RuntimeException error, Runs runs) {
+        runs.trial().warn("data race detection has ended with this error:");
+        error.printStackTrace(runs.trial().around().console().err());
+        if (error instanceof IllegalStateException && runs.count() == 0 && runs.record().races().isEmpty()) {
+            return didNotRun(String.valueOf(error.getMessage()), runs);
+        } else if (isRequested) {
             runs.record().fail(new AssertionFailedError("data race detection has failed with " + error, error));
         }
         return runs.coverage(StopReason.ERROR, "detsim failed with " + error);

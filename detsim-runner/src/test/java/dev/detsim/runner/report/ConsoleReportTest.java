@@ -186,7 +186,8 @@ class ConsoleReportTest {
         var run = new RunResult(SEED, Optional.of(new AssertionError(String.join("\n", MESSAGE))), events.size(),
                 events.size() * MILLISECOND, 1, recording, new TreeMap<>(), List.of(), Map.of());
         return new FailureReport(LaunchTool.MAVEN, FINGERPRINT, options, replays)
-                .error(Explained.of(TEST, run, Replay.inFreshJvm(run, Optional.empty()), List.of()));
+                .error(Explained.of(TEST, run, Replay.here(run, "no other JVM was asked for", Optional.empty()),
+                        List.of()));
     }
 
     /** Hundreds of restarts, with one fault and one warning in their middle. */

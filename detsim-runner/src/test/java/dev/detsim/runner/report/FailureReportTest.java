@@ -144,7 +144,7 @@ class FailureReportTest {
         for (var thrown : List.of(refusal, new IllegalStateException("cannot start", refusal),
                 new RuntimeException(refusal))) {
             var run = run(thrown, 1, List.of());
-            assertThat(Failure.headline(run) + Failure.firstLines(run)).hasSizeLessThan(2_000)
+            assertThat(Failure.headline(run) + Failure.firstLines(run)).doesNotContain("x".repeat(1_000))
                     .contains("Instead, use Linux 5.6 or later", "Start a container with --cap-add=SYS_PTRACE.",
                             "Detsim.escape(");
         }

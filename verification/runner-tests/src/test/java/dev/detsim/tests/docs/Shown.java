@@ -10,10 +10,11 @@ public final class Shown {
 
     /** The text with a sign for each number, hash and fingerprint. This is a build of several modules, whose commands have an option more. */
     public static String withoutNumbers(String text) {
-        return withoutPropertiesOfThisBuild(text)
+        return withoutPropertiesOfThisBuild(text).replaceAll(" \"?-Ddetsim.fingerprint=props:\\S*", "")
                 .replaceAll("(?m)^(# environment fingerprint|Fingerprint:) .*$", "fingerprint")
                 .replaceAll("(?<= by detsim )\\S+", "")
                 .replaceAll("(?m)^(Fast replay|Node output|Full report|Trace viewer): .*/detsim/", "$1: ")
+                .replaceAll("(?m)(?<=^Keep as a regression test: .{0,2000})/\\S*/(?=src/test/|target/)", "")
                 .replaceAll("(Twin plans: |-Ddetsim.plan=)\\S*/detsim/", "$1")
                 .replace(" \"-Dsurefire.failIfNoSpecifiedTests=false\"", "")
                 .replaceAll("(hash |checksum )[0-9a-f]+", "$1#")

@@ -31,7 +31,7 @@ class SearchVerdictTest {
     void oneBugWithDifferentValuesIsReportedOnce() throws Exception {
         var result = simulation("oneAssertionWithManyValues").with("failures=all").withBaseline(List.of()).run();
         assertThat(result.newEntries()).hasSize(1);
-        assertThat(result.console()).containsOnlyOnce("reproduce:");
+        assertThat(result.console()).containsOnlyOnce("Fingerprint:");
     }
 
     @ParameterizedTest
