@@ -48,6 +48,7 @@ public record VisibleProperties(SortedMap<String, String> digests) {
     private static boolean isUsual(String name, String value) {
         return JvmArguments.describesJdk(name) || JvmArguments.describesJvm(name) || name.equals("user.dir")
                 || name.startsWith("jdk.module.") || name.matches("sun\\.(os\\..*|std(out|err)\\.encoding)")
+                || (name.equals("net.bytebuddy.experimental") && value.equals("true")) // detsim sets it in its own JVMs
                 || (name.equals("file.encoding") && value.equals("UTF-8"))
                 || value.equals(Region.USUAL.properties().get(name));
     }

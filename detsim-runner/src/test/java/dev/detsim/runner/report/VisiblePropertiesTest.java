@@ -35,7 +35,7 @@ class VisiblePropertiesTest {
     void ignoresWhatARunCannotSee() {
         var now = of(Map.of("detsim.seed", "3", "surefire.real.class.path", "a.jar", "test", "A", "user.home", "/root",
                 "user.timezone", "Asia/Tokyo", "dev.detsim.build", "7@8", "java.home", "/jdk", "file.encoding",
-                "UTF-8"));
+                "UTF-8", "net.bytebuddy.experimental", "true"));
 
         assertThat(now.differenceFrom(of(Map.of()).toString())).isEmpty();
         assertThat(now.ofProperties()).isEmpty();

@@ -110,7 +110,12 @@ class GradleBuildsTest {
 
         assertThat(build.run("./gradlew :configured:test :configured:detsimTest")).contains("BUILD SUCCESSFUL",
                 "SettingsTest.countsSeeds: ran 3 of 3 seeds", "SettingsTest: ran 3 of 3 seeds");
-        assertThat(build.run("DETSIM_SEEDS=2 ./gradlew :configured:test")).contains("ran 2 of 2 seeds");
+        var budgeted = build.run("DETSIM_SEEDS=2 DETSIM_BUDGET=10m ./gradlew :configured:test");
+        assertThat(budgeted).contains("ran 2 of 2 seeds");
+        // With a budget, the first seed, which is the slowest, runs before Gradle hears of the test.
+        var results = Files.readString(folder.resolve("configured/build/test-results/test/TEST-SettingsTest.xml"));
+        assertThat(Double.parseDouble(first(Pattern.compile("name=\"countsSeeds.*time=\"([\\d.]+)"), results)))
+                .isGreaterThan(Double.parseDouble(first(Pattern.compile(" in ([\\d.]+) s, 0 failed"), budgeted)) / 2);
         assertThat(build.run("./gradlew :configured:test")).doesNotContain("ran 2 of 2 seeds");
     }
 

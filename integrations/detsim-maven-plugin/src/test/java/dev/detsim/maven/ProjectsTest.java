@@ -98,9 +98,13 @@ class ProjectsTest {
 
     @Test
     void modulesShareABudget() throws IOException, InterruptedException {
-        assertThat(builds.maven(shop, GOAL + "test", "-Ddetsim.budget=10s", "-Ddetsim.seeds=100000000",
-                "-Ddetsim.explain=0"))
-                .contains("because its share of detsim.budget").containsOnlyOnce(" not simulated, ");
+        var printed = builds.maven(shop, GOAL + "test", "-Ddetsim.budget=10s", "-Ddetsim.seeds=100000000",
+                "-Ddetsim.explain=0");
+
+        assertThat(printed).contains("because its share of detsim.budget").containsOnlyOnce(" not simulated, ");
+        // The first seed, which is the slowest, runs before Surefire hears of the class.
+        assertThat(Double.parseDouble(found("Time elapsed: ([\\d.]+) s -- in shop.MockTest", printed)))
+                .isGreaterThan(Double.parseDouble(found("detsim: MockTest: .* in ([\\d.]+) s, 0 failed", printed)) / 2);
     }
 
     @Test
