@@ -127,8 +127,8 @@ final class FileCommands {
 
     private String link(String target, Path operand) throws IOException {
         Path link = Files.isDirectory(operand) ? operand.resolve(Path.of(target).getFileName()) : operand;
-        if (has('f') && (has('s') || Files.exists(directory.resolve(target)))) {
-            Files.deleteIfExists(link);
+        if (has('f') && mayReplace(link, directory.resolve(target))) {
+            Files.delete(link);
         }
         if (has('s')) {
             Files.createSymbolicLink(link, Path.of(target));
@@ -136,6 +136,21 @@ final class FileCommands {
             Files.createLink(link, directory.resolve(target));
         }
         return "";
+    }
+
+    /** GNU {@code ln} never removes a directory, the source itself, or a file for which it cannot create the link. */
+    private boolean mayReplace(Path link, Path source) throws IOException {
+        if (!Files.exists(link, NOFOLLOW_LINKS) || Files.isDirectory(link, NOFOLLOW_LINKS)) {
+            return false;
+        }
+        return has('s') ? !Files.exists(source) || !source.toRealPath().equals(entry(link))
+                : Files.exists(source, NOFOLLOW_LINKS) && !Files.isDirectory(source, NOFOLLOW_LINKS)
+                        && !entry(source).equals(entry(link));
+    }
+
+    /** Returns the real path of a file's directory entry, even if the file is a symbolic link. */
+    private static Path entry(Path file) throws IOException {
+        return file.toAbsolutePath().resolveSibling(".").toRealPath().resolve(file.getFileName());
     }
 
     /** A node has one file system. */

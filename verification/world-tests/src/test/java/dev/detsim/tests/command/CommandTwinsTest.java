@@ -64,6 +64,20 @@ class CommandTwinsTest {
     }
 
     @TwinTest(seeds = 2)
+    void aForcedLinkThatFailsRemovesNothing(Seen seen) throws Exception {
+        Files.writeString(home.resolve("a"), "first");
+        Files.writeString(home.resolve("b"), "second");
+        Files.createDirectories(home.resolve("dir/a"));
+        for (String line : List.of("ln -s a soft", "ln -f a .", "ln -sf a .", "ln -f a dir/../a", "ln -sf soft a",
+                "ln -f soft soft", "ln -f a dir", "ln -sf a dir", "ln -f dir b", "ln -f none b", "ln -f a b",
+                "ln -f a b")) {
+            seen.answer(line + ": " + run(line.split(" ", -1)));
+            seen.answer(Files.readString(home.resolve("soft")) + " " + Files.readString(home.resolve("b")) + " "
+                    + Files.isDirectory(home.resolve("dir/a")));
+        }
+    }
+
+    @TwinTest(seeds = 2)
     void dfAgreesWithTheJdk(Seen seen) throws Exception {
         List<String> words = run("bash", "-c", "exec 'df' '-k' '-P' '" + home + "' 2>/dev/null").words();
         seen.answer(words.subList(0, 7) + " " + words.size());
