@@ -124,7 +124,8 @@ public enum Knob {
             "File for the plan of the failing seed (after shrinking) or of a single seed"),
     /** Which plans are run first. */
     CORPUS("detsim.corpus", Form.TEXT, "none", false,
-            "Directory of regression plans, which run before the seeds; new failures are added to it"),
+            "Directory of regression plans, which run before the seeds; new failures are added to it."
+                    + " Without it, the plans in src/test/resources/detsim-corpus run"),
     /** Where the files of the nodes go. */
     DISKS_TO("detsim.disksTo", Form.TEXT, "none", false,
             "New directory for the files that nodes wrote in the failing or single seed"),
