@@ -76,13 +76,13 @@ final class ExperimentJvms implements AutoCloseable {
         return run;
     }
 
-    /** Returns a view of a JVM whose runs are charged and cut off. */
+    /** Returns a view of a JVM whose runs are charged, and cut off unless they have a limit of their own. */
     SeedProcess limited(SeedProcess jvm) {
         var paid = new AtomicLong();
         return new SeedProcess() {
             @Override
             public RunResult run(Subject subject, RunOptions options) throws ProcessDied {
-                var limited = options.cutOffAfter(stages.requireTime());
+                var limited = options.cutOff().isPresent() ? options : options.cutOffAfter(stages.requireTime());
                 RunResult run;
                 try {
                     run = jvm.run(subject, limited);

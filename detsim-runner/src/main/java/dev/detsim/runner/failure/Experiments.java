@@ -1,6 +1,7 @@
 package dev.detsim.runner.failure;
 
 import dev.detsim.RunResult;
+import dev.detsim.core.plan.CutOff;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.runner.compare.Divergence;
 import dev.detsim.runner.compare.Outlines;
@@ -160,10 +161,14 @@ final class Experiments implements AutoCloseable {
         }
     }
 
-    /** Replays a run in the JVM that was chosen last. If the first run has ended its JVM, a second death is a result. */
+    /**
+     * Replays a run in the JVM that was chosen last. If the first run has ended its JVM, a second death is a result. Only real time cuts a
+     * replay off, because this JVM would then have to repeat the same work.
+     */
     Planned replay(RunResult first, RunOptions options, boolean hasPlan) {
+        var limit = new CutOff(Deadline.NONE.remaining(), stages.requireTime().real());
         try {
-            return withPlan(options, hasPlan, own -> jvms.run(trial.subject(), own));
+            return withPlan(options.cutOffAfter(limit), hasPlan, own -> jvms.run(trial.subject(), own));
         } catch (ProcessDied death) {
             if (LostSeed.is(first)) {
                 return new Planned(LostSeed.result(options.seed(), "the JVM that ran it " + death.getMessage()), "");
