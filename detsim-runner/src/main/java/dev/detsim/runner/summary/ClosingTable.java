@@ -106,13 +106,18 @@ public record ClosingTable(List<SummaryRow> rows) {
                 .toList();
     }
 
-    /** Breaks a line at spaces, and between the methods of a selection. A longer word stays whole. */
+    /**
+     * Breaks a line before its last cell, so that a search for that text still finds it. If that is not enough, it breaks at spaces, and between
+     * the methods of a selection. A longer word stays whole.
+     */
     private static List<String> wrapped(String line) {
         var lines = new ArrayList<String>();
         String rest = line;
         while (rest.length() > WIDTH) {
             int indent = rest.length() - rest.stripLeading().length();
-            int end = Math.max(rest.lastIndexOf(' ', WIDTH), rest.lastIndexOf('+', WIDTH - 1) + 1);
+            int cell = rest.lastIndexOf("  ") + 2;
+            int end = cell > indent && cell <= WIDTH && CONTINUATION.length() + rest.length() - cell <= WIDTH ? cell
+                    : Math.max(rest.lastIndexOf(' ', WIDTH), rest.lastIndexOf('+', WIDTH - 1) + 1);
             end = end > indent ? end : rest.indexOf(' ', Math.max(WIDTH, indent));
             if (end < 0) {
                 break;
