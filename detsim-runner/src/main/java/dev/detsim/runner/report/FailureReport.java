@@ -152,15 +152,16 @@ public final class FailureReport {
             if (!explanation.first().recording().printed().isEmpty() && Files.exists(files.output())) {
                 lines.add("Node output: " + files.output());
             }
+            ViewerPage.write(explanation, text.story(), files.page(), options)
+                    .ifPresent(page -> lines.add("Trace viewer: " + page));
+            var inFile = new ArrayList<>(lines);
             var twins = text.story().twins();
             if (twins.isPresent()) {
                 Files.writeString(files.plan("failing"), twins.get().failingPlan());
                 Files.writeString(files.plan("passing"), twins.get().passingPlan());
-                lines.add("Twin plans: " + files.plan("failing") + " and " + files.plan("passing").getFileName());
+                inFile.add("Twin plans: " + files.plan("failing") + " and " + files.plan("passing").getFileName());
             }
-            ViewerPage.write(explanation, text.story(), files.page(), options)
-                    .ifPresent(page -> lines.add("Trace viewer: " + page));
-            Files.writeString(files.report(), Plain.text(text.full(lines)) + "\n");
+            Files.writeString(files.report(), Plain.text(text.full(inFile)) + "\n");
             lines.add("Full report: " + files.report());
             return Optional.of(text.console(lines));
         } catch (IOException | UncheckedIOException e) {

@@ -185,9 +185,15 @@ class BugLifecycleTest {
 
     private static Map<Path, String> reportFiles(Build search) {
         var files = new TreeMap<Path, String>();
-        REPORT_FILE.matcher(search.output()).results().map(match -> Path.of(match.group(1)))
+        namedIn(search.output())
+                .flatMap(file -> file.toString().endsWith(".txt")
+                        ? Stream.concat(Stream.of(file), namedIn(Repository.text(file))) : Stream.of(file))
                 .forEach(file -> files.put(file, Repository.text(file)));
         return files;
+    }
+
+    private static Stream<Path> namedIn(String report) {
+        return REPORT_FILE.matcher(report).results().map(match -> Path.of(match.group(1)));
     }
 
     private void replay(UserProject project, BuildTool tool, Searches searches, Build search, boolean fails)

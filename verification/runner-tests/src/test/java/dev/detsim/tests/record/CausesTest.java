@@ -51,7 +51,7 @@ class CausesTest {
                 "^ first difference; the passing run has: RacyPrograms#1.stock.getOrDefault(\"pen\", 0) returns 1");
         assertThat(Files.readString(Path.of(after("Trace viewer: ", report)))).containsSubsequence("class=\"story\"",
                 "Decisive moments: a race on RacyPrograms#1.stock", ".stock.put(");
-        var twins = after("Twin plans: ", report).split(" and ", 2);
+        var twins = after("Twin plans: ", Files.readString(Path.of(after("Full report: ", report)))).split(" and ", 2);
         var failing = Path.of(twins[0]);
         var passing = failing.resolveSibling(twins[1]);
         assertThat(Files.readString(failing)).contains("\ncut at step ");
