@@ -19,7 +19,8 @@ class SpareJvmTest {
 
     private record Build(String output, int jvms) {
         String report() {
-            return output.substring(output.indexOf("reproduce:"), output.indexOf("Fingerprint:"));
+            int end = output.indexOf("Fingerprint:");
+            return output.substring(output.lastIndexOf("reproduce:", end), end);
         }
     }
 
