@@ -157,7 +157,7 @@ public final class Corpus {
      */
     public Optional<Path> add(Subject subject, String test, SeedReport failure, String plan) {
         var text = text(subject, failure.headline(), plan);
-        var stem = FileNames.of(subject, test) + "-" + failure.seed();
+        var stem = stem(subject, test, failure.seed());
         if (heads().filter(head -> head.isFor(subject)).map(PlanHead::file)
                 .filter(file -> file.getFileName().toString().startsWith(stem))
                 .anyMatch(file -> isSamePlan(read(file), text))) {
@@ -177,7 +177,11 @@ public final class Corpus {
 
     /** Returns a file for the plan of a test's seed that does not exist yet. */
     Path fileFor(Subject subject, String test, long seed) {
-        return unusedFile(FileNames.of(subject, test) + "-" + seed);
+        return unusedFile(stem(subject, test, seed));
+    }
+
+    private static String stem(Subject subject, String test, long seed) {
+        return FileNames.of(subject, test) + "-" + seed;
     }
 
     /** Removes a plan that {@link #add} has written. */

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Runs a failure and its passing twin once more, to record their histories and to write the trace viewer page. This is the last stage,
+ * Runs a failure and its nearest passing run once more, to record their histories and to write the trace viewer page. This is the last stage,
  * because it instruments all of the project's classes.
  *
  * @param wasShrunk whether shrinking was attempted, which decides the name of the page
@@ -48,18 +48,14 @@ record DetailedRuns(FailedTest test, Experiments experiments, Watch watch, boole
         var page = page(test.id());
         return Optional.of(run(plan, minimal, page)).filter(test::failsAlikeIn)
                 .map(run -> new DetailedRun(test.view(run), page,
-                        minimal.cause().passing().flatMap(twin -> passing(twin, minimal)
-                                .map(other -> new DetailedRun.Twins(PlanText.of(plan, run), PlanText.of(twin, other),
+                        minimal.cause().passing().flatMap(nearest -> passing(nearest, minimal)
+                                .map(other -> new DetailedRun.Twins(PlanText.of(plan, run), PlanText.of(nearest, other),
                                         other)))));
     }
 
-    /** The failing run is worth showing without its twin. */
-    private Optional<RunResult> passing(RunPlan twin, Reduction minimal) {
-        try {
-            return Optional.of(run(twin, minimal, Optional.empty())).filter(test::passesIn);
-        } catch (NoResultException e) {
-            return Optional.empty();
-        }
+    /** The failing run is worth showing without the passing one. */
+    private Optional<RunResult> passing(RunPlan nearest, Reduction minimal) {
+        return NoResultException.orEmpty(() -> run(nearest, minimal, Optional.empty())).filter(test::passesIn);
     }
 
     private RunResult run(RunPlan plan, Reduction minimal, Optional<Path> page) {

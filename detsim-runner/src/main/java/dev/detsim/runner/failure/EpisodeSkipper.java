@@ -39,11 +39,7 @@ record EpisodeSkipper(FailedTest test, Experiments experiments) {
     }
 
     private Optional<Experiments.Planned> run(RunPlan plan) {
-        try {
-            return Optional.of(experiments.runWithPlan(test.subject(), test.options().planned(plan)))
-                    .filter(again -> test.failsAlikeIn(again.run()));
-        } catch (NoResultException e) {
-            return Optional.empty();
-        }
+        return NoResultException.orEmpty(() -> experiments.runWithPlan(test.subject(), test.options().planned(plan)))
+                .filter(again -> test.failsAlikeIn(again.run()));
     }
 }

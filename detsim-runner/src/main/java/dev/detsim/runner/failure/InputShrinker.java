@@ -121,12 +121,8 @@ final class InputShrinker {
 
     /** Returns empty if the run has no result, so that the smallest input so far is kept. */
     private Optional<RunResult> run(Sample input, long seed) {
-        try {
-            return Optional
-                    .of(experiments.run(trial.subject(), plan(trial, input).options(seed).shown(Printing.OF_FAILURES)));
-        } catch (NoResultException e) {
-            return Optional.empty();
-        }
+        return NoResultException.orEmpty(
+                () -> experiments.run(trial.subject(), plan(trial, input).options(seed).shown(Printing.OF_FAILURES)));
     }
 
     private static SweepPlan plan(Trial trial, Sample input) {

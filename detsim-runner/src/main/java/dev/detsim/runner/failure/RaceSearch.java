@@ -19,11 +19,6 @@ final class RaceSearch {
         this.isWanted = isWanted;
     }
 
-    /** Returns the accesses that are known so far. */
-    Optional<RacingPair> pair() {
-        return pair;
-    }
-
     /** Bisects the seed's own run, unless the result is known. */
     Optional<RacingPair> bisect() {
         if (isWanted && !hasBisected) {

@@ -72,11 +72,7 @@ public final class Reducer {
 
     /** Returns empty if the run has no result. The trigger is then reported without its events. */
     private Optional<RunResult> recorded(Trigger trigger, RecordingPlan recording) {
-        try {
-            return Optional.of(runner.run(trigger.toPlan(), Optional.of(recording)));
-        } catch (NoResultException e) {
-            return Optional.empty();
-        }
+        return NoResultException.orEmpty(() -> runner.run(trigger.toPlan(), Optional.of(recording)));
     }
 
     /** Finds the racing accesses of a failed run without shrinking it. The result is empty if the plan has faults. */
