@@ -32,5 +32,10 @@ class KeptFailureTest {
         var later = build.with("seeds=2", "base=1000000").runIn(home).expect("race", FAILED);
         assertThat(later.check("race", "corpus").text("status")).isEqualTo("found a failure");
         assertThat(later.console()).doesNotContain("Keep as", "saved the plan");
+
+        var budgeted = build.with("budget=1m").runIn(home).expect("race", FAILED);
+        assertThat(budgeted.check("race", "corpus").text("status")).isEqualTo("found a failure");
+        assertThat(build.with("corpus=other").runIn(home).console())
+                .contains("detsim-corpus do not run, because detsim.corpus is [");
     }
 }
