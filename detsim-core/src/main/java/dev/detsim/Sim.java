@@ -150,6 +150,13 @@ public interface Sim {
      */
     void allowUncaught(Class<? extends Throwable> type);
 
+    /**
+     * Fails the run as soon as a node, or the test, logs or prints a message that contains {@code text}. The text of a logged exception counts too.
+     *
+     * @throws IllegalArgumentException if the text is blank
+     */
+    void neverLogs(String text);
+
     /** Adds to a counter of this run, which the summary of a sweep shows as least, median and total. */
     void count(String counter, long delta);
 

@@ -47,6 +47,33 @@ public final class DetsimOutputHooks {
     /** Before {@code Throwable.printStackTrace} returns. */
     public static void endTrace(Throwable thrown, PrintStream on) {
         DetsimStackPrint.end(on);
+        printedTrace(thrown, on);
+    }
+
+    /** Head of both forms of {@code Throwable.printStackTrace}. */
+    public static void printsTrace(Throwable thrown) {
+        logs(null, thrown);
+    }
+
+    /** Before {@code Throwable.printStackTrace} returns from a writer. */
+    public static void printedTrace(Throwable thrown, Object on) {
+        hasLogged(null, thrown);
+    }
+
+    /** Head of the method in which a logger calls its appenders or handlers. */
+    public static void logs(Object logger, Object entry) {
+        DetsimWorld w = DetsimWorld.current();
+        if (w != null && entry != null) {
+            w.streams.beginEntry(entry);
+        }
+    }
+
+    /** Exit of that method. */
+    public static void hasLogged(Object logger, Object entry) {
+        DetsimWorld w = DetsimWorld.current();
+        if (w != null && entry != null) {
+            w.streams.endEntry(logger, entry);
+        }
     }
 
     // Logback
@@ -202,7 +229,11 @@ public final class DetsimOutputHooks {
 
     /** Entry of {@code Logger.callAppenders}. */
     public static boolean captured(Object logger, Object event) {
-        return DetsimLogCapture.isPossible() && DetsimLogCapture.deliver(logger, event);
+        boolean isOnlyCaptured = DetsimLogCapture.isPossible() && DetsimLogCapture.deliver(logger, event);
+        if (!isOnlyCaptured) {
+            logs(logger, event);
+        }
+        return isOnlyCaptured;
     }
 
     /** Exit of {@code Logger.callAppenders}. An event that goes to a file but to no console still belongs in the failure report. */
@@ -211,6 +242,7 @@ public final class DetsimOutputHooks {
         if (w != null && DetsimLogging.current().writesFiles && isOnlyInFiles(logger)) {
             w.streams.logged(event, null);
         }
+        hasLogged(logger, event);
     }
 
     private static boolean isOnlyInFiles(Object logger) {

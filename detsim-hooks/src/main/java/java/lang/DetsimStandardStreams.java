@@ -25,4 +25,13 @@ public abstract class DetsimStandardStreams {
 
     /** Records a log entry of the calling thread, with its exception or null. The logger itself prints the entry. */
     public abstract void logged(Object line, @Nullable Throwable thrown);
+
+    /** Notes that the calling thread passes an entry to a logger's appenders, or begins to print an exception. */
+    public abstract void beginEntry(Object entry);
+
+    /** Records that entry as a symptom, if it is one. The logger is null for an exception. */
+    public abstract void endEntry(@Nullable Object logger, Object entry);
+
+    /** Takes the exception that ends the calling thread before the thread's handler runs, and null after it. */
+    public abstract void endsThread(@Nullable Throwable exception);
 }

@@ -74,6 +74,7 @@ public final class DetsimThreads {
             return;
         }
         Thread t = c.visible();
+        c.world.streams.endsThread(exception);
         try {
             t.getUncaughtExceptionHandler().uncaughtException(t, exception);
         } catch (Throwable e) {
@@ -83,6 +84,7 @@ public final class DetsimThreads {
                 c.world.uncaught(e);
             }
         }
+        c.world.streams.endsThread(null);
     }
 
     static Thread vehicle(Thread facade) {

@@ -4,6 +4,7 @@ import dev.detsim.Sim;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** One client of a running workload. Each of its turns has a fixed time, so removing one does not move the others relative to the faults. */
@@ -16,7 +17,7 @@ final class Client<C extends WorkloadClient, I, O> {
     private static final String FINAL = "final";
 
     final String name;
-    private final int index;
+    final int index;
     private final Workload<C, I, O> workload;
     private final Options options;
     private final Sim sim;
@@ -26,7 +27,10 @@ final class Client<C extends WorkloadClient, I, O> {
     private final FailedAssertions assertions;
     private final @Nullable Scenario scenario;
     private final long seed;
+    private final ClientSymptoms symptoms;
     private Session<C, I, O> session;
+    /** The next of the rounds that follow the timetable. */
+    private int nextRound;
 
     Client(int index, WorkloadRun<C, I, O> run) {
         this.index = index;
@@ -39,7 +43,9 @@ final class Client<C extends WorkloadClient, I, O> {
         assertions = run.assertions;
         scenario = run.scenario;
         seed = run.seed;
-        recorder = new Recorder<>(name, run.history, options.neverHappened, sim.integration(), suspects);
+        nextRound = options.operations;
+        symptoms = new ClientSymptoms(run.host, tally);
+        recorder = new Recorder<>(name, run, symptoms);
         session = newSession();
     }
 
@@ -82,7 +88,8 @@ final class Client<C extends WorkloadClient, I, O> {
     boolean recover(long deadline) throws InterruptedException {
         boolean hasSucceeded = false;
         boolean isSkipping = false;
-        for (int round = options.operations; isSkipping || now() < deadline; round++) {
+        while (isSkipping || now() < deadline) {
+            int round = nextRound++;
             var task = workload.next(turn(round));
             if (isSkipping && !tally.unrecovered().isEmpty() && !tally.unrecovered().contains(task.kind())) {
                 continue;
@@ -97,6 +104,24 @@ final class Client<C extends WorkloadClient, I, O> {
             TimeUnit.NANOSECONDS.sleep(isSkipping ? 0 : pause());
         }
         return hasSucceeded && tally.isEnough();
+    }
+
+    /** Takes further turns, whether or not they succeed, as long as a condition on their number holds. */
+    boolean keepTrying(IntPredicate isWanted) throws InterruptedException {
+        for (int taken = 0; isWanted.test(taken); taken++) {
+            int round = nextRound++;
+            perform(workload.next(turn(round)), Integer.toString(round + 1));
+            TimeUnit.NANOSECONDS.sleep(pause());
+        }
+        return true;
+    }
+
+    /** Performs each final task once, whether or not it succeeds. */
+    boolean tryFinalTasks() throws InterruptedException {
+        for (var task : workload.finalTasks()) {
+            perform(task, FINAL);
+        }
+        return true;
     }
 
     /** Performs the final tasks, and returns false if one does not succeed in time. One that starts late still gets a few attempts. */
@@ -123,9 +148,7 @@ final class Client<C extends WorkloadClient, I, O> {
     boolean watch(long end) throws InterruptedException {
         while (now() < end) {
             TimeUnit.NANOSECONDS.sleep(Math.min(WATCH_PAUSE, end - now()));
-            for (var task : workload.finalTasks()) {
-                perform(task, FINAL);
-            }
+            tryFinalTasks();
         }
         return true;
     }
@@ -147,9 +170,11 @@ final class Client<C extends WorkloadClient, I, O> {
 
     private Session.Result perform(Task<C, I, O> task, String number) throws InterruptedException {
         suspects.starts(name, nameOf(task, number), task.kind());
+        symptoms.starts(task);
         var result = workload.isLocal() ? session.performHere(task) : performInSession(task);
         if (result.isSuccess()) {
             suspects.succeeded(name, task.kind());
+            symptoms.succeeded();
         }
         var exception = result.exception();
         if (exception != null) {

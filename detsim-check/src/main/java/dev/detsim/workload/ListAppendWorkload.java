@@ -4,6 +4,8 @@ import dev.detsim.check.Anomaly;
 import dev.detsim.check.History;
 import dev.detsim.check.Isolation;
 import dev.detsim.check.ListAppendChecker;
+import dev.detsim.check.Operation;
+import dev.detsim.check.Outcome;
 import dev.detsim.check.Transaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -121,6 +123,15 @@ public final class ListAppendWorkload extends Workload<ListAppendWorkload.Client
     @Override
     boolean allowsStaleReads() {
         return true;
+    }
+
+    @Override
+    boolean lacks(Operation<Transaction, List<List<Long>>> read, Operation<Transaction, List<List<Long>>> write) {
+        var keys = read.input().steps().stream().filter(Transaction.Read.class::isInstance).map(Transaction.Step::key)
+                .toList();
+        return read.outcome() instanceof Outcome.Returned<List<List<Long>>> returned && write.input().steps().stream()
+                .anyMatch(step -> step instanceof Transaction.Append append && keys.contains(append.key())
+                        && !returned.output().get(keys.indexOf(append.key())).contains(append.value()));
     }
 
     @Override

@@ -15,6 +15,9 @@ final class Options {
     int clients = 3;
     /** The node of each client; empty if the clients run in the test's process. */
     List<Node> nodes = List.of();
+    /** The server of each client, repeated as needed; empty if the test has not named any. */
+    List<Node> servers = List.of();
+    boolean breaksMinority;
     int operations = 100;
     Duration duration = Duration.ofSeconds(10);
     boolean hasFixedDuration;

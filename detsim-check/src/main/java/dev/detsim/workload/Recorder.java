@@ -23,14 +23,15 @@ final class Recorder<I, O> {
     private final Predicate<? super Exception> neverHappened;
     private final Integration world;
     private final Suspects suspects;
+    private final ClientSymptoms symptoms;
 
-    Recorder(String client, History<I, O> history, Predicate<? super Exception> neverHappened, Integration world,
-            Suspects suspects) {
-        this.suspects = suspects;
+    Recorder(String client, WorkloadRun<?, I, O> run, ClientSymptoms symptoms) {
         this.client = client;
-        this.history = history;
-        this.neverHappened = neverHappened;
-        this.world = world;
+        this.symptoms = symptoms;
+        suspects = run.suspects;
+        history = run.history;
+        neverHappened = run.workload.options.neverHappened;
+        world = run.sim.integration();
     }
 
     /** Performs an operation, and returns its result. */
@@ -54,9 +55,11 @@ final class Recorder<I, O> {
     /** Records that the task of this thread has timed out. */
     void timedOut(Thread thread) {
         suspects.timedOut(client, thread);
+        symptoms.timedOut(thread);
     }
 
     private O perform(I input, Callable<O> call, Function<O, String> result) throws Exception {
+        int timeouts = symptoms.timeouts();
         var invocation = begin(input);
         O output;
         try {
@@ -64,7 +67,9 @@ final class Recorder<I, O> {
         } catch (Exception e) {
             FailedAssertions.throwFrom(e);
             var thrown = e instanceof NotApplied && e.getCause() instanceof Exception cause ? cause : e;
-            if (e instanceof NotApplied || neverHappened.test(e)) {
+            boolean hadNoEffect = e instanceof NotApplied || neverHappened.test(e);
+            symptoms.threw(thrown, hadNoEffect, timeouts);
+            if (hadNoEffect) {
                 end(invocation, Invocation::fail, Phase.FAILED, () -> input + " -> failed: " + thrown);
             } else {
                 end(invocation, Invocation::unknown, Phase.UNKNOWN, () -> input + " -> unknown: " + thrown);

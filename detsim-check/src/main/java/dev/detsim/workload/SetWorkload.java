@@ -2,6 +2,8 @@ package dev.detsim.workload;
 
 import dev.detsim.check.Anomaly;
 import dev.detsim.check.History;
+import dev.detsim.check.Operation;
+import dev.detsim.check.Outcome;
 import dev.detsim.check.SetChecker;
 import dev.detsim.check.SetOp;
 import java.util.Collection;
@@ -61,6 +63,13 @@ public final class SetWorkload extends Workload<SetWorkload.Client, SetOp, List<
     @Override
     boolean allowsStaleReads() {
         return true;
+    }
+
+    @Override
+    boolean lacks(Operation<SetOp, List<Long>> read, Operation<SetOp, List<Long>> write) {
+        return read.input() instanceof SetOp.Read && write.input() instanceof SetOp.Add add
+                && read.outcome() instanceof Outcome.Returned<List<Long>> returned
+                && !returned.output().contains(add.element());
     }
 
     @Override

@@ -51,6 +51,10 @@ final class Tally {
         removed += tasks;
     }
 
+    boolean hasSuccess() {
+        return succeeded > 0;
+    }
+
     boolean isEnough() {
         return succeeded + removed >= needed && !kinds.containsValue(false) && unrecovered.isEmpty();
     }
@@ -60,11 +64,16 @@ final class Tally {
         sim.count("unsuccessful operations", unsuccessful);
     }
 
-    /** Returns the failure of a run in which {@code waiting} clients have not finished within the time for recovery. */
-    AssertionError tooFew(List<String> waiting, Duration recovery, List<String> brokenConnections) {
+    /**
+     * Returns the failure of a run in which {@code waiting} clients have not finished within the time for recovery.
+     *
+     * @param about lines that name the servers to blame, each with its line break
+     */
+    AssertionError tooFew(String about, List<String> waiting, Duration recovery, List<String> brokenConnections) {
         var never = kinds.entrySet().stream().filter(kind -> !kind.getValue()).map(Map.Entry::getKey).toList();
         var noLonger = unrecovered.stream().filter(kind -> !never.contains(kind)).toList();
-        return new AssertionError("too few operations succeeded: " + succeeded + " of " + (succeeded + unsuccessful)
+        return new AssertionError(about + "too few operations succeeded: " + succeeded + " of "
+                + (succeeded + unsuccessful)
                 + (succeeded + removed < needed ? "\n  expected at least " + needed + "; see Workload.minimumSuccesses"
                         : "")
                 + (never.isEmpty() ? "" : "\n  these operations never succeeded: " + String.join(", ", never))

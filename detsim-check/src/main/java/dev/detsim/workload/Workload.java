@@ -4,6 +4,7 @@ import dev.detsim.Node;
 import dev.detsim.Sim;
 import dev.detsim.check.Anomaly;
 import dev.detsim.check.History;
+import dev.detsim.check.Operation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -69,6 +70,11 @@ public abstract class Workload<C extends WorkloadClient, I, O> {
         return false;
     }
 
+    /** Returns whether a successful operation has read the data that an earlier one has written, and lacks that write. */
+    boolean lacks(Operation<I, O> read, Operation<I, O> write) {
+        return false;
+    }
+
     /** Returns whether the final tasks continue after all messages have arrived, to find late duplicates. */
     boolean forbidsRedelivery() {
         return false;
@@ -112,6 +118,33 @@ public abstract class Workload<C extends WorkloadClient, I, O> {
     public final Workload<C, I, O> clients(List<? extends Node> nodes) {
         options.clients = Options.atLeast(1, nodes.size(), "the number of client nodes");
         options.nodes = List.copyOf(nodes);
+        return this;
+    }
+
+    /**
+     * Declares that client {@code i} talks to {@code servers.get(i % servers.size())}, as its {@link Connector} must arrange. Each server must then
+     * answer and catch up after the faults, and a failure names the one that does not. A server that recovers only when TCP gives up on a
+     * broken connection gets a notice. If there are more servers than clients, this method adds clients.
+     *
+     * @param servers the servers, in the order of their clients
+     * @return this workload
+     */
+    public final Workload<C, I, O> servers(List<? extends Node> servers) {
+        Options.atLeast(1, Objects.requireNonNull(servers, "the servers are [null]: expected a list of nodes").size(),
+                "the number of servers");
+        options.servers = List.copyOf(servers);
+        options.clients = options.nodes.isEmpty() ? Math.max(options.clients, servers.size()) : options.clients;
+        return this;
+    }
+
+    /**
+     * Makes a minority of the {@link #servers} fail when the faults end, in a third of the seeds. It stays broken until the other servers have
+     * recovered without it. The clients of a minority that is cut off keep working, so the check covers the answers of a deposed leader.
+     *
+     * @return this workload
+     */
+    public final Workload<C, I, O> withMinorityFailure() {
+        options.breaksMinority = true;
         return this;
     }
 

@@ -3,12 +3,16 @@ package dev.detsim.workload;
 import dev.detsim.Sim;
 import dev.detsim.check.Anomaly;
 import dev.detsim.check.History;
+import dev.detsim.core.symptom.WorkloadHost;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +36,8 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
     final Workload<C, I, O> workload;
     final Sim sim;
     final History<I, O> history;
+    final WorkloadHost host;
+    final Servers<I, O> servers;
     final Tally tally;
     final Suspects suspects;
     final FailedAssertions assertions;
@@ -39,14 +45,16 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
     final @Nullable Scenario scenario;
     /** The origin of the random numbers of the turns. */
     final long seed;
+    final List<Client<C, I, O>> clients = new ArrayList<>();
     private final Options options;
-    private final List<Client<C, I, O>> clients = new ArrayList<>();
     /** The clients that have not finished the latest phase in time. */
     private List<String> waiting = List.of();
+    /** The {@linkplain Servers#mark mark} before the latest round of final reads. */
+    private int lastReads;
 
     /** What each client does in a phase. */
     @FunctionalInterface
-    private interface Step<T> {
+    interface Step<T> {
         /** Returns false if the time for recovery has run out. */
         boolean take(T client) throws Exception;
     }
@@ -57,6 +65,8 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
         options = workload.options;
         // The clocks of the nodes can be wrong.
         history = new History<>(() -> Instant.EPOCH.plus(sim.now()));
+        host = (WorkloadHost) sim.integration();
+        servers = new Servers<>(workload, history);
         suspects = new Suspects(sim.integration());
         assertions = new FailedAssertions(suspects::blameLatest);
         tally = new Tally(options.neededSuccesses());
@@ -73,15 +83,24 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
         var turns = start(client -> client.takeTurns(times));
         TimeUnit.NANOSECONDS.sleep(options.duration.toNanos());
         TimeUnit.NANOSECONDS.sleep(times.end() - now());
+        var minority = options.breaksMinority ? MinorityFailure.of(seed, options.servers, host.areCrashesEnabled())
+                : Optional.<MinorityFailure>empty();
         sim.heal();
-        var broken = sim.integration().timeOutBrokenConnections();
-        await(turns);
-        long deadline = Math.max(now(), times.afterBackoff()) + options.recovery.toNanos();
-        if (!workload.isLocal() || !tally.isEnough()) {
-            tally.startRecovery();
-            await(start(client -> client.recover(deadline)));
+        LongSupplier nextDeadline = () -> Math.max(now(), times.afterBackoff()) + options.recovery.toNanos();
+        if (minority.isPresent()) {
+            sim.operation((options.episode == 0 ? "" : "episode" + options.episode + "/") + "minority failure",
+                    () -> new MinorityPhase<>(this, minority.get()).run(() -> await(turns), nextDeadline));
         }
-        var anomalies = finalCheck(deadline);
+        Supplier<List<String>> broken =
+                options.servers.isEmpty() ? sim.integration().timeOutBrokenConnections() : List::of;
+        await(turns);
+        long deadline = nextDeadline.getAsLong();
+        var anomalies = recoverAndCheck(deadline);
+        if (!options.servers.isEmpty()) {
+            boolean mayHelp = host.hasBrokenConnections();
+            broken = sim.integration().timeOutBrokenConnections();
+            anomalies = mayHelp ? afterTcpTimeouts(anomalies) : anomalies;
+        }
         if (anomalies.isEmpty() && waiting.isEmpty() && workload.forbidsRedelivery()) {
             // The wait must not use up the time that the rest of the test needs.
             long end = Math.min(deadline, sim.integration().timeLimit().toNanos() / 4 + times.added());
@@ -89,17 +108,60 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
             anomalies = finalCheck(newDeadline());
         }
         tally.countIn(sim);
-        suspects.blame(anomalies);
-        Anomaly.assertNone(anomalies);
+        failFor(anomalies, laggingLine(anomalies));
         if (!waiting.isEmpty()) {
             suspects.blameUnfinished(waiting);
-            throw tally.tooFew(waiting, options.recovery, broken.get());
+            throw tally.tooFew(
+                    servers.areSome(servers.of(waiting))
+                            ? "a server does not answer after the faults: " + servers.of(waiting) + "\n  " : "",
+                    waiting, options.recovery, broken.get());
         }
         workload.countEffects(history, sim);
         if (scenario == null) { // Local clients have nothing to close, and their threads would add schedules.
             await(start(Client::close));
         }
         return history;
+    }
+
+    private List<Anomaly> recoverAndCheck(long deadline) throws Exception {
+        if (!workload.isLocal() || !tally.isEnough()) {
+            tally.startRecovery();
+            await(start(client -> client.recover(deadline)));
+        }
+        return finalCheck(deadline);
+    }
+
+    /** Gives servers that have not recovered a second chance, now that TCP has given up on the broken connections. Success gets a notice. */
+    private List<Anomaly> afterTcpTimeouts(List<Anomaly> before) throws Exception {
+        if ((before.isEmpty() && waiting.isEmpty())
+                || before.stream().anyMatch(anomaly -> !anomaly.kind().equals(Anomaly.LOST))) {
+            return before;
+        }
+        var behind = waiting.isEmpty() ? servers.lagging(lastReads, write -> true) : servers.of(waiting);
+        String problem = (waiting.isEmpty() ? "it still lacked data " : "it still did not answer ")
+                + options.recovery.toMillis() + " ms after the faults";
+        var after = recoverAndCheck(newDeadline());
+        if (after.isEmpty() && waiting.isEmpty()) {
+            host.rescuedByTcp(behind.isEmpty() ? options.servers.get(0).name() : behind.get(0), problem);
+        }
+        return after;
+    }
+
+    private String laggingLine(List<Anomaly> anomalies) {
+        var lagging = options.servers.isEmpty() || anomalies.isEmpty() || !anomalies.get(0).kind().equals(Anomaly.LOST)
+                ? List.<String>of()
+                : servers.lagging(lastReads, write -> true);
+        return servers.areSome(lagging) ? "a server has not caught up after the faults: " + lagging + "\n" : "";
+    }
+
+    /** Throws if there are anomalies. Their explanations follow {@code heading}. */
+    void failFor(List<Anomaly> anomalies, String heading) {
+        suspects.blame(anomalies);
+        Anomaly.assertNone(IntStream.range(0, anomalies.size())
+                .mapToObj(index -> new Anomaly(anomalies.get(index).kind(), anomalies.get(index).operations(),
+                        (index == 0 ? heading : "") + anomalies.get(index).explanation()
+                                + servers.legend(anomalies.get(index))))
+                .toList());
     }
 
     private void createClients() throws Exception {
@@ -112,6 +174,8 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
             var client = new Client<>(index, this);
             if (!sim.operation(client.nameInPlans(), () -> clients.add(client))) {
                 tally.remove(options.operations);
+            } else {
+                servers.add(client);
             }
         }
     }
@@ -156,13 +220,14 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
     private List<Anomaly> readAndCheck(long deadline) throws Exception {
         var tasks = workload.finalTasks();
         if (!tasks.isEmpty() && waiting.isEmpty()) {
+            lastReads = options.servers.isEmpty() ? 0 : servers.mark();
             await(start(client -> client.finish(tasks, deadline)));
         }
         return workload.check(history);
     }
 
     /** A client's part in a phase. */
-    private final class Part extends Thread {
+    final class Part extends Thread {
         final Client<C, I, O> client;
         final Step<Client<C, I, O>> step;
         boolean isInTime;
@@ -186,7 +251,12 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
     }
 
     private List<Part> start(Step<Client<C, I, O>> step) throws InterruptedException {
-        var parts = clients.stream().map(client -> new Part(client, step)).toList();
+        return start(clients, step);
+    }
+
+    /** Starts the parts of some clients. */
+    List<Part> start(List<Client<C, I, O>> some, Step<Client<C, I, O>> step) throws InterruptedException {
+        var parts = some.stream().map(client -> new Part(client, step)).toList();
         for (var part : parts) {
             part.start();
             if (scenario != null) {
@@ -197,7 +267,8 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
         return parts;
     }
 
-    private void await(List<Part> parts) throws Exception {
+    /** Waits for the parts, and returns the clients that have not finished in time. */
+    List<String> await(List<Part> parts) throws Exception {
         for (var part : parts) {
             part.join();
             assertions.throwFirst();
@@ -206,13 +277,14 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
             }
         }
         waiting = parts.stream().filter(part -> !part.isInTime).map(part -> part.client.name).toList();
+        return waiting;
     }
 
     private long newDeadline() {
         return now() + options.recovery.toNanos();
     }
 
-    private long now() {
+    long now() {
         return sim.now().toNanos();
     }
 }

@@ -91,6 +91,20 @@ public @interface Simulation {
     String races() default "notice";
 
     /**
+     * How detsim treats a symptom that looks like a bug: a programming error that a node logs, an exit or a failed operation that no fault
+     * explains, or a lock that stays blocked.
+     *
+     * <ul>
+     * <li>{@code notice} lists it after the sweep.
+     * <li>{@code fail} fails the seed.
+     * <li>{@code off} does neither. Failure reports still show symptoms.
+     * </ul>
+     *
+     * <p>To ignore a symptom, append a comma, a minus sign and the name that its notice gives: {@code fail,-com.example.Cache.evict}.
+     */
+    String symptoms() default "notice";
+
+    /**
      * The exhaustive searches that run besides the seeds, separated by commas.
      *
      * <ul>

@@ -11,6 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /** Decides which scheduling points each method of a class gets, has them inserted, and notes those that are left out. */
@@ -141,10 +144,19 @@ final class ClassPoints {
             return level == AccessLevel.KEPT ? level : AccessLevel.SHARED;
         }
         if (level == AccessLevel.OWN && method.instructions.size() > LONG) {
-            gaps.add(Gap.LONG.in(site.node().name, method.name));
+            if (!initializesOnly(method, site.node().name)) {
+                gaps.add(Gap.LONG.in(site.node().name, method.name));
+            }
             return AccessLevel.SHARED;
         }
         return level == AccessLevel.SHARED && method.instructions.size() <= LONG && library.isLikelyShared(method)
                 ? AccessLevel.LIBRARY : level;
+    }
+
+    /** Returns whether it is a static initializer that writes only the fields of its own class, which no other thread can use yet. */
+    private static boolean initializesOnly(MethodNode method, String owner) {
+        return method.name.matches("<clinit>|\\$clinit") && Stream.of(method.instructions.toArray())
+                .noneMatch(instruction -> instruction instanceof FieldInsnNode field && !field.owner.startsWith(owner)
+                        && (field.getOpcode() == Opcodes.PUTSTATIC || field.getOpcode() == Opcodes.PUTFIELD));
     }
 }

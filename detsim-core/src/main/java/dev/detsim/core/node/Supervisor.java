@@ -197,12 +197,18 @@ final class Supervisor {
     }
 
     Optional<Exit> exit() {
+        if (exit != null) {
+            log.symptoms.nodes.exitIsExpected(host.name());
+        }
         return Optional.ofNullable(exit);
     }
 
     private void endedByItself(int status) {
         SimProcess ending = current();
         boolean again = policy == RestartPolicy.ALWAYS || policy == RestartPolicy.ON_FAILURE && status != 0;
+        if (ending != stopped) {
+            log.symptoms.nodes.exited(host.name(), status, again, () -> ending.lastWords().toString());
+        }
         if (again && ending != stopped) {
             var _ = clock.after(pause, () -> {
                 if (process == ending && !ending.alive() && !powerless) {
@@ -215,6 +221,7 @@ final class Supervisor {
 
     /** Ends the process after its last non-daemon thread has ended. Shutdown hooks run first. */
     void ended() {
+        shutsDown("main");
         if (current().hasShutdownWork()) {
             startThread(() -> shutDown(current(), NodeEvent.ENDED, mainStatus), "DestroyJavaVM");
         } else {
@@ -225,13 +232,19 @@ final class Supervisor {
 
     /** Implements {@code System.exit} for a thread of the process. */
     void exit(int status) {
+        shutsDown(requireNonNull(threads.running()).name());
         shutDown(current(), NodeEvent.EXITED, status & 0xff);
     }
 
     /** Implements {@code Runtime.halt} for a thread of the process. */
     void halt(int status) {
+        shutsDown(requireNonNull(threads.running()).name());
         note(NodeEvent.HALTED, "halts with status " + (status & 0xff));
         endedByItself(status & 0xff);
+    }
+
+    private void shutsDown(String thread) {
+        log.symptoms.nodes.shutsDown(host.name(), thread);
     }
 
     /** Shuts the process down. A second caller blocks until the process is gone. */
@@ -342,6 +355,15 @@ final class Supervisor {
 
     /** Records a change of the node in the trace and as an event. */
     void note(NodeEvent event, String text) {
+        switch (event) {
+            case STARTED -> log.symptoms.nodes.started(host.name());
+            case KILLED, LOST_POWER, ASKED_TO_END -> log.symptoms.nodes.ending(host.name());
+            case PAUSED, RESUMED -> log.symptoms.nodes.paused(host.name(), event == NodeEvent.PAUSED);
+            case CLOCK_SET, CLOCK_JUMPED -> log.symptoms.faults.addMomentary();
+            case STOPPED, ENDED, EXITED, HALTED -> {
+                // An exit is recorded with its status.
+            }
+        }
         log.fold(Kind.PROCESS, host.number() * 31L + event.name().hashCode());
         events.add(Kind.PROCESS, host.name(), threads.running(),
                 () -> new Payload.ProcessChange(event.transition(), text));

@@ -1,6 +1,7 @@
 package dev.detsim.core.plan;
 
 import dev.detsim.core.race.RaceRules;
+import dev.detsim.core.symptom.SymptomRules;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Locale;
@@ -25,6 +26,8 @@ public record PlanSettings(Map<Option, String> options) {
     public enum Option {
         /** {@code detsim.races}, if reads may be stale or a data race fails the run. */
         RACES("stale or fail, perhaps with exceptions, such as stale,-com.example.Cache.hits"),
+        /** {@code detsim.symptoms}, if a likely bug fails the run. */
+        SYMPTOMS("fail, perhaps with exceptions, such as fail,-com.example.Cache.evict"),
         /** {@code detsim.memory}. */
         MEMORY("classes and packages separated by commas"),
         /** {@code detsim.share}. */
@@ -67,6 +70,7 @@ public record PlanSettings(Map<Option, String> options) {
         private boolean allows(String value) {
             return switch (this) {
                 case RACES -> RaceRules.parse(value).filter(RaceRules::canFailARun).isPresent();
+                case SYMPTOMS -> SymptomRules.parse(value).filter(rules -> !rules.inPlan().isEmpty()).isPresent();
                 case MEMORY, SHARE -> !value.contains(" ");
                 case AFTER -> !value.isBlank();
                 case POINTS, STATICS, STRICT, LOCALE, RESTARTS, OTHERS -> value.equals(expected);

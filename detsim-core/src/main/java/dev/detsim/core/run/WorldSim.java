@@ -219,4 +219,12 @@ final class WorldSim implements Sim {
     public Integration integration() {
         return here().integration();
     }
+
+    @Override
+    public void neverLogs(String text) {
+        if (text == null || text.isBlank()) {
+            throw new IllegalArgumentException("text of neverLogs is [" + text + "]: expected a part of a log message");
+        }
+        here().log.symptoms.logs.forbid(text);
+    }
 }

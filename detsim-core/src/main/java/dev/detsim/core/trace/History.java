@@ -34,7 +34,8 @@ public final class History {
     private final Lane rare = new Lane();
     private final Lane stalls = new Lane();
     private final Lane reads = new Lane();
-    private final List<Lane> lanes = List.of(links, network, disk, others, rare, stalls, reads);
+    private final Lane requests = new Lane();
+    private final List<Lane> lanes = List.of(links, network, disk, others, rare, stalls, reads, requests);
     /** The events of each operation of a workload, by its number. They are needed if the operation turns out to be part of an anomaly. */
     private final Map<Integer, List<Numbered>> operations = new TreeMap<>();
     /** The latest network event, disk call or client operation of each thread. */
@@ -78,6 +79,7 @@ public final class History {
             }
         }
         if (event.kind() == Kind.FAULT || event.payload() instanceof Payload.ProcessChange
+                || event.payload() instanceof Payload.NextTest
                 || (event.payload() instanceof Payload.Custom custom && custom.isHighlighted())) {
             landmarks.add(numbered);
             shapes.clear();
@@ -113,6 +115,7 @@ public final class History {
             case PACKET -> links;
             case NETWORK -> network;
             case DISK -> disk;
+            case INTEGRATION -> requests;
             default -> event.payload() instanceof Payload.Wakeup ? links
                     : event.payload() instanceof Payload.RecoveryRead ? reads : others;
         };

@@ -45,5 +45,7 @@ public enum Kind {
     /** A link of a causal chain, such as a wakeup. Only the history of a traced run has these. */
     LINK,
     /** A client of a workload has invoked an operation, or learned its outcome. */
-    CLIENT
+    CLIENT,
+    /** The first occurrence of a symptom. Only a file of events has these. */
+    SYMPTOM
 }

@@ -1,5 +1,6 @@
 package dev.detsim.core.trace;
 
+import dev.detsim.core.symptom.Symptoms;
 import java.util.List;
 
 /**
@@ -11,7 +12,8 @@ import java.util.List;
  * @param count  how many events there were
  * @param waiting who waits then, where and for whom
  * @param writes as in a {@link Recording}
+ * @param symptoms those of the test
  */
 public record Moment(long steps, long nanos, List<TraceEvent> events, long count, List<String> waiting,
-        List<FieldWrite> writes) {
+        List<FieldWrite> writes, Symptoms symptoms) {
 }

@@ -49,6 +49,14 @@ public sealed interface Payload {
         }
     }
 
+    /** One of several tests starts, after another one has ended. */
+    record NextTest() implements Payload {
+        @Override
+        public String text() {
+            return "the next test starts";
+        }
+    }
+
     /** The run fails in the step of this thread, or just after it. */
     record Failing() implements Payload {
         @Override

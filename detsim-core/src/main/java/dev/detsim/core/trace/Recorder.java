@@ -41,7 +41,7 @@ public final class Recorder {
     /** Takes an event. */
     public void add(TraceEvent event) {
         file.ifPresent(f -> f.add(event));
-        if (event.kind() == Kind.PACKET) {
+        if (event.kind() == Kind.PACKET || event.kind() == Kind.SYMPTOM) {
             return;
         }
         ArrayDeque<Numbered> events = kept.computeIfAbsent(group(event), _ -> new ArrayDeque<>());

@@ -1,5 +1,6 @@
 package dev.detsim.core.trace;
 
+import dev.detsim.core.symptom.Symptoms;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,10 +21,11 @@ import java.util.Optional;
  * @param input   the generated arguments, if the test is a property
  * @param sites   the code that the run has searched by site
  * @param evidence what it has recorded for the search for the cause of its failure
+ * @param symptoms the trouble that it has shown
  */
 public record Recording(List<TraceEvent> events, long count, Folds folds, List<Printed> printed, List<String> waiting,
         boolean dated, List<Strike> strikes, List<Disturbance> switches, List<FieldWrite> writes,
-        Optional<Input> input, SiteCoverage sites, Evidence evidence) {
+        Optional<Input> input, SiteCoverage sites, Evidence evidence, Symptoms symptoms) {
     /** Nothing. */
     public static final Recording NONE = new Recording(List.of(), 0, Folds.NONE);
 
@@ -50,74 +52,80 @@ public record Recording(List<TraceEvent> events, long count, Folds folds, List<P
     /** Returns a copy with this evidence. */
     public Recording with(Evidence found) {
         return new Recording(events, count, folds, printed, waiting, dated, strikes, switches, writes, input, sites,
-                found);
+                found, symptoms);
+    }
+
+    /** Returns a copy with these symptoms. */
+    public Recording showing(Symptoms found) {
+        return new Recording(events, count, folds, printed, waiting, dated, strikes, switches, writes, input, sites,
+                evidence, found);
     }
 
     /** Returns a copy with these sites. */
     public Recording covering(SiteCoverage searched) {
         return new Recording(events, count, folds, printed, waiting, dated, strikes, switches, writes, input, searched,
-                evidence);
+                evidence, symptoms);
     }
 
     /** Returns a copy with this input. */
     public Recording withInput(Optional<Input> generated) {
         return new Recording(events, count, folds, printed, waiting, dated, strikes, switches, writes, generated,
-                sites, evidence);
+                sites, evidence, symptoms);
     }
 
     /** A record of a run that has printed nothing, or shown it at once. */
     public Recording(List<TraceEvent> events, long count, Folds folds) {
         this(events, count, folds, List.of(), List.of(), false, List.of(), List.of(), List.of(), Optional.empty(),
-                SiteCoverage.NONE, Evidence.NONE);
+                SiteCoverage.NONE, Evidence.NONE, Symptoms.NONE);
     }
 
     /** The same, with what the nodes have printed. */
     public Recording printed(List<Printed> pieces) {
         return new Recording(events, count, folds, pieces, waiting, dated, strikes, switches, writes, input, sites,
-                evidence);
+                evidence, symptoms);
     }
 
     /** The same, with who waits. */
     public Recording waiting(List<String> threads) {
         return new Recording(events, count, folds, printed, threads, dated, strikes, switches, writes, input, sites,
-                evidence);
+                evidence, symptoms);
     }
 
     /** The same, with faults that have struck. */
     public Recording struck(List<Strike> faults) {
         return new Recording(events, count, folds, printed, waiting, dated, faults, switches, writes, input, sites,
-                evidence);
+                evidence, symptoms);
     }
 
     /** The same, with the difference to a calm schedule. */
     public Recording switched(List<Disturbance> holdUps) {
         return new Recording(events, count, folds, printed, waiting, dated, strikes, holdUps, writes, input, sites,
-                evidence);
+                evidence, symptoms);
     }
 
     /** The same of a program that has seen the date, or has not. */
     public Recording dated(boolean seen) {
         return new Recording(events, count, folds, printed, waiting, seen, strikes, switches, writes, input, sites,
-                evidence);
+                evidence, symptoms);
     }
 
     /** The same, with the last writes to some fields. */
     public Recording written(List<FieldWrite> last) {
         return new Recording(events, count, folds, printed, waiting, dated, strikes, switches, last, input, sites,
-                evidence);
+                evidence, symptoms);
     }
 
     /** Returns a copy whose outline keeps at most {@code most} events. */
     public Recording thinned(int most) {
         var thin = new Folds(folds.count(), folds.marks(), folds.close(), folds.outline().thinned(most));
         return new Recording(events, count, thin, printed, waiting, dated, strikes, switches, writes, input, sites,
-                evidence);
+                evidence, symptoms);
     }
 
     /** The same, up to where a test failed. */
     public Recording until(Moment failed) {
         return new Recording(failed.events(), failed.count(), folds, printed, failed.waiting(), dated, strikes,
-                switches, failed.writes(), input, sites, evidence);
+                switches, failed.writes(), input, sites, evidence, failed.symptoms());
     }
 
     /** Writes the events to a file, as a run of this test and seed that is recorded for it does, and how it failed. */

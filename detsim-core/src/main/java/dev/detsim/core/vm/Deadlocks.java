@@ -68,6 +68,14 @@ public final class Deadlocks {
                 .toList();
     }
 
+    /** Returns the threads that have tried to take a lock since this virtual time, or longer. Call it in real mode. */
+    public List<SimThread> atLocksSince(long nanos) {
+        return noted.isEmpty() ? List.of()
+                : noted.stream().filter(t -> t.linked && !t.dead && t.lastRan <= nanos && !t.state.isReady()
+                        && (DetsimVirtualThreads.get().isEntering(t) || isOwned(LockSupport.getBlocker(t.vehicle()))))
+                        .toList();
+    }
+
     private static boolean hasOwner(SimThread t) {
         return t.state.isAtMonitor() || isOwned(LockSupport.getBlocker(t.vehicle()));
     }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.detsim.EscapeError;
 import dev.detsim.Integration;
+import dev.detsim.Integration.Phase;
 import dev.detsim.Node;
 import dev.detsim.UncaughtError;
 import dev.detsim.core.driver.Host;
@@ -13,6 +14,7 @@ import dev.detsim.core.node.SimNodes;
 import dev.detsim.core.node.StatementFaults;
 import dev.detsim.core.plan.ErrorReply;
 import dev.detsim.core.plan.PlanText;
+import dev.detsim.core.symptom.WorkloadHost;
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Payload;
@@ -36,7 +38,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The implementation of {@link Integration}. */
-final class WorldIntegration implements Integration {
+final class WorldIntegration implements Integration, WorkloadHost {
     private final Threads threads;
     private final EventLog events;
     private final RunLog log;
@@ -173,6 +175,32 @@ final class WorldIntegration implements Integration {
         if (events.isTraced()) {
             new Stalls(threads, events).timedOut(operation, thread);
         }
+    }
+
+    @Override
+    public void operationThrew(String kind, Throwable exception, boolean isExpected) {
+        log.symptoms.operations.threw(kind, exception, isExpected);
+    }
+
+    @Override
+    public void operationTimedOut(String kind, Thread thread, boolean isExpected) {
+        log.symptoms.operations.timedOut(kind, thread, isExpected);
+    }
+
+    @Override
+    public void rescuedByTcp(String server, String problem) {
+        log.symptoms.operations.rescuedByTcp(server, problem);
+    }
+
+    @Override
+    public boolean hasBrokenConnections() {
+        var network = drivers.network();
+        return network != null && !network.broken().isEmpty();
+    }
+
+    @Override
+    public boolean areCrashesEnabled() {
+        return effects.outages.areCrashesEnabled();
     }
 
     boolean isCalling() {

@@ -2,6 +2,7 @@ package dev.detsim.junit.host;
 
 import dev.detsim.Delays;
 import dev.detsim.core.race.RaceRules;
+import dev.detsim.core.symptom.SymptomRules;
 import dev.detsim.junit.Simulation;
 import dev.detsim.junit.engine.SimulatedTest;
 import dev.detsim.runner.option.Durations;
@@ -32,7 +33,8 @@ public final class AnnotationDefaults {
                 : Seeds.of(Arrays.stream(annotation.seed()).boxed().toList());
         return new Defaults(seeds, Durations.parse(annotation.timeLimit()).orElseThrow(), delays(annotation), 1,
                 RaceRules.parse(annotation.races()).orElseThrow(), StartTime.parse(annotation.date()))
-                .searching(Searches.parse(annotation.enumerate()).orElseThrow());
+                .searching(Searches.parse(annotation.enumerate()).orElseThrow())
+                .judging(SymptomRules.parse(annotation.symptoms()).orElseThrow());
     }
 
     /** An annotation does not show whether an attribute was written, so an attribute with its default value counts as unset. */

@@ -1,6 +1,7 @@
 package dev.detsim.junit.host;
 
 import dev.detsim.core.race.RaceRules;
+import dev.detsim.core.symptom.SymptomRules;
 import dev.detsim.junit.Simulation;
 import dev.detsim.junit.engine.Annotations;
 import dev.detsim.junit.engine.Jupiter;
@@ -33,6 +34,7 @@ final class MethodRules {
             "timeLimit is [%s]: expected %s, greater than zero. For example, write timeLimit = \"%s\".";
     private static final String DATE = "date is [%s]: expected %s. For example, write date = \"%s\".";
     private static final String RACES = "races is [%s]: expected %s. For example, write races = \"fail\".";
+    private static final String SYMPTOMS = "symptoms is [%s]: expected %s. For example, write symptoms = \"fail\".";
     private static final String ENUMERATE =
             "enumerate is [%s]: expected %s. For example, write enumerate = \"faults\".";
     private static final String TWO_ENGINES =
@@ -50,7 +52,8 @@ final class MethodRules {
     static Stream<String> simulation(SimulatedTest test) {
         var method = test.method();
         var values = test.annotation().stream().flatMap(annotation -> Stream.of(seeds(annotation), seed(annotation),
-                timeLimit(annotation), date(annotation), races(annotation), enumerate(annotation)));
+                timeLimit(annotation), date(annotation), races(annotation), symptoms(annotation),
+                enumerate(annotation)));
         var hasResult = test.isProperty() || Annotations.isPresent(method, Jupiter.TEST_FACTORY);
         var signature =
                 Stream.of(modifiers(method), result(method).filter(_ -> !hasResult),
@@ -99,6 +102,11 @@ final class MethodRules {
     private static Optional<String> races(Simulation annotation) {
         return mistakeIf(RaceRules.parse(annotation.races()).isEmpty(),
                 () -> RACES.formatted(annotation.races(), RaceRules.EXPECTED));
+    }
+
+    private static Optional<String> symptoms(Simulation annotation) {
+        return mistakeIf(SymptomRules.parse(annotation.symptoms()).isEmpty(),
+                () -> SYMPTOMS.formatted(annotation.symptoms(), SymptomRules.EXPECTED));
     }
 
     private static Optional<String> enumerate(Simulation annotation) {

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * The events that explain a failure, ordered by one rule: the shorter an event's path of {@link Dependences} to a root, the sooner it is shown.
  *
  * <p>The roots are what the failing check read, the last events of the failing and the stuck threads, the events with a value that the failure
- * quotes, the injected faults and delays, the racing accesses, and the first differences from the passing run. Logged warnings are more distant roots. Paths lead to causes. From an
+ * quotes, the injected faults and delays, the racing accesses, and the first differences from the passing run. Paths lead to causes. From an
  * injected event they also lead to its effects, as far as those are causes of the failure. An event counts as farther away if the passing run
  * has it too, unless an unusual event depends on it directly, and again for each time that a nearer one is the same.
  */
@@ -62,7 +62,16 @@ public final class CausalChain {
      * @param followsGap whether events of the chain between the previous row and this one are left out
      * @param instead    present for the first difference from the passing run: what that run has in its place
      */
-    public record Row(TraceEvent event, boolean followsGap, Optional<TraceEvent> instead) {
+    public record Row(TraceEvent event, boolean followsGap, Optional<TraceEvent> instead, String note) {
+        /** Creates a row without a note. */
+        public Row(TraceEvent event, boolean followsGap, Optional<TraceEvent> instead) {
+            this(event, followsGap, instead, "");
+        }
+
+        /** Returns a copy whose description ends with this text. */
+        public Row noting(String text) {
+            return new Row(event, followsGap, instead, text);
+        }
     }
 
     private record Reached(int event, int distance) {
@@ -97,7 +106,7 @@ public final class CausalChain {
         Stream.concat(decisive.stream(), injected.stream()).forEach(roots::set);
         spread(decisive, 0, dependences::causesOf);
         spread(injected, INVISIBLE, dependences::causesOf);
-        spread(start.warnings(), PROGRAM_ORDER, dependences::causesOf);
+
         IntStream.range(0, events.size()).filter(i -> distances[i] < Integer.MAX_VALUE).forEach(ancestors::set);
         spread(injected, INVISIBLE, effects()::get);
         var leading = hasStory

@@ -1,5 +1,6 @@
 package dev.detsim.runner.cause;
 
+import dev.detsim.core.symptom.PrintedTrouble;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.TraceEvent;
@@ -23,7 +24,7 @@ final class FaultStory {
     private final Comparison comparison;
     private final Visibility visibility;
     private final int lastFault;
-    /** The events after the first fault whose shape occurs neither earlier nor in the passing run. */
+    /** The events after the first fault whose shape occurs neither earlier nor in the passing run. Warnings are listed as symptoms instead. */
     private final BitSet novel = new BitSet();
 
     /** Creates the story of a history that has a fault. */
@@ -37,12 +38,14 @@ final class FaultStory {
         for (int index = 0; index < events.size(); index++) {
             var event = events.get(index);
             isAfterFault |= event.isFault();
-            novel.set(index, event.kind() != Kind.ACCESS && visibility.isVisible(index) && shapes.add(gist(event))
-                    && isAfterFault && !comparison.isUsual(event));
+            novel.set(index,
+                    event.kind() != Kind.ACCESS && !isWarning(event) && visibility.isVisible(index)
+                            && shapes.add(gist(event))
+                            && isAfterFault && !comparison.isUsual(event));
         }
     }
 
-    /** An exception that is thrown again elsewhere, or logged by another thread, is nothing new. */
+    /** An exception that is thrown again elsewhere, or a line that another thread prints too, is nothing new. */
     private static String gist(TraceEvent event) {
         return event.payload() instanceof Payload.Thrown thrown ? thrown.exception().replaceAll("\\d", "")
                 : event.shape().lines().findFirst().orElse("").replaceAll("\\[[^]]*]", "");
@@ -50,7 +53,12 @@ final class FaultStory {
 
     /** Returns whether an event is an exception, an expired timeout, a failed connection or a warning. */
     static boolean isTrouble(TraceEvent event) {
-        return event.payload() instanceof Payload.Thrown || event.isFailedCall() || Roots.isWarning(event);
+        return event.payload() instanceof Payload.Thrown || event.isFailedCall() || isWarning(event);
+    }
+
+    private static boolean isWarning(TraceEvent event) {
+        return event.kind() == Kind.OUTPUT
+                && !PrintedTrouble.in(event.payload().text().lines().limit(2).toList()).isEmpty();
     }
 
     private boolean isNewTrouble(int index) {

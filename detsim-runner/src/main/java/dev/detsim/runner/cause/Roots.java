@@ -8,7 +8,6 @@ import dev.detsim.runner.shrink.RacingPair;
 import java.util.HashSet;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -17,7 +16,6 @@ import java.util.stream.Stream;
 record Roots(List<TraceEvent> events, Clues clues) {
     /** Of each kind of root, only the last few count. */
     static final int MOST = 4;
-    private static final Pattern WARNING = Pattern.compile("\\b(WARN|WARNING|ERROR|SEVERE|FATAL)\\b");
 
     /** Returns the events that show the failure. */
     List<Integer> symptoms() {
@@ -70,16 +68,6 @@ record Roots(List<TraceEvent> events, Clues clues) {
                         && !(event.payload() instanceof Payload.DataLoss loss && loss.files().isEmpty()), MOST)
                         .stream(),
                 last(event -> event.kind() == Kind.HOLD_UP, MOST / 2).stream()).toList();
-    }
-
-    /** Returns the last warnings in the log. They may show what a fault did, or be routine. */
-    List<Integer> warnings() {
-        return last(Roots::isWarning, MOST);
-    }
-
-    static boolean isWarning(TraceEvent event) {
-        return event.kind() == Kind.OUTPUT
-                && event.payload().text().lines().limit(2).anyMatch(WARNING.asPredicate());
     }
 
     /** Returns the creation of the failure's exception if it was recorded, because what a thread does while it unwinds is no cause. */

@@ -134,7 +134,7 @@ public final class Runs implements AutoCloseable {
      * Makes one run and records it. Any thread may call this method.
      *
      * @param order  the position of the run in its search
-     * @param origin describes how to repeat the run, and is called only if it has failed
+     * @param origin describes how to repeat the run, and is called only if it has failed or has a likely bug
      */
     public RunOutcome run(RunOptions options, int order, Function<RunResult, Finding.Origin> origin) {
         return add(classify(options, target.run(options)), order, origin);
@@ -186,6 +186,13 @@ public final class Runs implements AutoCloseable {
                     record().failures() < Sweep.MOST_RECORDED ? run : Sweep.withoutEvents(run), outcome.failures());
             record().add(finding);
             context.log().add(finding);
+        } else if (outcome.refused().isEmpty() && state.check != Check.RACES && state.check != Check.DETERMINISM) {
+            run.recording().symptoms().likelyBugs().forEach(bug -> record().add(bug,
+                    () -> new Finding(state.check, trial.subject(), order, origin.apply(run), Sweep.withoutEvents(run),
+                            Map.of())));
+        }
+        if (state.check == Check.SEEDS && outcome.kind() == RunOutcome.Kind.PASSED) {
+            record().passingSeeds().add(run);
         }
         return outcome;
     }

@@ -10,6 +10,7 @@ import dev.detsim.runner.baseline.Baseline;
 import dev.detsim.runner.baseline.BaselineEntry;
 import dev.detsim.runner.field.FailurePaths;
 import dev.detsim.runner.identity.FailureIdentity;
+import dev.detsim.runner.identity.FailurePart;
 import dev.detsim.runner.sweep.DataRaceError;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.sweep.Sweep;
@@ -49,16 +50,21 @@ public record Triage(Subject selection, Baseline baseline, FailureIdentity ident
         return new Run(this, subject, run, canPass).outcome(options.races().mode() == RaceRules.Mode.FAIL);
     }
 
-    /** Returns the entries that the baseline lacks to excuse a test's failure; none if no entry can excuse it. */
-    public List<BaselineEntry> missingEntries(Finding finding, String test) {
+    /** Returns the parts of a test's failure that the baseline does not excuse; none if no entry can excuse it. */
+    public List<FailurePart> missingParts(Finding finding, String test) {
         var name = finding.nameOf(test);
         var thrown = finding.failureOf(test);
         return !canBeExcused(finding.run()) ? List.of()
-                : identity.entries(name, test, thrown).stream()
+                : identity.parts(name, test, thrown, finding.symptomsOf(test)).stream()
                         .filter(part -> excusing(name, thrown, part).isEmpty()).toList();
     }
 
-    private List<BaselineEntry> excusing(String test, Throwable thrown, BaselineEntry part) {
+    /** Returns the entries that would excuse those parts. */
+    public List<BaselineEntry> missingEntries(Finding finding, String test) {
+        return missingParts(finding, test).stream().map(FailurePart::entry).toList();
+    }
+
+    private List<BaselineEntry> excusing(String test, Throwable thrown, FailurePart part) {
         return baseline.entriesFor(test).stream().filter(entry -> FailureIdentity.excuses(entry, thrown, part))
                 .toList();
     }
@@ -159,10 +165,11 @@ public record Triage(Subject selection, Baseline baseline, FailureIdentity ident
         private Throwable excused(String id, Throwable thrown) {
             String name = name(id);
             boolean isKnown = canBeExcused(raw) && !rules.baseline.entriesFor(name).isEmpty();
-            for (var part : isKnown ? rules.identity.entries(name, id, thrown) : List.<BaselineEntry>of()) {
+            for (var part : isKnown ? rules.identity.parts(name, id, thrown, raw.of(id).recording().symptoms())
+                    : List.<FailurePart>of()) {
                 var entries = rules.excusing(name, thrown, part);
                 entries.forEach(entry -> known
-                        .add(new KnownFailure(entry.toString(), id, part.id().orElseThrow(), entry.id().isEmpty())));
+                        .add(new KnownFailure(entry.toString(), id, part.id(), !entry.id().equals(part.entry().id()))));
                 isKnown &= !entries.isEmpty();
             }
             if (isKnown) {

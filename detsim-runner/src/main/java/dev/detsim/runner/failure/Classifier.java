@@ -10,6 +10,7 @@ import dev.detsim.core.trace.RecordingPlan;
 import dev.detsim.runner.shrink.Reduction;
 import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.summary.Diagnosis.Category;
+import dev.detsim.runner.sweep.FailureKind;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.trial.UndisturbedRun;
 import java.util.List;
@@ -114,6 +115,9 @@ record Classifier(FailedTest test, Experiments experiments, Subject subject, Opt
     }
 
     private Diagnosis comparedWithPlainJvm() {
+        if (FailureKind.SYMPTOM.ended(test.view(test.run()))) {
+            return Category.UNKNOWN.with("it needs no trigger, and a plain JVM does not judge symptoms");
+        }
         var dependence = test.trial().subject().orderDependence().or(this::dependenceInClass);
         var blamed = PlainComparison.blame(test, experiments);
         if (blamed.isEmpty()) {

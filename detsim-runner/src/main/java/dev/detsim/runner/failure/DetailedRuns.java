@@ -76,13 +76,20 @@ record DetailedRuns(FailedTest test, Experiments experiments, Watch watch, boole
     }
 
     /** Returns the classes in which the run was delayed, raced or failed. If they belong to a library, the bug may be there. */
-    private static List<String> suspects(RunResult run, Optional<RacingPair> pair) {
+    private static List<String> suspects(RunResult run, Optional<RacingPair> race) {
+        // Two writes to sockets race at their server, so the client library has no part in the bug.
+        var pair = race.filter(both -> !isOfSocket(both.first().action()) || !isOfSocket(both.second().action()));
         var delayed = run.events().stream().flatMap(event -> event.interruption().stream())
+                .filter(location -> !isOfSocket(location.jdkCall()))
                 .flatMap(location -> location.frame().stream());
         var stacks = Stream.concat(run.failure().map(Failure::places).stream(),
                 pair.stream().flatMap(both -> Stream.of(both.first().frames(), both.second().frames())));
         var frames = Stream.concat(delayed, stacks.flatMap(stack -> stack.stream().limit(SUSPECT_FRAMES)));
         return Stream.concat(frames.map(StackTraceElement::getClassName),
                 pair.stream().flatMap(both -> both.classes().stream())).distinct().toList();
+    }
+
+    private static boolean isOfSocket(Optional<String> call) {
+        return call.filter(name -> name.contains("Socket")).isPresent();
     }
 }

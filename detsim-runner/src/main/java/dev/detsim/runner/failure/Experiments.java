@@ -3,6 +3,7 @@ package dev.detsim.runner.failure;
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.CutOff;
 import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.plan.StatedFailure;
 import dev.detsim.runner.compare.Divergence;
 import dev.detsim.runner.compare.Outlines;
 import dev.detsim.runner.executor.RunContext;
@@ -15,6 +16,7 @@ import dev.detsim.runner.jvm.SpareJvm;
 import dev.detsim.runner.report.Stage;
 import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.sweep.LostSeed;
+import dev.detsim.runner.sweep.PassingRuns;
 import dev.detsim.runner.sweep.Seeds;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.trial.PlanFile;
@@ -53,6 +55,7 @@ final class Experiments implements AutoCloseable {
     /** Whether runs that record nothing use this JVM, whose code the sweep has compiled. */
     private final boolean isWarm;
     private final SequencedMap<Key, Planned> memory = new LinkedHashMap<>();
+    private final PassingRuns passing = new PassingRuns();
     private final List<Death> deaths = new ArrayList<>();
     private final Map<List<?>, Optional<PlainJvm.Results>> plainRuns = new HashMap<>();
 
@@ -86,6 +89,11 @@ final class Experiments implements AutoCloseable {
     /** Returns whether another JVM makes only the few runs that are recorded. */
     boolean isWarm() {
         return isWarm;
+    }
+
+    /** Returns the symptoms of the experiments in which nothing has failed. */
+    PassingRuns passing() {
+        return passing;
     }
 
     /** Makes later experiments run in this JVM. */
@@ -145,6 +153,9 @@ final class Experiments implements AutoCloseable {
             } catch (ProcessDied death) {
                 deaths.add(new Death(stages.current(), key, describe("an experiment", death)));
                 throw stages.noResult(deaths.getLast().text());
+            }
+            if (stages.current() != Stage.COMPARISON && StatedFailure.of(known.run()).isEmpty()) {
+                passing.add(known.run());
             }
         }
         memory.putLast(key, new Planned(Outlines.thinned(known.run(), 0), known.plan()));

@@ -4,6 +4,7 @@ import dev.detsim.RunResult;
 import dev.detsim.runner.executor.RunContext;
 import dev.detsim.runner.report.DetailedRun;
 import dev.detsim.runner.report.Explanation;
+import dev.detsim.runner.report.Rarity;
 import dev.detsim.runner.report.Replay;
 import dev.detsim.runner.report.Stage;
 import dev.detsim.runner.report.StageGap;
@@ -11,6 +12,7 @@ import dev.detsim.runner.report.StageGap.Reason;
 import dev.detsim.runner.shrink.Reduction;
 import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.sweep.Deadline;
+import dev.detsim.runner.sweep.PassingRuns;
 import dev.detsim.runner.sweep.Tally;
 import dev.detsim.runner.trial.RunFiles;
 import dev.detsim.runner.trial.Trial;
@@ -66,6 +68,7 @@ public final class Explainer implements AutoCloseable {
             return Optional.of(reports(test).withoutExperiments(known.get()));
         }
         var replay = replay(test);
+        var passing = passingSeeds(test, replay);
         var skipped = whyNotShrunk(test, replay);
         var classifier = classifier(test, replay);
         var search = new TriggerSearch(test, experiments, replay);
@@ -92,7 +95,8 @@ public final class Explainer implements AutoCloseable {
         return Optional.of(reports(test)
                 .write(new Explanation(reports(test).failure(), id, replay.replay().map(test::view), trigger,
                         details, diagnosis.map(own -> NeededDelay.refined(own, trigger, race, loader)),
-                        stages.takeGaps(), Optional.empty()), race));
+                        stages.takeGaps(), Optional.empty(),
+                        new Rarity(List.of(passing, experiments.passing()))), race));
     }
 
     /** A search makes its runs without output, and may steer them in ways that a plan only imitates. Its finding therefore runs again. */
@@ -116,6 +120,12 @@ public final class Explainer implements AutoCloseable {
                     reason -> Replayer.Replayed.unverified(Replay.never(reason)));
         }
         return replayed;
+    }
+
+    private PassingRuns passingSeeds(FailedTest test, Replayer.Replayed replay) {
+        var ofSweep = context.record().passingSeeds();
+        return !replay.isVerified() || Replayer.isUnsafe(test.run()) ? ofSweep
+                : stages.run(Stage.COMPARISON, () -> new FurtherSeeds(test, experiments).orElse(ofSweep), _ -> ofSweep);
     }
 
     private static Optional<StageGap> whyNotShrunk(FailedTest test, Replayer.Replayed replayed) {

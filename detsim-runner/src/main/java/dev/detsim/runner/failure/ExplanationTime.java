@@ -13,7 +13,6 @@ public final class ExplanationTime {
     private static final Duration OVERTIME = Duration.ofSeconds(20);
     /** Otherwise, each stage that a report cannot do without gets at least this much. */
     private static final Duration LEAST_BY_DEFAULT = Duration.ofMinutes(2);
-    private static final Duration DEFAULT = Duration.ofMinutes(5);
 
     private final Duration total;
     private final boolean isSet;
@@ -65,6 +64,6 @@ public final class ExplanationTime {
     String whyOver() {
         return isOff() ? "detsim.explain is 0, which turns off replays in a fresh JVM"
                 : "the CPU time budget for replaying failed seeds is used up (raise it with -Ddetsim.explain=%ds)"
-                        .formatted(Math.max(DEFAULT.toSeconds(), 2 * total.toSeconds()));
+                        .formatted(Math.max(Settings.DEFAULT.execution().explain().toSeconds(), 2 * total.toSeconds()));
     }
 }

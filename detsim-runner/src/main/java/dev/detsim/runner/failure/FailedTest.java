@@ -44,6 +44,12 @@ record FailedTest(Trial trial, RunResult run, String id) {
         return isReachedIn(other) && identity().areSame(view(run), view(other));
     }
 
+    /** Returns whether two runs that end with the test have the same exception, and the test has seen the same servers fail in both. */
+    boolean endAlike(RunResult one, RunResult other) {
+        return identity().areSame(one.failure().orElseThrow(), other.failure().orElseThrow())
+                && identity().key(view(one)).servers().equals(identity().key(view(other)).servers());
+    }
+
     /** Returns whether the test has passed in another run. */
     boolean passesIn(RunResult other) {
         return isReachedIn(other) && view(other).passed();

@@ -100,6 +100,8 @@ final class Stages {
         var cpu = time.endOf(next, trial.subject().isOrdinary());
         return switch (next) {
             case INPUT -> new Limit(cpu.reserving(cpu.share(2)), realTime.reserving(realTime.share(2)));
+            case COMPARISON -> new Limit(cpu.reserving(cpu.share(5).multipliedBy(4)),
+                    realTime.reserving(realTime.share(5).multipliedBy(4)));
             case SHRINKING, CAUSE -> shrinkingLimit();
             case REPLAY, CLASSIFICATION, GROUPING, DETAILS -> new Limit(cpu, realTime.reserving(Duration.ZERO));
         };

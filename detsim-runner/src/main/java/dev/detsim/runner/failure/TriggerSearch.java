@@ -67,6 +67,6 @@ record TriggerSearch(FailedTest test, Experiments experiments, Replayer.Replayed
         return new Reducer((plan, recording) -> experiments.run(test.subject(),
                 recording.map(own -> test.options().recorded(own.watching(replayed.watch()))).orElse(test.options())
                         .planned(plan)),
-                test.identity()::areSame, experiments.stages()::usedShare);
+                test::endAlike, experiments.stages()::usedShare);
     }
 }

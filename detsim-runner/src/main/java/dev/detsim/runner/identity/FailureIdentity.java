@@ -2,23 +2,27 @@ package dev.detsim.runner.identity;
 
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.StatedFailure;
+import dev.detsim.core.symptom.Symptom;
+import dev.detsim.core.symptom.Symptoms;
 import dev.detsim.core.trace.ProgramFrames;
 import dev.detsim.core.trace.ThreadStack;
 import dev.detsim.runner.baseline.BaselineEntry;
 import dev.detsim.runner.summary.CommonCause;
+import dev.detsim.runner.sweep.FileNames;
 import dev.detsim.runner.sweep.Subject;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Decides whether two failures of a test class are the same. Each use needs another strength:
  *
  * <ul>
- * <li>Groups, shrinking and classification compare {@linkplain #key keys}, which hold within one build.
+ * <li>Groups, shrinking and classification compare {@linkplain #key keys}, which hold within one build. The key of a run includes why its servers were down.
  * <li>A plan {@linkplain #matches states} its failure loosely, to survive edits. A wrong match only makes the plan fail a build.
- * <li>A baseline has strict {@linkplain #entries identifiers}, because a wrong match would let a build pass.
+ * <li>A baseline has strict {@linkplain #parts identifiers}, because a wrong match would let a build pass.
  * <li>Different tests share a report if they have the same {@linkplain #causeOf(Throwable) cause}.
  * </ul>
  *
@@ -49,7 +53,20 @@ public final class FailureIdentity {
 
     /** Returns the key of a run's failure. */
     public FailureKey key(RunResult run) {
-        return run.failure().map(this::key).orElse(NO_EXCEPTION);
+        return run.failure().map(thrown -> key(thrown, run.recording().symptoms())).orElse(NO_EXCEPTION);
+    }
+
+    /** Returns the key of an exception, together with its causes in the servers. */
+    public FailureKey key(Throwable thrown, Symptoms symptoms) {
+        var own = key(thrown);
+        return new FailureKey(own.type(), own.lines(), own.pattern(),
+                own.cause().filter(_ -> !isExplained(thrown, symptoms)),
+                List.copyOf(ServerCauses.of(symptoms).keySet()));
+    }
+
+    /** The cause of a workload's failure is what a client saw last. That is a matter of chance if a server is down. */
+    private static boolean isExplained(Throwable thrown, Symptoms symptoms) {
+        return !symptoms.causes().isEmpty() && thrown.toString().contains("too few operations succeeded: ");
     }
 
     /** Returns whether two exceptions are the same failure. */
@@ -65,7 +82,7 @@ public final class FailureIdentity {
     /** Does the same for runs with different inputs. A message can quote the input, so other words count if all lines are the same. */
     public boolean areSameForOtherInputs(RunResult one, RunResult other) {
         return areSame(one, other) || (key(one).withoutMessages().equals(key(other).withoutMessages())
-                && allLines(one).equals(allLines(other)));
+                && key(one).servers().equals(key(other).servers()) && allLines(one).equals(allLines(other)));
     }
 
     private static Set<String> allLines(RunResult run) {
@@ -78,14 +95,45 @@ public final class FailureIdentity {
         return stated.matches(thrown);
     }
 
-    /** Returns the baseline entries that together excuse a failure: one for the exception, and one for each exception that it suppresses. */
-    public List<BaselineEntry> entries(String testName, String testId, Throwable thrown) {
-        return ids.entries(testName, testId, thrown);
+    /** Returns the parts of a failure, which the baseline must all excuse. */
+    public List<FailurePart> parts(String testName, String testId, Throwable thrown, Symptoms symptoms) {
+        var entries = ids.entries(testName, testId, thrown);
+        var main = entries.getFirst();
+        var base = isExplained(thrown, symptoms)
+                ? new BaselineEntry(main.test(), main.symptom(), Optional.of(ids.withoutCauses(testId, thrown))) : main;
+        return Stream
+                .concat(withCauses(base, symptoms).map(entry -> new FailurePart(entry, main.id().orElseThrow(), false)),
+                        entries.stream().skip(1).map(entry -> new FailurePart(entry, entry.id().orElseThrow(), true)))
+                .toList();
     }
 
-    /** Returns whether an entry of a test excuses one of the {@linkplain #entries parts} of what that test has thrown. */
-    public static boolean excuses(BaselineEntry entry, Throwable thrown, BaselineEntry part) {
-        return entry.id().isPresent() ? entry.id().equals(part.id()) : matches(entry.symptom(), thrown);
+    /** If all nodes were in service, the identifier says so. Otherwise its entry would excuse a later crash loop too. */
+    private static Stream<BaselineEntry> withCauses(BaselineEntry main, Symptoms symptoms) {
+        var causes = ServerCauses.of(symptoms);
+        if (causes.isEmpty()) {
+            return Stream.of(symptoms.hasNodes() ? withCause(main, main.symptom(), "none") : main);
+        }
+        var stated = main.symptom();
+        return causes.keySet().stream().map(cause -> withCause(main,
+                new StatedFailure(stated.type(), stated.method(),
+                        BaselineEntry.printable(stated.message() + " (server: " + cause + ")")),
+                cause));
+    }
+
+    private static BaselineEntry withCause(BaselineEntry main, StatedFailure stated, String cause) {
+        return new BaselineEntry(main.test(), stated,
+                Optional.of(FileNames.hash(main.id().orElseThrow() + " " + cause)));
+    }
+
+    /** Returns one symptom for each distinct reason why nodes were out of service at a run's failure. */
+    public static List<Symptom> serverCauses(RunResult run) {
+        return List.copyOf(ServerCauses.of(run.recording().symptoms()).values());
+    }
+
+    /** Returns whether an entry of a test excuses one of the {@linkplain #parts parts} of what that test has thrown. */
+    public static boolean excuses(BaselineEntry entry, Throwable thrown, FailurePart part) {
+        return entry.id().map(id -> id.equals(part.id()) || id.equals(part.broadId()))
+                .orElseGet(() -> matches(entry.symptom(), thrown));
     }
 
     /** Returns whether an entry of a test may excuse a failure in a JSON report. Older reports have no identifiers. */

@@ -40,6 +40,10 @@ final class FailureIds {
                 .toList();
     }
 
+    synchronized String withoutCauses(String id, Throwable thrown) {
+        return FileNames.hash(id + describe(thrown));
+    }
+
     private String describe(Throwable thrown) {
         var code = FailureKind.of(thrown).isHang() ? ProgramFrames.of(thrown).map(lines::identifyWait).sorted()
                 : frames(thrown).map(lines::identify);

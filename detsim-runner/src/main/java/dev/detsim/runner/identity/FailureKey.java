@@ -10,8 +10,15 @@ import java.util.Optional;
  * @param lines   the program's innermost frame, followed by the callers that tell failures apart; empty if there is none
  * @param pattern the first words of the message, without its values
  * @param cause   the key of the root cause
+ * @param servers the reasons why nodes were out of service, sorted
  */
-public record FailureKey(String type, List<String> lines, String pattern, Optional<FailureKey> cause) {
+public record FailureKey(String type, List<String> lines, String pattern, Optional<FailureKey> cause,
+        List<String> servers) {
+    /** Creates the key of an exception alone. */
+    public FailureKey(String type, List<String> lines, String pattern, Optional<FailureKey> cause) {
+        this(type, lines, pattern, cause, List.of());
+    }
+
     /** Returns the key for comparing runs whose messages may quote other inputs, or another machine. */
     public FailureKey withoutMessages() {
         return new FailureKey(type, lines, "", cause.map(FailureKey::withoutMessages));

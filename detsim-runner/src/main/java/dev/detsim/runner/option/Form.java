@@ -4,6 +4,7 @@ import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.plan.Sample;
 import dev.detsim.core.plan.StopAt;
 import dev.detsim.core.race.RaceRules;
+import dev.detsim.core.symptom.SymptomRules;
 import dev.detsim.core.time.StartDate;
 import java.time.Duration;
 import java.util.List;
@@ -49,6 +50,8 @@ public enum Form {
     DELAYS("none, random or always", "none", List.of("none", "random", "drawn", "always")::contains),
     /** What a data race does. */
     RACES(RaceRules.EXPECTED, "fail", text -> RaceRules.parse(text).isPresent()),
+    /** What a likely bug does. */
+    SYMPTOMS(SymptomRules.EXPECTED, "fail", text -> SymptomRules.parse(text).isPresent()),
     /** The exhaustive searches. */
     SEARCHES(Searches.EXPECTED, "faults", text -> Searches.parse(text).isPresent()),
     /** When a run is to wait for a debugger. */

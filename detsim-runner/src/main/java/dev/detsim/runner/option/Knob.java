@@ -71,6 +71,9 @@ public enum Knob {
     /** What a data race does. */
     RACES("detsim.races", Form.RACES, "from the annotation", true,
             "Effect of a data race: a warning, a failure, stale reads, or none"),
+    /** What a likely bug in a node does. */
+    SYMPTOMS("detsim.symptoms", Form.SYMPTOMS, "from the annotation", true,
+            "Effect of a symptom that looks like a bug, such as a logged NullPointerException: a notice, a failure, or none"),
     /** Real time limit of one stretch. */
     WATCHDOG("detsim.watchdog", Form.DURATION, "10s", true,
             "CPU time that a thread may use without reaching a scheduling point"),

@@ -4,6 +4,7 @@ import dev.detsim.Delays;
 import dev.detsim.core.plan.Sample;
 import dev.detsim.core.plan.StopAt;
 import dev.detsim.core.race.RaceRules;
+import dev.detsim.core.symptom.SymptomRules;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -26,7 +27,8 @@ public record Settings(Mode mode, Overrides overrides, Execution execution, Outp
     /** Values that replace those of the test; each is empty if the test decides. */
     public record Overrides(OptionalInt seeds, OptionalLong base, OptionalInt failures, Optional<Duration> timeLimit,
             Optional<StartTime> date, OptionalInt processors, Optional<Delays> delays, Optional<RaceRules> races,
-            Optional<Sample> sample, Optional<String> faultRate, Optional<Searches> searches) {
+            Optional<Sample> sample, Optional<String> faultRate, Optional<Searches> searches,
+            Optional<SymptomRules> symptoms) {
         /** Returns whether the user has asked for more than the first failure of a test. */
         public boolean wantsSeveralFailures() {
             return failures.orElse(1) > 1;
@@ -115,7 +117,8 @@ public record Settings(Mode mode, Overrides overrides, Execution execution, Outp
     /** Returns a copy with those options of an earlier build that decide which failures a test can have, unless they are set here. */
     public Settings inheriting(Map<String, String> earlier) {
         var all = given;
-        for (var option : List.of(Knob.ENUMERATE, Knob.RACES, Knob.CHECK, Knob.STRICT, Knob.DELAYS, Knob.FAULT_RATE,
+        for (var option : List.of(Knob.ENUMERATE, Knob.RACES, Knob.SYMPTOMS, Knob.CHECK, Knob.STRICT, Knob.DELAYS,
+                Knob.FAULT_RATE,
                 Knob.PROCESSORS,
                 Knob.TIME_LIMIT, Knob.WATCHDOG, Knob.DATE)) {
             var text = option.keys().stream().flatMap(key -> Stream.ofNullable(earlier.get(key)))

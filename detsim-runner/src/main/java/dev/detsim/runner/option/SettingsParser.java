@@ -4,6 +4,7 @@ import dev.detsim.Delays;
 import dev.detsim.core.plan.Sample;
 import dev.detsim.core.plan.StopAt;
 import dev.detsim.core.race.RaceRules;
+import dev.detsim.core.symptom.SymptomRules;
 import dev.detsim.runner.option.Settings.NodeOutput;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,7 +50,8 @@ record SettingsParser(Knobs given) {
                 given.duration(Knob.TIME_LIMIT), given.text(Knob.DATE).flatMap(StartTime::parse),
                 given.count(Knob.PROCESSORS), constant(Knob.DELAYS).map(Delays::valueOf),
                 given.text(Knob.RACES).flatMap(RaceRules::parse), given.text(Knob.SAMPLE).flatMap(Sample::parse),
-                given.text(Knob.FAULT_RATE), given.text(Knob.ENUMERATE).flatMap(Searches::parse));
+                given.text(Knob.FAULT_RATE), given.text(Knob.ENUMERATE).flatMap(Searches::parse),
+                given.text(Knob.SYMPTOMS).flatMap(SymptomRules::parse));
     }
 
     private OptionalInt failures() {

@@ -4,6 +4,7 @@ import dev.detsim.core.trace.Location;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.ThreadStack;
 import dev.detsim.core.trace.TraceEvent;
+import dev.detsim.runner.cause.Requests;
 import dev.detsim.runner.shrink.Cause;
 import dev.detsim.runner.shrink.RacingPair;
 import dev.detsim.runner.shrink.Rise;
@@ -25,7 +26,7 @@ final class DecisiveMoments {
      * @param accesses   the pair's two accesses; empty if they were not recorded
 
      */
-    static String of(Cause cause, List<TraceEvent> accesses, int frames) {
+    static String of(Cause cause, List<TraceEvent> accesses, Requests requests, int frames) {
         var pair = cause.pair().orElseThrow();
         var access = accesses.stream().map(event -> (Payload.Access) event.payload()).toList();
         var lines = new ArrayList<String>();
@@ -34,16 +35,25 @@ final class DecisiveMoments {
                 + " (the last decision that the failure needs; the other order "
                 + (cause.isDecidedByPair() ? "passes" : "avoids this failure") + agreement(pair, cause.otherPairs())
                 + ")");
-        lines.addAll(moment("first", pair.first(), access.stream().findFirst(), frames));
-        lines.addAll(moment("then ", pair.second(), access.stream().skip(1).findFirst(), frames));
+        lines.addAll(moment("first", pair.first(),
+                action(pair.first(), requests.carriedBy(pair.first(), pair.first().step())),
+                access.stream().findFirst(), frames));
+        lines.addAll(moment("then ", pair.second(),
+                action(pair.second(), requests.carriedBy(pair.second(), pair.second().step() + 1)),
+                access.stream().skip(1).findFirst(), frames));
         cause.rise().map(DecisiveMoments::rise).ifPresent(lines::add);
         others(pair, cause.otherPairs()).ifPresent(lines::add);
         return String.join("\n  ", lines);
     }
 
-    private static List<String> moment(String order, ThreadStack stack, Optional<Payload.Access> access, int most) {
-        var action = access.map(Timeline::brief).or(() -> stack.action().map("is about to "::concat))
+    private static String action(ThreadStack stack, Optional<String> message) {
+        return message.map(own -> "send " + Plain.line(own)).or(stack::action).map("is about to "::concat)
                 .orElse(stack.frames().isEmpty() ? "starts" : "continues");
+    }
+
+    private static List<String> moment(String order, ThreadStack stack, String next, Optional<Payload.Access> access,
+            int most) {
+        var action = access.map(Timeline::brief).orElse(next);
         var head = order + " " + Plain.name(stack.place()) + " " + action;
         var frames = stack.telling().stream()
                 .filter(frame -> access.map(Payload.Access::frame).filter(own -> isSameLine(own, frame)).isEmpty())

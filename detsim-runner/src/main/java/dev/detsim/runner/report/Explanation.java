@@ -18,26 +18,27 @@ import java.util.stream.Stream;
  * @param classification the class that experiments have found
  * @param gaps           the reasons why stages are incomplete
  * @param keepCommand    the command that turns the failure into a regression test
+ * @param rarity         the passing runs with which its symptoms are compared
  */
 public record Explanation(Failure failure, String test, Replay replay, Optional<Reduction> trigger,
         Optional<DetailedRun> details, Optional<Diagnosis> classification, List<StageGap> gaps,
-        Optional<String> keepCommand) {
+        Optional<String> keepCommand, Rarity rarity) {
 
     /** Returns the explanation of a failure that was not replayed, for a reason that completes "because". */
     public static Explanation withoutRuns(Failure failure, String test, String reason) {
         return new Explanation(failure, test, Replay.never(reason), Optional.empty(), Optional.empty(),
                 Optional.empty(), List.of(new StageGap(Stage.SHRINKING, StageGap.Reason.SKIPPED, reason)),
-                Optional.empty());
+                Optional.empty(), Rarity.UNKNOWN);
     }
 
     /** Returns a copy with a class. */
     public Explanation classifiedAs(Diagnosis found) {
-        return new Explanation(failure, test, replay, trigger, details, Optional.of(found), gaps, keepCommand);
+        return new Explanation(failure, test, replay, trigger, details, Optional.of(found), gaps, keepCommand, rarity);
     }
 
     /** Returns a copy with the command that keeps the failure. */
     public Explanation keptBy(Optional<String> command) {
-        return new Explanation(failure, test, replay, trigger, details, classification, gaps, command);
+        return new Explanation(failure, test, replay, trigger, details, classification, gaps, command, rarity);
     }
 
     public Subject subject() {

@@ -8,6 +8,7 @@ import dev.detsim.runner.sweep.Subject;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.opentest4j.AssertionFailedError;
 
 /**
@@ -42,7 +43,8 @@ public record Failure(Subject test, RunResult first, List<RunResult> others,
 
     /** Returns the lines that follow the {@link #headline} on a console. */
     public static List<String> firstLines(RunResult result) {
-        return new FailureMessage(result).brief();
+        return Stream.concat(SymptomSection.causes(result).map("  cause in a server: "::concat),
+                new FailureMessage(result).brief().stream()).toList();
     }
 
     /** Returns the error for a run that has failed, and has passed when it was repeated. */

@@ -33,6 +33,7 @@ public enum FailureCategory {
             case DEADLOCK -> DEADLOCK;
             case TIME_LIMIT, TIMEOUT -> TIMEOUT;
             case UNCAUGHT, LEAKED_THREADS -> THREAD;
+            case SYMPTOM -> EXCEPTION;
             case ASSERTION -> isJUnitTimeout(failure) ? TIMEOUT : ASSERTION;
             case EXCEPTION -> isJUnitTimeout(failure) ? TIMEOUT : EXCEPTION;
             case STUCK, LOST, MISSED_PLACE, UNSATISFIED_LINK -> EXCEPTION;

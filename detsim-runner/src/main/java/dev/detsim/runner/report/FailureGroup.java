@@ -35,6 +35,7 @@ public record FailureGroup(List<RunResult> runs) {
     public String line() {
         return "%s: %s".formatted(runs.size() == 1 ? "seed " + first().seed()
                 : "%s, from seed %d".formatted(Figures.count(runs.size(), "seed"), first().seed()),
-                Failure.headline(first()));
+                Failure.headline(first()))
+                + SymptomSection.causes(first()).map("; "::concat).collect(Collectors.joining());
     }
 }

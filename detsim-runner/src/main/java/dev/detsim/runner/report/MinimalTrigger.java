@@ -8,6 +8,7 @@ import dev.detsim.runner.shrink.NeededFault;
 import dev.detsim.runner.shrink.Reduction;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,8 +24,13 @@ final class MinimalTrigger {
 
     /** Returns the section with at most {@code most} items. */
     static String of(Explanation explanation, int most) {
+        return of(explanation, most, _ -> "");
+    }
+
+    /** Does the same, and ends the line of each delay with its note. */
+    static String of(Explanation explanation, int most, Function<TraceEvent, String> note) {
         return LABEL + explanation.reduction().map(minimal -> minimal.isUnchanged() ? unchanged(minimal, explanation)
-                : summary(minimal) + unfinished(minimal, explanation) + items(minimal, most))
+                : summary(minimal) + unfinished(minimal, explanation) + items(minimal, most, note))
                 .orElseGet(() -> whyNot(explanation));
     }
 
@@ -113,12 +119,12 @@ final class MinimalTrigger {
         return number == 0 ? "" : Figures.count(number, noun);
     }
 
-    private static String items(Reduction minimal, int most) {
+    private static String items(Reduction minimal, int most, Function<TraceEvent, String> note) {
         boolean listsDelays = minimal.isDone()
                 || minimal.needed() - minimal.faults().size() + minimal.switches() <= MOST_UNPROVEN_DELAYS;
         var delays = minimal.holdUps().stream().filter(_ -> listsDelays)
                 .collect(Collectors.groupingBy(MinimalTrigger::site, LinkedHashMap::new, Collectors.toList()))
-                .values().stream().map(MinimalTrigger::delay);
+                .values().stream().map(atSite -> delay(atSite) + note.apply(atSite.getFirst()));
         var operations = minimal.operations().isEmpty() ? Stream.<String>empty()
                 : Stream.of((minimal.operations().size() == 1 ? "operation " : "operations ")
                         + Plain.line(String.join(", ", minimal.operations())));

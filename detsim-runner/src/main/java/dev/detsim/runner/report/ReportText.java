@@ -112,14 +112,22 @@ final class ReportText {
         var input = explanation.first().recording().input().filter(generated -> !generated.text().isEmpty())
                 .map(generated -> "Input: " + Plain.line(generated.text()));
         return Stream
-                .of(input, Optional.of("reproduce: " + command), OverflowNotice.of(explanation.first()),
-                        classification(),
+                .of(input, Optional.of("reproduce: " + command),
+                        story.symptoms(items > MOST_ITEMS ? items : SymptomSection.MOST_SHOWN), requests(),
+                        OverflowNotice.of(explanation.first()), classification(),
                         ReplayStatus.divergence(explanation, frames),
                         MissingServers.of(explanation), OldTools.of(explanation.shown().failure()),
                         story.decisiveMoments(Math.clamp(frames, RACING_FRAMES, MOST_RACING_FRAMES)),
                         trigger(items), StageGaps.lines(explanation),
                         WriteNotice.missing(explanation.told(), options.output()))
                 .flatMap(Optional::stream).toList();
+    }
+
+    private Optional<String> requests() {
+        return story.trails(FEWEST_EVENTS).stream().map(trail -> trail.heading() + "\n"
+                + Timeline
+                        .brief(trail.events().stream().map(event -> new Row(event, false, Optional.empty())).toList()))
+                .reduce((first, next) -> first + "\n" + next);
     }
 
     private Optional<String> classification() {
@@ -130,7 +138,7 @@ final class ReportText {
     /** A failure that every seed has needs no trigger. */
     private Optional<String> trigger(int items) {
         boolean isCertain = explanation.diagnosis().filter(found -> found.category().needsNoTrigger()).isPresent();
-        return isCertain ? Optional.empty() : Optional.of(MinimalTrigger.of(explanation, items));
+        return isCertain ? Optional.empty() : Optional.of(MinimalTrigger.of(explanation, items, story::carried));
     }
 
     private Optional<String> chain(int lines) {

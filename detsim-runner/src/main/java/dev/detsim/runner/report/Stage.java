@@ -8,6 +8,8 @@ public enum Stage {
     INPUT,
     /** Runs the failure again with its events recorded. */
     REPLAY,
+    /** Runs further seeds, if too few have passed to tell which symptoms are rare. */
+    COMPARISON,
     /** Finds what the failure depends on. */
     CLASSIFICATION,
     /** Finds the minimal trigger. */

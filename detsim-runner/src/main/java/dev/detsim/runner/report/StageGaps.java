@@ -19,7 +19,7 @@ final class StageGaps {
         return gap.isSkipped() || switch (gap.stage()) {
             case REPLAY -> gap.isLackOfTime() || (gap.reason() != StageGap.Reason.ERROR
                     && explanation.replay().remark().filter(gap.text()::equals).isPresent());
-            case CLASSIFICATION, SHRINKING, GROUPING -> gap.isLackOfTime();
+            case COMPARISON, CLASSIFICATION, SHRINKING, GROUPING -> gap.isLackOfTime();
             // The line of an unfinished trigger already asks for more time.
             case CAUSE -> gap.isLackOfTime() && explanation.trigger().filter(Reduction::isDone).isEmpty();
             case INPUT, DETAILS -> false;

@@ -8,6 +8,7 @@ import dev.detsim.core.trace.TraceEvent;
 import dev.detsim.runner.cause.CausalChain;
 import dev.detsim.runner.cause.CausalChain.Row;
 import dev.detsim.runner.cause.Clues;
+import dev.detsim.runner.cause.Requests;
 import dev.detsim.runner.cause.Stall;
 import dev.detsim.runner.jvm.RemoteThrowable;
 import dev.detsim.runner.shrink.Cause;
@@ -30,6 +31,7 @@ final class Story {
     private final Optional<RacingPair> pair;
     private final CausalChain chain;
     private final Optional<Stall> stall;
+    private final Requests requests;
 
     Story(Explanation explanation) {
         this.explanation = explanation;
@@ -38,6 +40,7 @@ final class Story {
         pair = cause().pair().filter(_ -> explanation.details().isPresent());
         var passing = twins().map(twins -> twins.passing().recording().evidence().history()).orElse(List.of());
         var history = untilFailure(run);
+        requests = new Requests(history);
         stall = Stall.in(history, run.recording().evidence().suspects())
                 .filter(found -> !hasRace() || !found.event().operation().isEmpty());
         chain = new CausalChain(history, new Clues(run.failure().map(Failure::places).orElse(List.of()),
@@ -53,10 +56,15 @@ final class Story {
                 .filter(i -> history.get(i).payload() instanceof Payload.Failing
                         && history.get(i).step() <= run.steps())
                 .max().orElse(history.size() - 1);
-        return (history.isEmpty() ? run.events() : history.subList(0, end + 1)).stream()
+        return ofLastTest(history.isEmpty() ? run.events() : history.subList(0, end + 1)).stream()
                 .filter(event -> !FailureKind.UNCAUGHT.ended(run) || event.step() < run.steps()
                         || (event.kind() != Kind.PROCESS && event.kind() != Kind.OUTPUT))
                 .toList();
+    }
+
+    private static List<TraceEvent> ofLastTest(List<TraceEvent> events) {
+        return events.reversed().stream().takeWhile(event -> !(event.payload() instanceof Payload.NextTest)).toList()
+                .reversed();
     }
 
     private Cause cause() {
@@ -71,24 +79,44 @@ final class Story {
         return explanation.details().flatMap(DetailedRun::twins);
     }
 
+    /** Returns the section on the unusual symptoms, with at most so many. */
+    Optional<String> symptoms(int most) {
+        return new SymptomSection(explanation.toldRun(), explanation.rarity()).text(most);
+    }
+
+    /** Returns the requests that have touched what the check read, unless the timeline is the first section with events and has them all. */
+    List<Requests.Trail> trails(int linesOfChain) {
+        var run = explanation.toldRun();
+        var onChain = chain(linesOfChain).stream().map(Row::event).toList();
+        boolean isOfCheck = run.failure().map(FailureKind::of).filter(kind -> kind == FailureKind.ASSERTION).isPresent()
+                && run.recording().evidence().suspects().isEmpty();
+        return !isOfCheck ? List.of() : requests.touchingReads(new FailureMessage(run).text()).stream()
+                .filter(trail -> hasRace() || !onChain.containsAll(trail.events())).toList();
+    }
+
+    /** Returns a phrase that names the message which a delayed write carries; empty for other events. */
+    String carried(TraceEvent event) {
+        return requests.carriedBy(event).map(message -> ", before it sends " + Plain.line(message)).orElse("");
+    }
+
     /** Returns the sections on a stall, on recovery, and on the two racing accesses or the window of a fault, with at most so many frames of each stack. */
     Optional<String> decisiveMoments(int frames) {
         return Stream
                 .of(stall.map(found -> FaultSections.stall(found, frames)),
                         FaultSections.recovery(chain.recovery(), frames),
-                        cause().pair().map(_ -> DecisiveMoments.of(cause(), chain.racingAccesses(), frames)),
+                        cause().pair().map(_ -> DecisiveMoments.of(cause(), chain.racingAccesses(), requests, frames)),
                         cause().window().map(window -> FaultSections.window(window, frames)))
                 .flatMap(Optional::stream).reduce((first, second) -> first + "\n" + second);
     }
 
     /** Returns the part of the chain that fits into so many lines of a console. */
     List<Row> chain(int lines) {
-        return chain.rows(lines, Timeline::height);
+        return chain.rows(lines, Timeline::height).stream().map(row -> row.noting(carried(row.event()))).toList();
     }
 
     /** Returns the recorded events, and the reads, writes and other events of the chain that a recording does not keep. */
     List<TraceEvent> events() {
-        var recorded = explanation.told().events();
+        var recorded = ofLastTest(explanation.told().events());
         var onChain =
                 chain(LINES_IN_FILES).stream().map(Row::event).filter(event -> event.kind() != Kind.LINK).toList();
         var known = onChain.stream().collect(Collectors.toSet());

@@ -84,6 +84,9 @@ final class Timeline {
     private static List<String> briefLines(Row row) {
         var event = row.event();
         var lines = new ArrayList<>(briefLines(event));
+        if (!lines.isEmpty()) {
+            lines.addLast(lines.removeLast() + row.note());
+        }
         row.instead().ifPresent(other -> lines.add("^ first difference; the passing run has: "
                 + (event.payload() instanceof Payload.Access own && other.payload() instanceof Payload.Access access
                         && own.frame().equals(access.frame()) ? action(access)

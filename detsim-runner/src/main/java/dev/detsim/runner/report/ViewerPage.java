@@ -4,6 +4,8 @@ import dev.detsim.core.trace.Ending;
 import dev.detsim.core.trace.Folds;
 import dev.detsim.core.trace.Recording;
 import dev.detsim.core.trace.TraceEvent;
+import dev.detsim.runner.cause.CausalChain.Row;
+import dev.detsim.runner.cause.Requests;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.viewer.TraceViewer;
 import java.io.IOException;
@@ -11,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Completes the trace viewer pages of a failure, so that they tell its story and open at the minimal trigger. */
 final class ViewerPage {
@@ -37,7 +40,9 @@ final class ViewerPage {
                     run.seed(), run.failure().map(thrown -> new Ending.Failed(run.steps(), thrown.toString())));
         }
         TraceViewer.addStory(complete.orElse(fallback),
-                story.decisiveMoments(FRAMES).map(text -> text + "\n\n").orElse("")
+                story.symptoms(SymptomSection.MOST_SHOWN).map(text -> text + "\n\n").orElse("")
+                        + story.trails(0).stream().map(ViewerPage::requests).collect(Collectors.joining())
+                        + story.decisiveMoments(FRAMES).map(text -> text + "\n\n").orElse("")
                         + Timeline.linkable(story.chain(Story.LINES_IN_FILES)));
         if (explanation.tellsMinimalRun()) {
             List<TraceEvent> trigger = events.stream().filter(TraceEvent::isDisturbance).toList();
@@ -50,5 +55,10 @@ final class ViewerPage {
         }
         return Optional.of(complete.map(Path::toString)
                 .orElse(fallback + " (some events only; -Ddetsim.events=FILE.html records all)"));
+    }
+
+    private static String requests(Requests.Trail trail) {
+        var rows = trail.events().stream().map(event -> new Row(event, false, Optional.empty())).toList();
+        return trail.heading() + "\n" + Timeline.linkable(rows) + "\n\n";
     }
 }

@@ -16,6 +16,7 @@ import dev.detsim.runner.executor.Runs;
 import dev.detsim.runner.report.Figures;
 import dev.detsim.runner.report.Progress;
 import dev.detsim.runner.sweep.Deadline;
+import dev.detsim.runner.sweep.Tally;
 import dev.detsim.runner.trial.PlanFile;
 import dev.detsim.runner.verdict.Finding;
 import java.util.List;
@@ -159,7 +160,9 @@ final class ScheduleRound {
     private List<Survey.Branch> visit(int part, List<Choice> choices, int preemptions) {
         var outcome = runs.run(options(choices), part, run -> {
             var own = new Failed(part, preemptions, run, planOf(choices, run));
-            failed.updateAndGet(first -> first != null && first.part() <= part ? first : own);
+            if (Tally.hasFailed(run) || run.tainted()) {
+                failed.updateAndGet(first -> first != null && first.part() <= part ? first : own);
+            }
             return new Finding.Case(own.plan());
         });
         schedules.accumulateAndGet(RunCounts.of(outcome), RunCounts::plus);

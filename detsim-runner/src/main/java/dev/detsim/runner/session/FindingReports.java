@@ -9,6 +9,7 @@ import dev.detsim.runner.failure.Grouping;
 import dev.detsim.runner.failure.ReportedFailure;
 import dev.detsim.runner.identity.FailureIdentity;
 import dev.detsim.runner.identity.FailureKey;
+import dev.detsim.runner.identity.FailurePart;
 import dev.detsim.runner.launch.GradleWorker;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.report.Explanation;
@@ -34,6 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Chooses the findings of a subject that get a report, and attaches the reports to its record. Whatever happens here, the findings still fail their tests. */
 final class FindingReports {
@@ -150,7 +152,7 @@ final class FindingReports {
     }
 
     private FailureKey keyOf(Finding finding, String test) {
-        return setup.triage().identity().key(finding.failureOf(test));
+        return setup.triage().identity().key(finding.failureOf(test), finding.symptomsOf(test));
     }
 
     /** Explains the two failures that look as if they should not count. */
@@ -162,7 +164,8 @@ final class FindingReports {
                             .formatted(finding.run().seed(), refused.call()));
         }
         if (!setup.triage().baseline().entriesFor(finding.nameOf(test)).isEmpty()) {
-            setup.triage().missingEntries(finding, test).stream()
+            setup.triage().missingParts(finding, test).stream().filter(FailurePart::isSuppressed)
+                    .map(FailurePart::entry)
                     .filter(entry -> !FailureIdentity.matches(entry.symptom(), thrown))
                     .forEach(entry -> setup.trial()
                             .say("a suppressed exception is not in the baseline: " + entry.symptom()));
@@ -206,8 +209,9 @@ final class FindingReports {
                         .filter(input -> !input.sample().isEmpty()).isPresent()
                 || (report.isPresent()
                         && trial.plan().each().plan().settings().get(PlanSettings.Option.MEMORY).isPresent());
-        var ids = setup.triage().identity().entries(finding.nameOf(test), test, finding.failureOf(test)).stream()
-                .flatMap(entry -> entry.id().stream()).toList();
+        var ids = setup.triage().identity()
+                .parts(finding.nameOf(test), test, finding.failureOf(test), finding.symptomsOf(test)).stream()
+                .flatMap(part -> Stream.of(part.id(), part.broadId())).distinct().toList();
         return data.foundBy(finding.check(), ids, !needsPlan ? Optional.empty()
                 : Optional.of(report.map(ReportedFailure::plan).orElseGet(() -> finding.planFor(test))));
     }

@@ -7,6 +7,7 @@ import dev.detsim.runner.corpus.TestNames;
 import dev.detsim.runner.executor.Triage;
 import dev.detsim.runner.phase.SeedPhase;
 import dev.detsim.runner.report.Figures;
+import dev.detsim.runner.report.NoticeText;
 import dev.detsim.runner.summary.ClosingTable;
 import dev.detsim.runner.summary.SummaryRow;
 import dev.detsim.runner.summary.SummaryRow.Section;
@@ -82,6 +83,10 @@ public final class RunSummary {
             run.record().races().forEach(race -> put(new SummaryRow(Section.RACE, race.memory(), 0,
                     "%s and %s, in %s".formatted(race.first().place(), race.second().place(),
                             nameOf(run.record().subject())))));
+            run.notices().stream().filter(_ -> !run.record().isShard())
+                    .forEach(notice -> rows.putIfAbsent(Section.NOTICE + notice.bug().form(),
+                            new SummaryRow(Section.NOTICE, notice.bug().names().getFirst(), 0,
+                                    NoticeText.brief(notice) + ", in " + nameOf(run.record().subject()))));
             addBudgetFactors(run);
             if (baselineFile.isPresent() && !run.record().isShard()) {
                 addKnown(run.record());

@@ -1,14 +1,17 @@
 package dev.detsim.runner.session;
 
 import dev.detsim.core.run.Worlds;
+import dev.detsim.core.symptom.SymptomRules;
 import dev.detsim.runner.executor.LastWords;
 import dev.detsim.runner.executor.RunContext;
 import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.launch.GradleWorker;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.phase.Phase;
 import dev.detsim.runner.phase.SeedPhase;
 import dev.detsim.runner.report.FailureGroup;
+import dev.detsim.runner.report.NoticeText;
 import dev.detsim.runner.report.Plain;
 import dev.detsim.runner.report.VisibleProperties;
 import dev.detsim.runner.sweep.Deadline;
@@ -18,6 +21,7 @@ import dev.detsim.runner.trial.PlannedRun;
 import dev.detsim.runner.verdict.Check;
 import dev.detsim.runner.verdict.Coverage;
 import dev.detsim.runner.verdict.Finding;
+import dev.detsim.runner.verdict.Notice;
 import dev.detsim.runner.verdict.Refusal;
 import dev.detsim.runner.verdict.TestRecord;
 import java.time.Instant;
@@ -70,6 +74,7 @@ final class SubjectRun {
                     : run(phase, deadlines.of(phase, phases.subList(index + 1, phases.size()))));
         }
         if (!record.isShard()) {
+            printNotices();
             reports.write();
             PlannedRun.sign(trial);
         }
@@ -78,6 +83,29 @@ final class SubjectRun {
                 && trial.settings().output().fingerprint().isEmpty()) {
             VisibleProperties.of(trial.around().system(), trial.subject().isOrdinary()).hint().ifPresent(trial::say);
         }
+    }
+
+    /** Returns the likely bugs that have failed no run. */
+    List<Notice> notices() {
+        return record.refusal().isPresent() ? List.of() : record.notices(symptomRules());
+    }
+
+    private SymptomRules symptomRules() {
+        return setup.planner().symptoms(setup.trial().settings());
+    }
+
+    /** A flaky-test search has many sweeps of one test, and lists its notices only in the closing table. */
+    private void printNotices() {
+        if (!notices().isEmpty() && !setup.trial().isFlakySearch()) {
+            String text = NoticeText.of(record.subject().spoken(), notices(), symptomRules(), this::commandFor);
+            setup.trial().print(text);
+            GradleWorker.show(text);
+        }
+    }
+
+    private String commandFor(Finding run) {
+        var own = setup.trialOf(run, "");
+        return own.reportWriter().commandWithAdvice(own.failure(run.run(), List.of()));
     }
 
     private Coverage run(Phase phase, Supplier<Deadline> deadline) {

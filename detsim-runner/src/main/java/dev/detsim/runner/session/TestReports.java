@@ -104,7 +104,8 @@ record TestReports(Settings settings, List<SubjectRun> runs) {
                 .flatMap(run -> run.record().findings().stream()
                         .filter(finding -> finding.failures().containsKey(verdict.id()))
                         .filter(finding -> keys
-                                .add(run.setup().triage().identity().key(finding.failureOf(verdict.id())))
+                                .add(run.setup().triage().identity().key(finding.failureOf(verdict.id()),
+                                        finding.symptomsOf(verdict.id())))
                                 || (finding.origin() instanceof Finding.Seed
                                         && finding.subject().equals(verdict.source().subject())
                                         && (finding.check() == Check.SEEDS

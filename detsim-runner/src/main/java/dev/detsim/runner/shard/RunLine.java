@@ -35,6 +35,7 @@ final class RunLine {
     /** Whether there is nothing to a run but its figures. */
     private static boolean isPlain(RunResult run) {
         return run.passed() && !run.tainted() && run.races().isEmpty() && run.tests().isEmpty()
+                && run.recording().symptoms().likelyBugs().isEmpty()
                 && run.recording().input().stream()
                         .allMatch(input -> input.statistics().equals(Recording.Statistics.NONE));
     }

@@ -21,7 +21,7 @@ public final class Reducer {
     public static final long LOCATED_STEPS = 20_000;
 
     private final Runner runner;
-    private final BiPredicate<Throwable, Throwable> isSameFailure;
+    private final BiPredicate<RunResult, RunResult> isSameFailure;
     private final DoubleSupplier usedTime;
 
     /** Runs plans. */
@@ -34,10 +34,10 @@ public final class Reducer {
     /**
      * Creates a reducer.
      *
-     * @param isSameFailure tells whether its second argument is the failure of the original run, which is its first
+     * @param isSameFailure tells whether its second argument has the failure of the original run, which is its first. Both have failed
      * @param usedTime      gives the share of the budget that is used, from 0 to 1
      */
-    public Reducer(Runner runner, BiPredicate<Throwable, Throwable> isSameFailure, DoubleSupplier usedTime) {
+    public Reducer(Runner runner, BiPredicate<RunResult, RunResult> isSameFailure, DoubleSupplier usedTime) {
         this.runner = runner;
         this.isSameFailure = isSameFailure;
         this.usedTime = usedTime;
@@ -96,7 +96,6 @@ public final class Reducer {
     }
 
     private Predicate<RunResult> alike(RunResult failed) {
-        return run -> failed.failure()
-                .flatMap(thrown -> run.failure().filter(other -> isSameFailure.test(thrown, other))).isPresent();
+        return run -> !failed.passed() && !run.passed() && isSameFailure.test(failed, run);
     }
 }

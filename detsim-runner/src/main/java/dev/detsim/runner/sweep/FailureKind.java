@@ -3,6 +3,7 @@ package dev.detsim.runner.sweep;
 import dev.detsim.DeadlockError;
 import dev.detsim.RunResult;
 import dev.detsim.StuckError;
+import dev.detsim.SymptomError;
 import dev.detsim.TimeLimitError;
 import dev.detsim.UncaughtError;
 import dev.detsim.core.plan.MissedPlace;
@@ -30,6 +31,8 @@ public enum FailureKind {
     UNCAUGHT(UncaughtError.class),
     /** A plain JUnit test left threads running. */
     LEAKED_THREADS(LeakedThreadsError.class),
+    /** A node logged a forbidden text, or a likely bug failed the run. */
+    SYMPTOM(SymptomError.class),
     /** A blocking call timed out. */
     TIMEOUT(TimeoutException.class),
     /** Native code could not be loaded. */

@@ -128,7 +128,8 @@ public final class Sweep {
 
     /** A report gets the events from the replay of its seed. */
     public static RunResult withoutEvents(RunResult run) {
-        var kept = Recording.NONE.dated(run.recording().dated()).withInput(run.recording().input());
+        var kept = Recording.NONE.dated(run.recording().dated()).withInput(run.recording().input())
+                .showing(run.recording().symptoms());
         return new RunResult(run.seed(), run.failure(), run.steps(), run.nanos(), run.hash(), kept, run.counters(),
                 run.leftovers(), run.races(), run.tests(), run.missingServers());
     }

@@ -2,6 +2,7 @@ package dev.detsim.runner.trial;
 
 import dev.detsim.Delays;
 import dev.detsim.core.race.RaceRules;
+import dev.detsim.core.symptom.SymptomRules;
 import dev.detsim.runner.option.Searches;
 import dev.detsim.runner.option.StartTime;
 import dev.detsim.runner.sweep.Seeds;
@@ -17,21 +18,26 @@ import java.util.Optional;
  * @param property the requirements on all seeds together, if the test is a property
  */
 public record Defaults(Seeds seeds, Duration timeLimit, Delays delays, int failures, RaceRules races,
-        Optional<StartTime> date, Optional<PropertyRules> property, Searches searches) {
+        Optional<StartTime> date, Optional<PropertyRules> property, Searches searches, SymptomRules symptoms) {
     /** Creates the defaults of a test that is not a property. */
     public Defaults(Seeds seeds, Duration timeLimit, Delays delays, int failures, RaceRules races,
             Optional<StartTime> date) {
-        this(seeds, timeLimit, delays, failures, races, date, Optional.empty(), Searches.NONE);
+        this(seeds, timeLimit, delays, failures, races, date, Optional.empty(), Searches.NONE, SymptomRules.NOTICE);
     }
 
     /** Returns a copy for a property with these seeds and rules. */
     public Defaults ofProperty(Seeds others, PropertyRules rules) {
-        return new Defaults(others, timeLimit, delays, failures, races, date, Optional.of(rules), searches);
+        return new Defaults(others, timeLimit, delays, failures, races, date, Optional.of(rules), searches, symptoms);
     }
 
     /** Returns a copy with these exhaustive searches. */
     public Defaults searching(Searches others) {
-        return new Defaults(seeds, timeLimit, delays, failures, races, date, property, others);
+        return new Defaults(seeds, timeLimit, delays, failures, races, date, property, others, symptoms);
+    }
+
+    /** Returns a copy with these rules for likely bugs. */
+    public Defaults judging(SymptomRules others) {
+        return new Defaults(seeds, timeLimit, delays, failures, races, date, property, searches, others);
     }
 
     /** Returns the defaults for a plain test, which has no way to choose its own. */

@@ -12,6 +12,7 @@ import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.plan.Sample;
 import dev.detsim.core.race.RaceRules;
 import dev.detsim.core.run.JvmOptions;
+import dev.detsim.core.symptom.SymptomRules;
 import dev.detsim.runner.jvm.AssertionStatus;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings;
@@ -91,6 +92,11 @@ public record Planner(Subject subject, SimBody body, Defaults defaults, Instant 
         return settings.overrides().delays().orElse(defaults.delays());
     }
 
+    /** Returns the effect of likely bugs on the test. */
+    public SymptomRules symptoms(Settings settings) {
+        return settings.overrides().symptoms().orElse(defaults.symptoms());
+    }
+
     private SweepPlan sweep(Settings settings, RaceRules races) {
         var options = RunOptions.of(RunPlan.of(0).with(planSettings(settings))).named(subject.qualified())
                 .limited(timeLimit(settings))
@@ -131,6 +137,7 @@ public record Planner(Subject subject, SimBody body, Defaults defaults, Instant 
     private PlanSettings planSettings(Settings settings) {
         return JvmOptions.current(System.getProperties())
                 .with(Option.STRICT, subject.isOrdinary() && settings.plainTests().strict() ? "true" : "")
+                .with(Option.SYMPTOMS, symptoms(settings).inPlan())
                 .with(Option.AFTER, String.join(",", subject.before()))
                 .with(Option.FAULTRATE, settings.overrides().faultRate().orElse(""))
                 .with(Option.SAMPLE, settings.overrides().sample().map(Sample::toString).orElse(""))

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.RunPlan;
+import dev.detsim.core.symptom.Symptoms;
 import dev.detsim.runner.sweep.Subject;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +43,11 @@ public record Finding(Check check, Subject subject, int order, Origin origin, Ru
     /** Returns the failure of one of its tests. */
     public Throwable failureOf(String test) {
         return requireNonNull(failures.get(test));
+    }
+
+    /** Returns the symptoms at the failure of one of its tests. */
+    public Symptoms symptomsOf(String test) {
+        return run.of(test).recording().symptoms();
     }
 
     /** Returns the text of a plan that repeats the failure of one of its tests. */

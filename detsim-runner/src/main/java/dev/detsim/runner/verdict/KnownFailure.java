@@ -6,7 +6,7 @@ package dev.detsim.runner.verdict;
  * @param entry   the line of the baseline
  * @param test    the ID of the test
  * @param failure the identifier of the failure
- * @param isBroad whether the entry has no identifier, so that it can match several failures
+ * @param isBroad whether the entry has no identifier, or one without the cause in the servers, so that it can match several failures
  */
 public record KnownFailure(String entry, String test, String failure, boolean isBroad) {
 }

@@ -2,9 +2,12 @@ package dev.detsim.runner.verdict;
 
 import dev.detsim.Race;
 import dev.detsim.core.race.Races;
+import dev.detsim.core.symptom.LikelyBug;
+import dev.detsim.core.symptom.SymptomRules;
 import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.summary.SummaryRow;
 import dev.detsim.runner.sweep.LostSeed;
+import dev.detsim.runner.sweep.PassingRuns;
 import dev.detsim.runner.sweep.StopReason;
 import dev.detsim.runner.sweep.Subject;
 import java.util.ArrayList;
@@ -19,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,6 +33,8 @@ import java.util.stream.Stream;
 public final class TestRecord {
     /** The ID of the subject itself, as opposed to those of its tests. */
     public static final String WHOLE = "";
+
+    private static final int MOST_NOTICES = 100;
 
     private final Subject subject;
     private final boolean isShard;
@@ -44,6 +50,8 @@ public final class TestRecord {
     private final Map<String, Report> reports = new HashMap<>();
     private final Map<Check, Map<KnownFailure, Long>> known = new EnumMap<>(Check.class);
     private final Map<String, Race> races = new TreeMap<>();
+    private final PassingRuns passing = new PassingRuns();
+    private final Map<String, Notice> notices = new LinkedHashMap<>();
     private Optional<String> effectOfRaces = Optional.empty();
     private Optional<Refusal> refusal = Optional.empty();
 
@@ -116,6 +124,26 @@ public final class TestRecord {
     /** Adds a data race, unless another seed has shown it. */
     public synchronized void add(Race race) {
         races.putIfAbsent(Races.key(race), race);
+    }
+
+    /** Counts a run with a likely bug. Only the first run of each form is asked for. */
+    public synchronized void add(LikelyBug bug, Supplier<Finding> run) {
+        var known = notices.get(bug.form());
+        if (known != null) {
+            notices.put(bug.form(), new Notice(known.bug(), known.first(), known.runs() + 1));
+        } else if (notices.size() < MOST_NOTICES) {
+            notices.put(bug.form(), new Notice(bug, run.get(), 1));
+        }
+    }
+
+    /** Returns the likely bugs that count under some rules, in the order in which they were found. */
+    public synchronized List<Notice> notices(SymptomRules rules) {
+        return notices.values().stream().filter(notice -> rules.counts(notice.bug())).toList();
+    }
+
+    /** Returns the symptoms of the passing seeds. */
+    public PassingRuns passingSeeds() {
+        return passing;
     }
 
     /** Adds the lines that say whether stale reads can fail the test, for the report on its races. */

@@ -110,6 +110,7 @@ function start(bytes) {
   run.trigger = findTrigger(run)
   run.bars = arrangeFaults(run.spans)
   overview = new Overview(byId('overview'), run)
+  separateWireMessages()
   hideNoise()
   addSwitches()
   tellVerdict()

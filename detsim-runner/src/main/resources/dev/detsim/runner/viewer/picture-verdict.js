@@ -41,10 +41,32 @@ function tellVerdict() {
   byId('why').replaceChildren(...linked(rest.join('\n').replace(/^\n+/, '')))
 }
 
-/** At first without what is much and tells little: acknowledgements, and switches of threads if several nodes have a part in the run. */
+/** The kinds of events below the level of a protocol. */
+const LOW_LEVEL = ['WIRE', 'NETWORK', 'PACKET', 'DISK', 'OUTPUT', 'ACCESS', 'STEP']
+
+/**
+ * A run with commands, statements, requests or a workload opens at that level. Any other run opens without acknowledgments, and without
+ * context switches if several nodes take part.
+ */
 function hideNoise() {
+  const kinds = new Set(Array.from(new Set(run.kind), kind => run.names.get(kind)))
+  const isRequest = run.texts.which(text => /^sends [A-Z]+ \S+ HTTP\//.test(text))
   hidden.add(ACK)
+  if (kinds.has('CLIENT') || [...kinds].some(isOfServer) || isRequest.includes(1)) LOW_LEVEL.forEach(kind => hidden.add(kind))
   if (new Set(run.places.filter(place => place.thread).map(place => place.node)).size > 2) hidden.add('STEP')
+}
+
+const isOfServer = kind => kind === 'COMMAND' || kind === 'STATEMENT'
+
+/** Gives their own kind to the messages from and to a server that reports its commands or statements, because they repeat those. */
+function separateWireMessages() {
+  const isReported = run.names.which(isOfServer), isMessage = run.names.which(kind => kind === 'MESSAGE'), servers = new Set()
+  run.kind.forEach((kind, at) => isReported[kind] && servers.add(placeOf(run, at).node))
+  if (!servers.size) return
+  const wire = run.names.add('WIRE')
+  run.kind.forEach((kind, at) => {
+    if (isMessage[kind] && (servers.has(placeOf(run, at).node) || servers.has(textOf(run, at).split(' ').at(-1)))) run.kind[at] = wire
+  })
 }
 
 function addSwitch(to, key, name, count, about) {

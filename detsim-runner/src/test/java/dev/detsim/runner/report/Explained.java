@@ -19,6 +19,6 @@ final class Explained {
                 Optional.empty(),
                 Optional.empty(), Optional.empty(),
                 skipped.map(reason -> new StageGap(Stage.SHRINKING, StageGap.Reason.SKIPPED, reason)).stream().toList(),
-                Optional.empty());
+                Optional.empty(), Rarity.UNKNOWN);
     }
 }

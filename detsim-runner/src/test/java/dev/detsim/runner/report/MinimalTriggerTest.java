@@ -154,7 +154,7 @@ class MinimalTriggerTest {
                 new Failure(Named.of(MinimalTriggerTest.class, "test"), run, List.of(), Optional.empty()),
                 TestRecord.WHOLE, Replay.inFreshJvm(run, Optional.empty()), trigger, Optional.empty(), Optional.empty(),
                 Stream.of(gaps).map(reason -> new StageGap(Stage.SHRINKING, reason, "of a reason")).toList(),
-                Optional.empty());
+                Optional.empty(), Rarity.UNKNOWN);
     }
 
     private static RunResult run(List<TraceEvent> events) {

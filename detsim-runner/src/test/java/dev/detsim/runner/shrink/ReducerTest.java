@@ -51,7 +51,9 @@ class ReducerTest {
                 Recording.NONE, new TreeMap<>(), List.of(), Map.of());
     }
 
-    private static boolean isSame(Throwable one, Throwable other) {
+    private static boolean isSame(RunResult first, RunResult second) {
+        var one = first.failure().orElseThrow();
+        var other = second.failure().orElseThrow();
         return symptom(one).equals(symptom(other));
     }
 

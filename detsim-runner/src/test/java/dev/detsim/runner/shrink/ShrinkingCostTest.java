@@ -40,7 +40,7 @@ class ShrinkingCostTest {
             return result(
                     plan.threads().cut().isPresent() ? "" : failure.apply(plan.threads().holdUps().orElse(List.of())));
         };
-        return new Reducer(runner, (one, other) -> one.toString().equals(other.toString()),
+        return new Reducer(runner, (one, other) -> one.failure().toString().equals(other.failure().toString()),
                 () -> (double) runs / budget)
                 .shrink(result("lost"), plan(delays)).flatMap(found -> found.record().map(found::withCause))
                 .orElseThrow();

@@ -1,5 +1,6 @@
 package dev.detsim.core.world.diagnostics;
 
+import dev.detsim.core.symptom.Symptom;
 import dev.detsim.core.time.Clock;
 import dev.detsim.core.trace.Ending;
 import dev.detsim.core.trace.FieldWrite;
@@ -16,6 +17,7 @@ import dev.detsim.core.trace.TraceEvent.Reach;
 import dev.detsim.core.trace.Watch;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Threads;
+import dev.detsim.core.world.symptoms.FaultHistory;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -27,13 +29,15 @@ public final class EventLog {
     private final Threads threads;
     private final @Nullable Recorder recorder;
     private final LastEvents latest = new LastEvents();
+    private final FaultHistory faults;
     private final @Nullable History history;
     private @Nullable TraceEvent lastSwitch;
     private @Nullable Writes writes;
     private boolean closed;
 
     /** Creates an empty log, which records if there is a plan. */
-    public EventLog(Optional<RecordingPlan> plan, Clock clock, Threads threads) {
+    public EventLog(Optional<RecordingPlan> plan, Clock clock, Threads threads, FaultHistory faults) {
+        this.faults = faults;
         this.clock = clock;
         this.threads = threads;
         recorder = plan.map(Recorder::new).orElse(null);
@@ -98,6 +102,23 @@ public final class EventLog {
         if (closed) {
             return;
         }
+        if (kind == Kind.FAULT) {
+            Payload fault = payload.get();
+            faults.add(fault);
+            keep(kind, node, thread, () -> fault, reach);
+        } else {
+            keep(kind, node, thread, payload, reach);
+        }
+    }
+
+    /** Adds the first occurrence of a symptom to the event file. */
+    public void addSymptom(Symptom symptom, @Nullable SimThread thread) {
+        if (isRecording()) {
+            add(Kind.SYMPTOM, symptom.first().node(), thread, () -> new Payload.Text(symptom.text()));
+        }
+    }
+
+    private void keep(Kind kind, String node, @Nullable SimThread thread, Supplier<Payload> payload, Reach reach) {
         String name = thread == null || !thread.process.host().name().equals(node) ? "" : thread.name();
         if (recorder == null) {
             latest.add(clock.steps(), clock.now(), node, name, kind, payload);
@@ -109,7 +130,7 @@ public final class EventLog {
             recorder.add(event);
             if (kind == Kind.STEP) {
                 lastSwitch = event;
-            } else {
+            } else if (kind != Kind.SYMPTOM) {
                 addToHistory(event);
             }
             if (writes != null && event.isDisturbance()) {

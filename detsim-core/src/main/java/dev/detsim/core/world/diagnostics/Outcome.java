@@ -5,6 +5,7 @@ import dev.detsim.InvariantViolation;
 import dev.detsim.TimeLimitError;
 import dev.detsim.UncaughtError;
 import dev.detsim.core.plan.StatedFailure;
+import dev.detsim.core.symptom.Symptoms;
 import dev.detsim.core.time.Clock;
 import dev.detsim.core.trace.Moment;
 import java.util.List;
@@ -21,6 +22,7 @@ public final class Outcome {
     private final Supplier<Map<String, Long>> schedulerCounters;
     private @Nullable Throwable failure;
     private List<String> blockedThreads = List.of();
+    private Optional<Symptoms> symptoms = Optional.empty();
     private @Nullable TestFailure testFailure;
     private @Nullable End end;
 
@@ -52,7 +54,33 @@ public final class Outcome {
             failure = thrown;
             keepTestFailure(thrown);
             blockedThreads = momentOf(thrown).map(Moment::waiting).orElseGet(() -> waiting.at(thrown));
+            symptoms = momentOf(thrown).map(Moment::symptoms).or(() -> symptomsAt(thrown));
         }
+    }
+
+    /** Fails the run for a symptom, unless the current test has already failed and only cleans up. */
+    public void failForSymptom(Throwable error) {
+        if (testFailure().isEmpty()) {
+            fail(error);
+        }
+    }
+
+    /** Returns empty to the watchdog, because the world may be changing the record. */
+    private Optional<Symptoms> symptomsAt(Throwable thrown) {
+        if (DetsimCarrier.current() == null) {
+            return Optional.empty();
+        }
+        DetsimMode.enterReal();
+        try {
+            return Optional.of(log.symptoms.at(thrown, Waiting.isStall(thrown)));
+        } finally {
+            DetsimMode.exitReal();
+        }
+    }
+
+    /** Returns the symptoms at the run's failure, or else those of the whole run. */
+    public Symptoms symptoms() {
+        return symptoms.orElseGet(log.symptoms::all);
     }
 
     /** If the simulation ends the teardown of a failed test, both failures count. JUnit does the same for an exception there. */
@@ -99,7 +127,7 @@ public final class Outcome {
 
     /** Returns the current state of the run, for the report of this exception. */
     Moment capture(Throwable thrown) {
-        return log.moment(waiting.at(thrown));
+        return log.moment(waiting.at(thrown), symptomsAt(thrown).orElse(Symptoms.NONE));
     }
 
     /** Fixes the final state. Later failures are ignored. */

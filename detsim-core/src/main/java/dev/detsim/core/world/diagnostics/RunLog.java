@@ -3,11 +3,13 @@ package dev.detsim.core.world.diagnostics;
 import static java.util.Objects.requireNonNull;
 
 import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.symptom.Symptoms;
 import dev.detsim.core.time.Clock;
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.Ending;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Moment;
+import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.ProbedTrace;
 import dev.detsim.core.trace.Recording;
 import dev.detsim.core.trace.Recursion;
@@ -16,6 +18,8 @@ import dev.detsim.core.trace.Witness;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.StackFinder;
 import dev.detsim.core.vm.Threads;
+import dev.detsim.core.world.symptoms.FaultHistory;
+import dev.detsim.core.world.symptoms.SymptomLog;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -27,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The record of a run: its trace hash, its counters, and its events, including printed lines. It closes when the test body ends. */
 public final class RunLog {
+    /** The trouble that the run shows. */
+    public final SymptomLog symptoms;
+
     private final long seed;
     private final Clock clock;
     private final Threads threads;
@@ -44,7 +51,8 @@ public final class RunLog {
     }
 
     /** Creates an empty record, with the kind of trace that the options need. */
-    public RunLog(RunOptions options, Clock clock, Threads threads, EventLog events) {
+    public RunLog(RunOptions options, Clock clock, Threads threads, EventLog events, FaultHistory faults) {
+        symptoms = new SymptomLog(options.plan().settings(), clock, threads, faults, events::addSymptom);
         seed = options.seed();
         this.clock = clock;
         this.threads = threads;
@@ -54,7 +62,7 @@ public final class RunLog {
         trace = options.probe().<Trace>map(probe -> new ProbedTrace(probe, witness))
                 .or(() -> options.recording().map(plan -> new SwitchTrace(plan, clock, threads, events, stacks)))
                 .orElseGet(Trace::new);
-        lines = new PrintedLines(events);
+        lines = new PrintedLines(events, symptoms.logs);
     }
 
     /** Returns the trace, into which the scheduler folds its steps. */
@@ -115,10 +123,19 @@ public final class RunLog {
         return copy;
     }
 
+    /** Notes the start of one of several tests. */
+    void testStarts(boolean isAfterAnother) {
+        lines.end();
+        symptoms.testStarts();
+        if (isAfterAnother) {
+            events.add(Kind.PROCESS, "", null, Payload.NextTest::new);
+        }
+    }
+
     /** Turns text that a thread prints into events. */
     public void printed(SimThread thread, Supplier<String> text) {
         if (!closed) {
-            lines.print(thread, text.get());
+            lines.print(thread, text.get(), thread.logging != null);
         }
     }
 
@@ -128,7 +145,10 @@ public final class RunLog {
             SimThread thread = requireNonNull(threads.running());
             if (!thread.dead && entry != lastLogged) {
                 lastLogged = entry;
-                lines.print(thread, LogLine.of(entry, thrown));
+                lines.print(thread, LogLine.of(entry, thrown), true);
+                if (entry instanceof CharSequence line && thread.logging == null) {
+                    symptoms.logs.formatted(thread, line, thrown);
+                }
             }
         }
     }
@@ -146,9 +166,16 @@ public final class RunLog {
     }
 
     /** Returns a snapshot of the record for the report of a failure that happens now. */
-    Moment moment(List<String> blockedThreads) {
+    Moment moment(List<String> blockedThreads, Symptoms seen) {
         Recording soFar = recording(true);
-        return new Moment(clock.steps(), clock.now(), soFar.events(), soFar.count(), blockedThreads, soFar.writes());
+        return new Moment(clock.steps(), clock.now(), soFar.events(), soFar.count(), blockedThreads, soFar.writes(),
+                seen);
+    }
+
+    /** Judges the symptoms at the end of the run, including a line that has no line break yet. */
+    public void endSymptoms() {
+        lines.end();
+        symptoms.end();
     }
 
     /** Closes the record. Nothing that happens later changes it. */

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** The verdicts of a body that runs several tests in sequence. To fail the whole run, the body throws or calls {@link #endRun}. */
 public final class TestLog {
     private final Threads threads;
+    private final RunLog log;
     private final Outcome outcome;
     private final Map<String, Verdict> verdicts = new LinkedHashMap<>();
     private @Nullable Running running;
@@ -23,7 +24,8 @@ public final class TestLog {
     }
 
     /** Creates an empty log. */
-    public TestLog(Threads threads, Outcome outcome) {
+    public TestLog(Threads threads, RunLog log, Outcome outcome) {
+        this.log = log;
         this.threads = threads;
         this.outcome = outcome;
     }
@@ -32,6 +34,7 @@ public final class TestLog {
     public void begin(String test, Record about) {
         if (isOpen()) {
             running = new Running(test, about);
+            log.testStarts(!verdicts.isEmpty());
         }
     }
 
@@ -41,6 +44,9 @@ public final class TestLog {
             Optional<Moment> moment = failure == null ? Optional.empty()
                     : outcome.momentOf(failure).or(() -> Optional.of(outcome.capture(failure)));
             verdicts.put(test, new Verdict(Optional.ofNullable(failure), about, moment));
+            if (running != null && running.test.equals(test)) {
+                log.symptoms.testEnds();
+            }
             running = null;
             outcome.testEnded();
         }

@@ -17,8 +17,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,8 @@ public final class Waiting {
     private static final int MOST_LINES = 12;
     /** To look at more threads takes longer than many a run. */
     private static final int MANY = 200;
+    private static final Pattern AWAITS_END =
+            Pattern.compile("^for .* to end\\b|^in (CountDownLatch\\.await|Object\\.wait)");
     private final Threads threads;
     private final EventLog events;
     private final InstalledDrivers drivers;
@@ -57,6 +61,12 @@ public final class Waiting {
         } finally {
             DetsimMode.exitReal();
         }
+    }
+
+    /** Returns whether a failure says that something has not happened in time. */
+    static boolean isStall(Throwable failure) {
+        return isTooLate(failure) || failure instanceof TimeLimitError || Stream.of(failure.getStackTrace()).limit(1)
+                .anyMatch(frame -> frame.getClassName().equals("dev.detsim.workload.Tally"));
     }
 
     private static boolean isTooLate(Throwable failure) {
@@ -108,8 +118,19 @@ public final class Waiting {
         List<SimThread> all = threads.list();
         Map<SimThread, Wait> waits = new LinkedHashMap<>();
         all.stream().filter(t -> t != threads.running() && !t.state.isReady() && !t.dead).map(finder::of)
-                .filter(Objects::nonNull).forEach(wait -> waits.put(wait.thread(), wait));
+                .filter(Objects::nonNull).forEach(wait -> waits.put(wait.thread(), awaitsShutdown(wait, finder)
+                        ? new Wait(wait.thread(), Optional.empty(), wait.what(), wait.place(), true) : wait));
         return waits;
+    }
+
+    /** Returns whether it is the main thread of a server, or a thread of its library, that has left the work to other threads. */
+    private boolean awaitsShutdown(Wait wait, WaitFinder finder) {
+        SimThread thread = wait.thread();
+        boolean supervises =
+                thread.name().equals("main") || (wait.place().contains(".run(") && !finder.isInOwnCode(thread));
+        return thread.process.host().number() != 0 && supervises && thread.deadline() == Long.MAX_VALUE
+                && AWAITS_END.matcher(wait.words()).find() && drivers.network() != null
+                && !drivers.network().listeningPorts(thread.process).isEmpty();
     }
 
     /** Those that wait for another thread, and for whom others wait: each before the one that it waits for. */

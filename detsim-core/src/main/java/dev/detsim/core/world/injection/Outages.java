@@ -3,6 +3,7 @@ package dev.detsim.core.world.injection;
 import static java.util.Objects.requireNonNull;
 
 import dev.detsim.Fault;
+import dev.detsim.FaultKind;
 import dev.detsim.Faults;
 import dev.detsim.Faults.LongOutages;
 import dev.detsim.Integration.Outage;
@@ -77,6 +78,12 @@ public final class Outages {
         from = isAskedFor ? clock.now() + gap(FAULTS_BEFORE) : NEVER;
         remedy = isAskedFor ? "let the faults run longer, raise the time limit, or set Faults.pace"
                 : "call Faults.withLongOutages()";
+    }
+
+    /** Returns whether the current faults include kills or power failures. */
+    public boolean areCrashesEnabled() {
+        return faults != null
+                && (faults.kinds().contains(FaultKind.KILL) || faults.kinds().contains(FaultKind.POWER_OFF));
     }
 
     /** Ends the period of faults. */

@@ -14,13 +14,15 @@ public final class Lifecycle {
     private final Invariants invariants;
     private final Outcome outcome;
     private final ProgressChecks progress;
+    private final Runnable lastCheck;
     private final Runnable onEnd;
     private boolean started;
     private @Nullable SimThread body;
 
-    /** Creates the lifecycle of a run. It calls {@code onEnd} once the outcome is fixed, before it kills the processes. */
+    /** Creates the lifecycle of a run. At its end, {@code lastCheck} may fail the run, and {@code onEnd} runs before the processes are killed. */
     public Lifecycle(Stepper stepper, Nodes nodes, Processes processes, Invariants invariants, Outcome outcome,
-            ProgressChecks progress, Runnable onEnd) {
+            ProgressChecks progress, Runnable lastCheck, Runnable onEnd) {
+        this.lastCheck = lastCheck;
         this.stepper = stepper;
         this.nodes = nodes;
         this.processes = processes;
@@ -96,6 +98,7 @@ public final class Lifecycle {
     private void end() {
         invariants.checkAtEnd();
         processes.checkDeadlocks();
+        lastCheck.run();
         progress.missedPlace().ifPresent(outcome::fail); // It comes last, because a corpus does not count it as a failure.
         outcome.end();
         onEnd.run();

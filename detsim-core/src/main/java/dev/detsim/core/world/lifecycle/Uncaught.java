@@ -28,6 +28,7 @@ public final class Uncaught {
     /** Allows exceptions of this type and its subtypes: they are only counted. */
     public void allow(Class<? extends Throwable> type) {
         allowed.add(type);
+        log.symptoms.allow(type);
     }
 
     public void thrown(SimThread by, Throwable exception) {

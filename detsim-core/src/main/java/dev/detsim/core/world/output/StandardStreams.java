@@ -1,6 +1,8 @@
 package dev.detsim.core.world.output;
 
 import dev.detsim.core.process.SimProcess;
+import dev.detsim.core.vm.SimThread;
+import dev.detsim.core.vm.Threads;
 import dev.detsim.core.world.diagnostics.RunLog;
 import dev.detsim.core.world.lifecycle.Processes;
 import java.io.PrintStream;
@@ -9,11 +11,13 @@ import org.jspecify.annotations.Nullable;
 /** The standard output and error of each simulated process, which the process may redirect. */
 public final class StandardStreams extends DetsimStandardStreams {
     private final Processes processes;
+    private final Threads threads;
     private final Output output;
     private final RunLog log;
 
     /** Creates the streams of a world. Unless they are redirected, they write to {@code output}. */
-    public StandardStreams(Processes processes, Output output, RunLog log) {
+    public StandardStreams(Processes processes, Threads threads, Output output, RunLog log) {
+        this.threads = threads;
         this.processes = processes;
         this.output = output;
         this.log = log;
@@ -55,6 +59,27 @@ public final class StandardStreams extends DetsimStandardStreams {
     @Override
     public void logged(Object line, @Nullable Throwable thrown) {
         log.logged(line, thrown);
+    }
+
+    @Override
+    public void beginEntry(Object entry) {
+        if (threads.running() instanceof SimThread thread) {
+            log.symptoms.logs.begin(thread, entry);
+        }
+    }
+
+    @Override
+    public void endEntry(@Nullable Object logger, Object entry) {
+        if (threads.running() instanceof SimThread thread) {
+            log.symptoms.logs.end(thread, logger, entry);
+        }
+    }
+
+    @Override
+    public void endsThread(@Nullable Throwable exception) {
+        if (threads.running() instanceof SimThread thread) {
+            log.symptoms.endsThread(thread, exception);
+        }
     }
 
     /** Shows or keeps bytes that a shared logger prints for a thread of this world. Call in real mode. */

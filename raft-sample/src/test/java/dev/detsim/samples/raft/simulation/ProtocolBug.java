@@ -1,11 +1,8 @@
 package dev.detsim.samples.raft.simulation;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.spi.ToolProvider;
+import java.util.List;
 
 /** Textbook mistakes in the Raft protocol. Each is one edit of the sample's source code. */
 enum ProtocolBug {
@@ -25,27 +22,20 @@ enum ProtocolBug {
             "request.leaderCommit(), log.lastIndex()"),
     REPEATS_RETRIED_COMMAND("kv/Sessions", "command.sequence() > latest", "command.sequence() >= latest");
 
-    private final String type;
-    private final String correct;
-    private final String wrong;
+    @SuppressWarnings("ImmutableEnumChecker") // It holds only strings.
+    private final SourceEdit edit;
 
     ProtocolBug(String type, String correct, String wrong) {
-        this.type = type;
-        this.correct = correct;
-        this.wrong = wrong;
+        edit = new SourceEdit(type, correct, wrong);
     }
 
     /** Returns the source code with the bug. */
     String source() throws IOException {
-        String source = Files.readString(Path.of("src/main/java/dev/detsim/samples/raft", type + ".java"));
-        assertThat(source).containsOnlyOnce(correct);
-        return source.replace(correct, wrong);
+        return edit.source();
     }
 
     /** Compiles the class with the bug into a directory, which must come first on a class path. */
     void compileTo(Path directory) throws IOException {
-        Path file = Files.writeString(directory.resolve(Path.of(type + ".java").getFileName()), source());
-        assertThat(ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err, "-proc:none", "-g", "-cp",
-                System.getProperty("java.class.path"), "-d", directory.toString(), file.toString())).isZero();
+        SourceEdit.compile(List.of(edit), directory);
     }
 }

@@ -169,6 +169,11 @@ final class SimulatedCluster {
         return statuses().count() == nodes.size() && statuses().allMatch(s -> s.lastApplied() >= index);
     }
 
+    /** Returns the index of the last entry that a server has applied. */
+    long applied(int id) {
+        return servers[id] == null ? 0 : servers[id].status().lastApplied();
+    }
+
     /** The highest index that any server knows to be committed. */
     long committed() {
         return statuses().mapToLong(RaftStatus::commitIndex).max().orElse(0);

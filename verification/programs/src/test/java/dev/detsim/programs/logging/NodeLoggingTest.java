@@ -17,11 +17,14 @@ import dev.detsim.Sim;
 import dev.detsim.api.Detsim;
 import dev.detsim.core.trace.TraceEvent;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.logging.FileHandler;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.core.config.Configurator;
+import org.apache.logging.log4j.core.config.builder.api.ConfigurationBuilderFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -58,6 +61,46 @@ class NodeLoggingTest {
             assertThat(a.call(() -> LogManager.getLogger("app").isDebugEnabled())).isTrue();
             assertThat(node(sim, "b").call(() -> LogManager.getLogger("app").isDebugEnabled())).isFalse();
         });
+    }
+
+    @Test
+    void logbackEventsAreSymptomsOnceWhereverTheyGo() {
+        var symptoms = run(0, sim -> on(node(sim, "a"), () -> {
+            logger("app").info("routine");
+            logger("app").warn("peer {} is slow", List.of("n2"));
+            logger("audit").error("only in a file", new IOException("disk full"));
+            Thread.sleep(100);
+        })).recording().symptoms();
+
+        assertThat(symptoms.all()).map(symptom -> symptom.count() + " " + symptom.text()).containsExactly(
+                "1 WARN app: peer [n2] is slow", "1 ERROR audit: only in a file: java.io.IOException: disk full");
+    }
+
+    @Tag("slow")
+    @Test
+    void log4jEventsAreSymptomsOnceWhereverTheyGo() {
+        var symptoms = run(0, sim -> on(node(sim, "a"), () -> {
+            var builder = ConfigurationBuilderFactory.newConfigurationBuilder();
+            builder.add(builder.newAppender("console", "Console"))
+                    .add(builder.newAppender("file", "File").addAttribute("fileName", "/tmp/audit.log"))
+                    .add(builder.newAppender("async", "Async").addComponent(builder.newAppenderRef("console")))
+                    .add(builder.newRootLogger("info").add(builder.newAppenderRef("console")))
+                    .add(builder.newLogger("app", "info").add(builder.newAppenderRef("file")))
+                    .add(builder.newLogger("audit", "info").add(builder.newAppenderRef("file"))
+                            .addAttribute("additivity", false))
+                    .add(builder.newLogger("late", "info").add(builder.newAppenderRef("async"))
+                            .addAttribute("additivity", false));
+            Configurator.reconfigure(builder.build());
+            LogManager.getLogger("app").info("routine");
+            LogManager.getLogger("app").warn("peer {} is slow", 2);
+            LogManager.getLogger("audit").error("only in a file", new IOException("disk full"));
+            LogManager.getLogger("late").fatal("printed by another thread", new IOException("gone"));
+            Thread.sleep(100);
+        })).recording().symptoms();
+
+        assertThat(symptoms.all()).map(symptom -> symptom.count() + " " + symptom.text()).containsExactly(
+                "1 WARN app: peer 2 is slow", "1 ERROR audit: only in a file: java.io.IOException: disk full",
+                "1 FATAL late: printed by another thread: java.io.IOException: gone");
     }
 
     @Test

@@ -122,7 +122,8 @@ class PositionsTest {
     @Test
     void shrunkPlansHaveOnlyPositionsAndSurviveUnrelatedEdits() throws IOException {
         var reducer =
-                new Reducer(PositionsTest::runOriginal, (one, other) -> one.getClass() == other.getClass(), () -> 0);
+                new Reducer(PositionsTest::runOriginal, (one, other) -> one.failure().map(Object::getClass)
+                        .equals(other.failure().map(Object::getClass)), () -> 0);
         var failures = LongStream.range(0, 200).mapToObj(seed -> Worlds.run(RunOptions.of(seed), ORIGINAL))
                 .filter(run -> !run.passed()).limit(8).toList();
         assertThat(failures).hasSize(8);

@@ -81,7 +81,8 @@ class ShrunkDelaysTest {
             runs.incrementAndGet();
             return run(recording.map(RunOptions.of(plan)::recorded).orElse(RunOptions.of(plan)), false);
         };
-        return new Reducer(runner, (one, other) -> one.getClass() == other.getClass(),
+        return new Reducer(runner,
+                (one, other) -> one.failure().map(Object::getClass).equals(other.failure().map(Object::getClass)),
                 () -> runs.doubleValue() / RUNS_PER_FAILURE).shrink(failed, planText)
                 .flatMap(found -> found.record().map(found::withCause)).orElseThrow().plan();
     }

@@ -71,8 +71,9 @@ record Row(Search search, Kind kind) {
     }
 
     String source() {
-        String simulation = "@Simulation(enumerate = \"%s\", races = \"%s\") void test(Sim sim)"
-                .formatted(search.enumerate, search.check.equals("races") ? "fail" : "off");
+        String simulation = "@Simulation(enumerate = \"%s\", races = \"%s\", symptoms = \"%s\") void test(Sim sim)"
+                .formatted(search.enumerate, search.check.equals("races") ? "fail" : "off",
+                        search == Search.SYMPTOMS ? "fail" : "notice");
         return SOURCE.replace("{name}", search + "_" + kind).replace("{first}", String.valueOf(hasBug()))
                 .replace("{second}", String.valueOf(kind == Kind.REGRESSES))
                 .replace("{declaration}", isPlain() ? "@Test void test()" : simulation)

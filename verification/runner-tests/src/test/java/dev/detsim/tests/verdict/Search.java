@@ -20,6 +20,8 @@ enum Search {
     SCHEDULES(Suite.SIMULATIONS, "schedules", "schedules:1h", "Triggers.preemptedWriter()"),
     SCENARIOS(Suite.SIMULATIONS, "schedules", "schedules:1h", "Triggers.laterScenario(sim)"),
     RACES(Suite.SIMULATIONS, "races", "off", "Triggers.inTwoThreads(this::race)"),
+    SYMPTOMS(Suite.SIMULATIONS, "seeds", "off", "Triggers.loggedError(sim, hasFirstBug, hasSecondBug)"),
+    CRASH_LOOPS(Suite.SIMULATIONS, "seeds", "off", "Triggers.crashLoop(sim, hasSecondBug)"),
     PLAIN_SEEDS(Suite.PLAIN, "seeds", "", "Triggers.earlySeeds()"),
     PLAIN_SAVED_PLAN(Suite.PLAIN, "corpus", "", "Triggers.lateSeed(hasSecondBug)"),
     PLAIN_SCHEDULES(Suite.PLAIN, "schedules", "", "Triggers.preemptedWriter()"),

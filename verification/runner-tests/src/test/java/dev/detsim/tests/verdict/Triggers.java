@@ -4,6 +4,7 @@ import dev.detsim.DiskProfile;
 import dev.detsim.FaultKind;
 import dev.detsim.Faults;
 import dev.detsim.Node;
+import dev.detsim.RestartPolicy;
 import dev.detsim.Sim;
 import dev.detsim.api.Detsim;
 import java.io.File;
@@ -23,6 +24,8 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.regex.Pattern;
 
 /**
@@ -223,6 +226,31 @@ public final class Triggers {
     /** Has the states of {@link #preemptedWriter}, but only in the last of three scenarios. */
     public static int laterScenario(Sim sim) throws InterruptedException {
         return sim.integration().scenario(3) == 3 ? preemptedWriter() : 0;
+    }
+
+    /** Lets a node log one programming error in seed 1, and another in seed 2. Only the symptom can fail the test. */
+    public static int loggedError(Sim sim, boolean hasFirst, boolean hasSecond) throws InterruptedException {
+        int state = earlySeeds();
+        sim.node("server").main(() -> {
+            if ((state == 1 && hasFirst) || (state == 2 && hasSecond)) {
+                Logger.getLogger("server").log(Level.SEVERE, "a request failed",
+                        state == 1 ? new NullPointerException() : new ClassCastException());
+            }
+        }).start().awaitExit(Duration.ofSeconds(1));
+        return 0;
+    }
+
+    /** Returns state 1 for both bugs, so that only the exception with which the server exits tells them apart. */
+    public static int crashLoop(Sim sim, boolean hasSecond) throws InterruptedException {
+        int state = earlySeeds() == 2 && !hasSecond ? 0 : earlySeeds();
+        sim.node("server").restarts(RestartPolicy.ALWAYS, Duration.ofSeconds(1)).main(() -> {
+            Thread.sleep(state == 0 ? Long.MAX_VALUE : 0);
+            Logger.getLogger("server").log(Level.SEVERE, "cannot start",
+                    new IOException(state == 1 ? "no snapshot" : "invalid magic number"));
+            System.exit(1);
+        }).start();
+        Thread.sleep(3500);
+        return Math.min(state, 1);
     }
 
     /** Runs a task in two threads, and returns state 0. */

@@ -1,0 +1,43 @@
+package dev.detsim.workload;
+
+import dev.detsim.core.symptom.WorkloadHost;
+
+/** Reports the operations of one client that throw or time out, for the record of symptoms. Until the system has answered, it may still be starting. */
+final class ClientSymptoms {
+    private final WorkloadHost host;
+    private final Tally tally;
+    private String kind = "";
+    private boolean hasSucceeded;
+    private int timeouts;
+
+    ClientSymptoms(WorkloadHost host, Tally tally) {
+        this.host = host;
+        this.tally = tally;
+    }
+
+    void starts(Task<?, ?, ?> task) {
+        int arguments = task.kind().indexOf('(');
+        kind = arguments < 0 ? task.kind().replace(' ', '-') : task.kind().substring(0, arguments);
+    }
+
+    void succeeded() {
+        hasSucceeded = true;
+    }
+
+    /** Returns the number of this client's timeouts so far. */
+    int timeouts() {
+        return timeouts;
+    }
+
+    /** Reports an exception, unless it only follows the interrupt after a timeout. */
+    void threw(Exception exception, boolean hadNoEffect, int timeoutsAtStart) {
+        if (timeouts == timeoutsAtStart) {
+            host.operationThrew(kind, exception, hadNoEffect || !hasSucceeded);
+        }
+    }
+
+    void timedOut(Thread thread) {
+        timeouts++;
+        host.operationTimedOut(kind, thread, !tally.hasSuccess());
+    }
+}

@@ -1,0 +1,124 @@
+package dev.detsim.core.world.symptoms;
+
+import dev.detsim.core.symptom.LikelyBug;
+import dev.detsim.core.symptom.Symptom;
+import dev.detsim.core.time.Clock;
+import dev.detsim.core.vm.Deadlocks;
+import dev.detsim.core.vm.SimThread;
+import dev.detsim.core.vm.StackFinder;
+import dev.detsim.core.vm.ThreadReport;
+import dev.detsim.core.vm.Threads;
+import dev.detsim.core.vm.Wait;
+import dev.detsim.core.vm.WaitFinder;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the threads that stay blocked while others wait for their locks. Unlike a deadlock, the wait may be for a future, or have a timeout. */
+final class BlockedLocks {
+    /** How long both threads must have waited. */
+    private static final long LONG_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final Threads threads;
+    private final FaultHistory faults;
+    private final Consumer<Symptom> found;
+    private final Map<SimThread, Holder> holders = new LinkedHashMap<>();
+    /** For each waiting thread, the virtual time of the last search for its lock's holder. */
+    private final Map<SimThread, Long> searched = new LinkedHashMap<>();
+    private long nextLook;
+
+    /** A thread that has held a lock, and has not run since {@code lastRan}. */
+    private static final class Holder {
+        final long lastRan;
+        final Symptom symptom;
+        /** Empty if the thread waits for work, as an acceptor does that shares a lock with other acceptors. */
+        final Optional<LikelyBug> bug;
+        boolean hasOutlastedFaults;
+
+        Holder(long lastRan, Symptom symptom, Optional<LikelyBug> bug) {
+            this.lastRan = lastRan;
+            this.symptom = symptom;
+            this.bug = bug;
+        }
+    }
+
+    BlockedLocks(Threads threads, FaultHistory faults, Consumer<Symptom> found) {
+        this.threads = threads;
+        this.faults = faults;
+        this.found = found;
+    }
+
+    boolean isDue(long now) {
+        return now >= nextLook;
+    }
+
+    /** Looks at the threads that have waited long for a lock. A search takes snapshots, so it is repeated only when the wait has doubled. */
+    void look(Deadlocks waits, Clock clock) {
+        long now = clock.now();
+        nextLook = now + INTERVAL_NANOS;
+        holders.entrySet().removeIf(held -> !held.getKey().linked || held.getKey().dead
+                || held.getKey().lastRan() != held.getValue().lastRan);
+        List<SimThread> waiting =
+                faults.hasResumedSince(now - LONG_NANOS) ? List.of() : waits.atLocksSince(now - LONG_NANOS);
+        searched.keySet().retainAll(waiting);
+        waiting.stream().filter(waiter -> !waiter.process.state().isPaused()
+                && now - waiter.lastRan() > 2 * (searched.getOrDefault(waiter, 0L) - waiter.lastRan()))
+                .collect(Collectors.groupingBy(waiter -> waiter.process.host().name(), TreeMap::new,
+                        Collectors.toList()))
+                .values().forEach(waiters -> search(waiters, clock));
+        holders.values().forEach(holder -> holder.hasOutlastedFaults |= faults.isQuietSince(now - LONG_NANOS));
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Processes have no value.
+    private void search(List<SimThread> waiters, Clock clock) {
+        var finder = new WaitFinder(
+                threads.list().stream().filter(thread -> thread.process == waiters.getFirst().process).toList());
+        for (SimThread waiter : waiters) {
+            searched.put(waiter, clock.now());
+            Wait wait = finder.of(waiter);
+            Wait own = Optional.ofNullable(wait).flatMap(Wait::whom)
+                    .filter(holder -> !holders.containsKey(holder) && !waiters.contains(holder)
+                            && holder != threads.running()
+                            && clock.now() - holder.lastRan() >= LONG_NANOS)
+                    .map(finder::of).orElse(null);
+            if (wait != null && own != null) {
+                add(own, wait, clock);
+            }
+        }
+    }
+
+    private void add(Wait holder, Wait waiter, Clock clock) {
+        SimThread thread = holder.thread();
+        var frame = new StackFinder(threads).stackOf(thread, 0).frames().stream().findFirst();
+        String method = frame.map(at -> at.getClassName() + "." + at.getMethodName()).orElse("");
+        var origin = new Symptom.Origin(thread.process.host().name(), thread.name(), clock.steps(), thread.lastRan());
+        String waits = "waits " + holder.words() + ", while " + ThreadReport.name(waiter.thread())
+                + " waits for its lock " + waiter.place();
+        var symptom = new Symptom(Symptom.Type.LOCK, "lock " + method, waits.strip(), Optional.empty(), origin, 1);
+        var bug = new LikelyBug(symptom.form(),
+                "a lock stays blocked in " + method + "\n" + origin.place() + " " + symptom.message(), Optional.empty(),
+                origin, Stream.of(method, "lock").filter(name -> !name.isEmpty()).toList());
+        holders.put(thread, new Holder(thread.lastRan(), symptom, Optional.of(bug).filter(_ -> !holder.isIdle())));
+        found.accept(symptom);
+    }
+
+    /** Returns the locks that were still blocked at the last look, unless their holders wait for work. */
+    Stream<Symptom> blocked() {
+        return holders.values().stream().filter(holder -> holder.bug.isPresent()).map(holder -> holder.symptom);
+    }
+
+    /** Returns those of them that no fault explains, on the nodes that a predicate accepts. */
+    Stream<LikelyBug> likelyBugs(Predicate<String> nodes) {
+        return holders.values().stream()
+                .filter(holder -> holder.hasOutlastedFaults && nodes.test(holder.symptom.first().node()))
+                .flatMap(holder -> holder.bug.stream());
+    }
+}

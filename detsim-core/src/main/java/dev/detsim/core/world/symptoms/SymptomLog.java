@@ -1,0 +1,217 @@
+package dev.detsim.core.world.symptoms;
+
+import dev.detsim.DeadlockError;
+import dev.detsim.InvariantViolation;
+import dev.detsim.SymptomError;
+import dev.detsim.UncaughtError;
+import dev.detsim.core.plan.PlanSettings;
+import dev.detsim.core.symptom.Forms;
+import dev.detsim.core.symptom.PrintedTrouble;
+import dev.detsim.core.symptom.Symptom;
+import dev.detsim.core.symptom.Symptoms;
+import dev.detsim.core.time.Clock;
+import dev.detsim.core.vm.Deadlocks;
+import dev.detsim.core.vm.SimThread;
+import dev.detsim.core.vm.Threads;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The record of a run's symptoms. Its public fields take what the other parts of the world observe. */
+public final class SymptomLog {
+    /** The faults so far. */
+    public final FaultHistory faults;
+    /** Takes what threads log and print. */
+    public final NodeLogs logs = new NodeLogs(this);
+    /** Takes the starts and ends of processes. */
+    public final NodeChanges nodes;
+    /** Takes the operations of workloads. */
+    public final OperationSymptoms operations;
+    final LikelyBugs bugs;
+
+    private final Clock clock;
+    private final SymptomTable table = new SymptomTable();
+    private final BlockedLocks locks;
+    private final Listener listener;
+    private @Nullable Deadlocks waits;
+    private Consumer<Throwable> onFailure = _ -> {};
+    private boolean isClosed;
+
+    /** Takes the first occurrence of each form. */
+    @FunctionalInterface
+    public interface Listener {
+        /** Takes a symptom, and its thread or null. */
+        void found(Symptom symptom, @Nullable SimThread thread);
+    }
+
+    /** Creates an empty record. */
+    public SymptomLog(PlanSettings settings, Clock clock, Threads threads, FaultHistory faults, Listener listener) {
+        this.clock = clock;
+        this.faults = faults;
+        this.listener = listener;
+        bugs = new LikelyBugs(settings);
+        nodes = new NodeChanges(this, clock);
+        operations = new OperationSymptoms(this, threads);
+        locks = new BlockedLocks(threads, faults, symptom -> add(symptom, null));
+    }
+
+    /** Sets the source of the threads that wait for locks, and the way to fail the run. Call once, before the world starts. */
+    public void connect(Deadlocks lockWaits, Consumer<Throwable> failing) {
+        waits = lockWaits;
+        onFailure = failing;
+    }
+
+    /** Records something in real mode, and then fails the run if that is due. Killed threads and shared initializers belong to no run. */
+    void observe(@Nullable SimThread thread, Runnable work) {
+        if (!isClosed && (thread == null || (!thread.dead && thread.isObserved()))) {
+            inRealMode(work);
+            // If the exception that ends a thread has no handler, it is a failure of its own, and that one counts.
+            Throwable due = thread != null && thread.endedBy != null ? null : bugs.takeFailure();
+            if (due != null) {
+                onFailure.accept(due);
+            }
+        }
+    }
+
+    private static void inRealMode(Runnable work) {
+        DetsimMode.enterReal();
+        try {
+            work.run();
+        } finally {
+            DetsimMode.exitReal();
+        }
+    }
+
+    Symptom.Origin origin(SimThread thread) {
+        return origin(thread.process.host().name(), thread.name());
+    }
+
+    Symptom.Origin origin(String node, String thread) {
+        return new Symptom.Origin(node, thread, clock.steps(), clock.now());
+    }
+
+    void add(Symptom symptom, @Nullable SimThread thread) {
+        if (table.add(symptom)) {
+            listener.found(symptom, thread);
+        }
+    }
+
+    /** Records trouble in a thread's log. {@code original} is null unless the exception is known as an object. */
+    Symptom logged(SimThread thread, PrintedTrouble trouble, @Nullable Throwable original) {
+        return addOfThread(thread, trouble, "has logged", original);
+    }
+
+    /** Takes back a symptom that {@link #logged} has returned. */
+    void retract(Symptom symptom) {
+        table.retract(symptom.form());
+    }
+
+    private Symptom addOfThread(SimThread thread, PrintedTrouble trouble, String action, @Nullable Throwable original) {
+        var symptom = new Symptom(trouble.type(),
+                Forms.of(trouble.message()) + trouble.thrown().map(thrown -> " " + thrown.form()).orElse(""),
+                SymptomTable.bounded(trouble.message()), trouble.thrown(), origin(thread), 1);
+        var health = nodes.health(symptom.first().node());
+        add(symptom, thread);
+        health.ifPresent(own -> own.add(symptom));
+        bugs.addIfProgrammingError(symptom, action, health.isEmpty(), original);
+        return symptom;
+    }
+
+    void forbidden(SimThread thread, String part, String message) {
+        bugs.fail("a node has logged the forbidden text (" + part + ")\n" + origin(thread).place() + ": " + message,
+                Optional.empty(), null);
+    }
+
+    /** Records that an exception ends a thread. Call it before the thread's handler runs, and with null after it. */
+    public void endsThread(SimThread thread, @Nullable Throwable exception) {
+        thread.endedBy = exception;
+        observe(thread, () -> {
+            if (exception != null) {
+                addOfThread(thread,
+                        new PrintedTrouble(Symptom.Type.THREAD_END, "ends with an exception",
+                                Optional.of(Exceptions.of(exception))),
+                        "has lost a thread to", exception);
+            }
+        });
+    }
+
+    /** Notes that the test expects exceptions of exactly this class. */
+    public void allow(Class<?> exception) {
+        inRealMode(() -> bugs.allow(exception));
+    }
+
+    /** Looks for blocked locks, if that is due. Call it after the clock has advanced, and before a thread runs. */
+    public void clockAdvanced() {
+        if (locks.isDue(clock.now())) {
+            observe(null, this::lookAtLocks);
+        }
+    }
+
+    private void lookAtLocks() {
+        locks.look(Objects.requireNonNull(waits), clock);
+    }
+
+    /** Judges the locks of some nodes, whose threads will not get another chance. */
+    void settleLocks(Predicate<String> onNodes) {
+        lookAtLocks();
+        locks.likelyBugs(onNodes).forEach(bug -> bugs.add(bug, null));
+    }
+
+    /** Judges the blocked locks before a test's teardown releases them. The run does not fail before its end, because the test may have failed itself. */
+    public void beforeTeardown() {
+        if (!isClosed) {
+            inRealMode(() -> settleLocks(_ -> true));
+            bugs.defer();
+        }
+    }
+
+    /** Judges the exits and the blocked locks at the end of the run, and ignores all that follows. */
+    public void end() {
+        observe(null, () -> {
+            bugs.resume();
+            settleLocks(_ -> true);
+            nodes.all().flatMap(node -> node.likelyBugs(clock.now())).forEach(bug -> bugs.add(bug, null));
+        });
+        isClosed = true;
+    }
+
+    /** Notes the start of one of several tests. */
+    public void testStarts() {
+        table.testStarts();
+    }
+
+    /** Notes the end of that test. */
+    public void testEnds() {
+        inRealMode(table::testEnds);
+    }
+
+    /** Returns the symptoms of the whole run. */
+    public Symptoms all() {
+        return new Symptoms(table.all(), List.of(), bugs.all(), nodes.all().findAny().isPresent());
+    }
+
+    /**
+     * Returns the symptoms for a failure that happens now, without those of earlier tests. Call it in real mode.
+     *
+     * @param isStall whether something has not happened in time, which a lost thread or a blocked lock can explain too
+     */
+    public Symptoms at(Throwable failure, boolean isStall) {
+        boolean namesItsCause =
+                failure instanceof UncaughtError || failure instanceof SymptomError || failure instanceof DeadlockError
+                        || failure instanceof InvariantViolation;
+        List<Symptom> causes = namesItsCause ? List.of()
+                : nodes.all().flatMap(node -> node.lastingExit(clock.now()).stream()).toList();
+        if (causes.isEmpty() && isStall && !namesItsCause) {
+            lookAtLocks();
+            causes = Stream.concat(nodes.all().flatMap(node -> node.threadEnd().stream()), locks.blocked()).toList();
+        }
+        return new Symptoms(table.recent(),
+                causes.stream().sorted(Comparator.comparingLong(cause -> cause.first().nanos())).toList(),
+                bugs.all(), nodes.all().findAny().isPresent());
+    }
+}

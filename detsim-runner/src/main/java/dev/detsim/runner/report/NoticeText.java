@@ -1,0 +1,53 @@
+package dev.detsim.runner.report;
+
+import dev.detsim.core.symptom.SymptomRules;
+import dev.detsim.core.trace.Durations;
+import dev.detsim.runner.verdict.Finding;
+import dev.detsim.runner.verdict.Notice;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The lines that list the likely bugs of a test which have failed no run. */
+public final class NoticeText {
+    private static final int MOST = 10;
+
+    private NoticeText() {
+    }
+
+    /** Returns the lines for at least one notice. {@code command} gives the command that repeats the run of a notice. */
+    public static String of(String test, List<Notice> notices, SymptomRules rules, Function<Finding, String> command) {
+        var text = new StringJoiner("\n");
+        text.add("detsim: %s: %s, although %s failed no run:".formatted(test,
+                Figures.count(notices.size(), "likely bug"),
+                notices.size() == 1 ? "it has" : "they have"));
+        notices.stream().limit(MOST)
+                .forEach(notice -> text.add(lines(notice) + "\n    reproduce: " + command.apply(notice.first())));
+        if (notices.size() > MOST) {
+            text.add("  and " + Figures.count(notices.size() - MOST)
+                    + " more, which appear when these are ignored or fixed");
+        }
+        text.add("  To fail the test and get a report: -Ddetsim.symptoms="
+                + new SymptomRules(SymptomRules.Mode.FAIL, rules.ignored()).text()
+                + ". To ignore one: -Ddetsim.symptoms=" + rules.text() + ",-NAME");
+        return Plain.text(text.toString());
+    }
+
+    private static String lines(Notice notice) {
+        var bug = notice.bug();
+        var details = Stream.concat(bug.description().lines().skip(1),
+                bug.thrown().map(SymptomSection::exception).stream().flatMap(String::lines).limit(1));
+        return "  %s (%s, first in seed %d at %s; name: %s)".formatted(bug.description().lines().findFirst().orElse(""),
+                Figures.count(notice.runs(), "run"), notice.first().run().seed(), Durations.text(bug.origin().nanos()),
+                bug.names().getFirst())
+                + details.map(line -> "\n    " + Plain.line(line)).collect(Collectors.joining());
+    }
+
+    /** Returns a notice in one line, for the closing table. */
+    public static String brief(Notice notice) {
+        return Plain.text(notice.bug().description().lines().findFirst().orElse("")
+                + notice.bug().thrown().map(thrown -> ": " + thrown.type()).orElse(""));
+    }
+}
