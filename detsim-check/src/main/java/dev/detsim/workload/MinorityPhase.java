@@ -75,7 +75,7 @@ final class MinorityPhase<C extends WorkloadClient, I, O> {
         if (waiting.isEmpty() && lagging.isEmpty()) {
             return;
         }
-        run.failFor(run.workload.check(run.history).stream().filter(anomaly -> !anomaly.kind().equals(Anomaly.LOST))
+        run.failFor(run.check().stream().filter(anomaly -> !anomaly.kind().equals(Anomaly.LOST))
                 .toList(), "");
         if (waiting.isEmpty()) {
             throw new AssertionError(

@@ -20,6 +20,7 @@ final class Recorder<I, O> {
 
     private final String client;
     private final History<I, O> history;
+    private final HistoryAccess access;
     private final Predicate<? super Exception> neverHappened;
     private final Integration world;
     private final Suspects suspects;
@@ -30,6 +31,7 @@ final class Recorder<I, O> {
         this.symptoms = symptoms;
         suspects = run.suspects;
         history = run.history;
+        access = run.access;
         neverHappened = run.workload.options.neverHappened;
         world = run.sim.integration();
     }
@@ -81,25 +83,17 @@ final class Recorder<I, O> {
     }
 
     private Invocation<I, O> begin(I input) {
-        var invocation = outside(() -> history.invoke(client, input));
-        int number = outside(invocation::number);
+        var invocation = access.update(() -> history.invoke(client, input));
+        int number = access.update(invocation::number);
         suspects.invokes(client, number);
         world.operation(number, client, Phase.INVOKED, input::toString);
         return invocation;
     }
 
     private void end(Invocation<I, O> invocation, Consumer<Invocation<I, O>> how, Phase phase, Supplier<String> text) {
-        world.operation(outside(() -> {
+        world.operation(access.update(() -> {
             how.accept(invocation);
             return invocation.number();
         }), client, phase, text);
-    }
-
-    private <T> T outside(Callable<T> update) {
-        try {
-            return world.call(update);
-        } catch (Exception e) {
-            throw new AssertionError("bug in detsim: cannot record an operation of " + client, e);
-        }
     }
 }

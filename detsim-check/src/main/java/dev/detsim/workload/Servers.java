@@ -2,7 +2,6 @@ package dev.detsim.workload;
 
 import dev.detsim.Node;
 import dev.detsim.check.Anomaly;
-import dev.detsim.check.History;
 import dev.detsim.check.Operation;
 import dev.detsim.check.Outcome;
 import java.util.Collection;
@@ -10,18 +9,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The server of each client of a workload. It names the servers that do not answer, or that lack data. */
 final class Servers<I, O> {
     private final Workload<?, I, O> workload;
-    private final History<I, O> history;
+    private final Supplier<List<Operation<I, O>>> operations;
     /** The names of the servers, by the names of the clients; empty if the test has not named any. */
     private final Map<String, String> byClient = new LinkedHashMap<>();
 
-    Servers(Workload<?, I, O> workload, History<I, O> history) {
+    Servers(Workload<?, I, O> workload, Supplier<List<Operation<I, O>>> operations) {
         this.workload = workload;
-        this.history = history;
+        this.operations = operations;
         var options = workload.options;
         if (!options.servers.isEmpty() && workload.isLocal()) {
             throw new IllegalStateException(
@@ -62,7 +62,7 @@ final class Servers<I, O> {
 
     /** Returns a number that later operations reach, and earlier ones do not. */
     int mark() {
-        return 1 + history.operations().stream()
+        return 1 + operations.get().stream()
                 .mapToInt(operation -> operation.outcome() instanceof Outcome.Returned<O> returned ? returned.event()
                         : operation.invoked())
                 .max().orElse(-1);
@@ -70,7 +70,7 @@ final class Servers<I, O> {
 
     /** Returns the servers whose answers since a {@link #mark} lack one of the successful writes that a filter accepts. */
     List<String> lagging(int readsFrom, Predicate<Operation<I, O>> isRequired) {
-        var all = history.operations();
+        var all = operations.get();
         var writes = all.stream().filter(
                 write -> write.outcome() instanceof Outcome.Returned<O> returned && returned.event() < readsFrom)
                 .filter(isRequired).toList();
@@ -82,7 +82,7 @@ final class Servers<I, O> {
     /** Returns a line that names the server of each client in an anomaly, after a line break; empty if the servers are unknown. */
     String legend(Anomaly anomaly) {
         var pairs =
-                history.operations().stream().filter(operation -> anomaly.operations().contains(operation.invoked()))
+                operations.get().stream().filter(operation -> anomaly.operations().contains(operation.invoked()))
                         .map(Operation::client).distinct().sorted().filter(byClient::containsKey)
                         .map(client -> client + " uses " + byClient.get(client)).toList();
         return pairs.isEmpty() ? "" : "\n  servers: " + String.join(", ", pairs);

@@ -36,6 +36,7 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
     final Workload<C, I, O> workload;
     final Sim sim;
     final History<I, O> history;
+    final HistoryAccess access;
     final WorkloadHost host;
     final Servers<I, O> servers;
     final Tally tally;
@@ -66,7 +67,8 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
         // The clocks of the nodes can be wrong.
         history = new History<>(() -> Instant.EPOCH.plus(sim.now()));
         host = (WorkloadHost) sim.integration();
-        servers = new Servers<>(workload, history);
+        access = new HistoryAccess(history, sim.integration());
+        servers = new Servers<>(workload, () -> access.read(history::operations));
         suspects = new Suspects(sim.integration());
         assertions = new FailedAssertions(suspects::blameLatest);
         tally = new Tally(options.neededSuccesses());
@@ -116,10 +118,14 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
                             ? "a server does not answer after the faults: " + servers.of(waiting) + "\n  " : "",
                     waiting, options.recovery, broken.get());
         }
-        workload.countEffects(history, sim);
+        access.read(() -> {
+            workload.countEffects(history, sim);
+            return history;
+        });
         if (scenario == null) { // Local clients have nothing to close, and their threads would add schedules.
             await(start(Client::close));
         }
+        access.startReading();
         return history;
     }
 
@@ -223,7 +229,11 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
             lastReads = options.servers.isEmpty() ? 0 : servers.mark();
             await(start(client -> client.finish(tasks, deadline)));
         }
-        return workload.check(history);
+        return check();
+    }
+
+    List<Anomaly> check() {
+        return access.read(() -> workload.check(history));
     }
 
     /** A client's part in a phase. */

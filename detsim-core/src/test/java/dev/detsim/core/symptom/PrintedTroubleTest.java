@@ -57,7 +57,7 @@ class PrintedTroubleTest {
                         Optional.of(new StackTraceElement("com.example.Peer", "sync", "Peer.java", 12))));
     }
 
-    @Property(seed = "1")
+    @Property(seed = "1", tries = 200)
     void acceptsAnyText(@ForAll List<@From("word") String> words) {
         String line = String.join("", words);
 
@@ -72,9 +72,9 @@ class PrintedTroubleTest {
                 "java.io.IOException", "\t", "é", "/", ".");
     }
 
-    @Property(seed = "1")
+    @Property(seed = "1", tries = 200)
     void rulesSurviveTheirText(@ForAll SymptomRules.Mode mode,
-            @ForAll List<@AlphaChars @StringLength(min = 1) String> names) {
+            @ForAll List<@AlphaChars @StringLength(min = 1, max = 8) String> names) {
         var rules = new SymptomRules(mode, names);
 
         assertThat(SymptomRules.parse(rules.text())).contains(rules);

@@ -186,7 +186,7 @@ public final class Runs implements AutoCloseable {
                     record().failures() < Sweep.MOST_RECORDED ? run : Sweep.withoutEvents(run), outcome.failures());
             record().add(finding);
             context.log().add(finding);
-        } else if (outcome.refused().isEmpty() && state.check != Check.RACES && state.check != Check.DETERMINISM) {
+        } else if (givesNotices(outcome)) {
             run.recording().symptoms().likelyBugs().forEach(bug -> record().add(bug,
                     () -> new Finding(state.check, trial.subject(), order, origin.apply(run), Sweep.withoutEvents(run),
                             Map.of())));
@@ -195,6 +195,12 @@ public final class Runs implements AutoCloseable {
             record().passingSeeds().add(run);
         }
         return outcome;
+    }
+
+    /** Two checks only repeat seeds. The symptoms of a known failure are known too, but a class may have other tests. */
+    private boolean givesNotices(RunOutcome outcome) {
+        return state.check != Check.RACES && state.check != Check.DETERMINISM && outcome.refused().isEmpty()
+                && (outcome.known().isEmpty() || !outcome.run().tests().isEmpty());
     }
 
     private void addEvidence(RunOutcome outcome) {

@@ -64,10 +64,13 @@ final class BlockedLocks {
     void look(Deadlocks waits, Clock clock) {
         long now = clock.now();
         nextLook = now + INTERVAL_NANOS;
-        holders.entrySet().removeIf(held -> !held.getKey().linked || held.getKey().dead
-                || held.getKey().lastRan() != held.getValue().lastRan);
         List<SimThread> waiting =
                 faults.hasResumedSince(now - LONG_NANOS) ? List.of() : waits.atLocksSince(now - LONG_NANOS);
+        if (waiting.isEmpty() && searched.isEmpty() && holders.isEmpty()) {
+            return;
+        }
+        holders.entrySet().removeIf(held -> !held.getKey().linked || held.getKey().dead
+                || held.getKey().lastRan() != held.getValue().lastRan);
         searched.keySet().retainAll(waiting);
         waiting.stream().filter(waiter -> !waiter.process.state().isPaused()
                 && now - waiter.lastRan() > 2 * (searched.getOrDefault(waiter, 0L) - waiter.lastRan()))

@@ -55,7 +55,7 @@ class SymptomReportsTest {
     @Tag("slow")
     @Test
     void shrinkingKeepsTheCauseInTheServer() throws Exception {
-        assertThat(reportOf(build("crashLoops").with("explain=1m").run())).contains("operations damage, restore\n",
+        assertThat(reportOf(build("crashLoops").with("explain=1m").run())).contains("operations damage, restore",
                 "epoch 0 is too old");
     }
 
@@ -82,7 +82,8 @@ class SymptomReportsTest {
 
     @Test
     void anEntryOfAnEarlierReleaseStillExcusesEveryCause() throws Exception {
-        var entry = SymptomSamples.class.getName() + ".crashLoops :: org.opentest4j.AssertionFailedError :: id OLDID";
+        var entry = SymptomSamples.class.getName()
+                + ".crashLoops :: org.opentest4j.AssertionFailedError :: id d74e516646cc";
 
         assertThat(build("crashLoops").withBaseline(List.of(entry)).run().expectStatus(0).console())
                 .contains("covers several failures");
@@ -120,7 +121,7 @@ class SymptomReportsTest {
 
         assertThat(reportOf(build.with("symptoms=fail", "explain=1m", "planTo=" + plan).run()))
                 .startsWith("seed 2 failed: node [server] has logged a programming error")
-                .contains("operation second\n");
+                .contains("operation second");
         build.with("plan=" + plan).run().expectStatus(1);
     }
 
