@@ -155,8 +155,10 @@ final class ClassPoints {
 
     /** Returns whether it is a static initializer that writes only the fields of its own class, which no other thread can use yet. */
     private static boolean initializesOnly(MethodNode method, String owner) {
-        return method.name.matches("<clinit>|\\$clinit") && Stream.of(method.instructions.toArray())
-                .noneMatch(instruction -> instruction instanceof FieldInsnNode field && !field.owner.startsWith(owner)
-                        && (field.getOpcode() == Opcodes.PUTSTATIC || field.getOpcode() == Opcodes.PUTFIELD));
+        return (method.name.equals(Names.CLINIT) || method.name.equals(Names.INITIALIZER))
+                && Stream.of(method.instructions.toArray())
+                        .noneMatch(instruction -> instruction instanceof FieldInsnNode field
+                                && !Names.held(field.owner).equals(owner)
+                                && (field.getOpcode() == Opcodes.PUTSTATIC || field.getOpcode() == Opcodes.PUTFIELD));
     }
 }

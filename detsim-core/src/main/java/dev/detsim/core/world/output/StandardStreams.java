@@ -63,21 +63,24 @@ public final class StandardStreams extends DetsimStandardStreams {
 
     @Override
     public void beginEntry(Object entry) {
-        if (threads.running() instanceof SimThread thread) {
+        SimThread thread = threads.running();
+        if (thread != null) {
             log.symptoms.logs.begin(thread, entry);
         }
     }
 
     @Override
     public void endEntry(@Nullable Object logger, Object entry) {
-        if (threads.running() instanceof SimThread thread) {
+        SimThread thread = threads.running();
+        if (thread != null) {
             log.symptoms.logs.end(thread, logger, entry);
         }
     }
 
     @Override
     public void endsThread(@Nullable Throwable exception) {
-        if (threads.running() instanceof SimThread thread) {
+        SimThread thread = threads.running();
+        if (thread != null) {
             log.symptoms.endsThread(thread, exception);
         }
     }

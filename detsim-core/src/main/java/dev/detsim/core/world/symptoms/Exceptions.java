@@ -61,7 +61,7 @@ final class Exceptions {
                 : ProgramFrames.of(thrown).filter(Location::isShown).findFirst().map(Location::original);
     }
 
-    /** Returns whether the JVM, a collection or an assertion library has created an exception, and not a {@code throw} of the program. */
+    /** Returns whether the JVM, a collection or an assertion library has created an exception, and not a statement of the program. */
     static boolean isAccidental(ExceptionSummary thrown, @Nullable Throwable original) {
         return OF_JVM.matcher(thrown.message()).find() || (original != null && Stream
                 .of(decisive(original).getStackTrace()).limit(1)

@@ -63,7 +63,7 @@ record LogEntry(Object event) {
             case Enum<?> constant -> constant.name();
             case Throwable thrown -> Exceptions.of(thrown).text();
             case Number number when number.getClass().getClassLoader() == null -> number.toString();
-            case String _, StringBuilder _, Boolean _, Character _, UUID _, Duration _, Instant _ -> value.toString();
+            case String _, StringBuilder _, Boolean _, Character _, UUID _, Duration _, Instant _ -> String.valueOf(value);
             case null, default -> otherwise;
         };
     }

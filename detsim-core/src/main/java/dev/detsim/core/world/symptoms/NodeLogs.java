@@ -144,7 +144,6 @@ public final class NodeLogs {
             if (!isOfLogger) {
                 thread.warning = last != null && last.thrown().isEmpty() ? last : null;
             }
-
         });
     }
 

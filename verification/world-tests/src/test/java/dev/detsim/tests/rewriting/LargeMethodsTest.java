@@ -39,8 +39,24 @@ class LargeMethodsTest {
         assertThat(gaps(name)).satisfiesExactly(
                 gap -> assertThat(gap).contains("Scheduling points are kept").endsWith(".<clinit>"),
                 gap -> assertThat(gap).contains("Scheduling points are kept").endsWith(".run"),
-                gap -> assertThat(gap).contains("(long method)").endsWith(".<clinit>"),
                 gap -> assertThat(gap).contains("(long method)").endsWith(".run"));
+    }
+
+    /** Other threads can use the fields of the other class while the initializer runs. */
+    @Test
+    void aLongInitializerThatWritesToAnotherClassIsReported() {
+        var name = ClassDesc.of("large.Table");
+        var other = ClassDesc.of("large.TableCounter");
+        var classes = new Generated().with(other, 52, type -> type.withField("count", CD_int, PUBLIC_STATIC)).with(name,
+                52,
+                type -> type
+                        .withMethodBody(CLASS_INIT_NAME, MTD_void, ACC_STATIC,
+                                code -> repeat(code, 1_500, c -> c.iconst_1().putstatic(other, "count", CD_int))
+                                        .return_())
+                        .withMethodBody("run", INT, PUBLIC_STATIC,
+                                code -> code.getstatic(other, "count", CD_int).ireturn()));
+        returnsInEveryWorld(classes, name, 1);
+        assertThat(gaps(name)).singleElement().asString().contains("(long method)").endsWith(".<clinit>");
     }
 
     private static CodeBuilder count(CodeBuilder code, ClassDesc owner) {
