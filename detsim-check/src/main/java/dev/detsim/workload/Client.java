@@ -44,7 +44,7 @@ final class Client<C extends WorkloadClient, I, O> {
         scenario = run.scenario;
         seed = run.seed;
         nextRound = options.operations;
-        symptoms = new ClientSymptoms(run.host, tally);
+        symptoms = new ClientSymptoms(run.sim.integration(), tally);
         recorder = new Recorder<>(name, run, symptoms);
         session = newSession();
     }

@@ -1,17 +1,17 @@
 package dev.detsim.workload;
 
-import dev.detsim.core.symptom.WorkloadHost;
+import dev.detsim.Integration;
 
 /** Reports the operations of one client that throw or time out, for the record of symptoms. Until the system has answered, it may still be starting. */
 final class ClientSymptoms {
-    private final WorkloadHost host;
+    private final Integration world;
     private final Tally tally;
     private String kind = "";
     private boolean hasSucceeded;
     private int timeouts;
 
-    ClientSymptoms(WorkloadHost host, Tally tally) {
-        this.host = host;
+    ClientSymptoms(Integration world, Tally tally) {
+        this.world = world;
         this.tally = tally;
     }
 
@@ -32,12 +32,12 @@ final class ClientSymptoms {
     /** Reports an exception, unless it only follows the interrupt after a timeout. */
     void threw(Exception exception, boolean hadNoEffect, int timeoutsAtStart) {
         if (timeouts == timeoutsAtStart) {
-            host.operationThrew(kind, exception, hadNoEffect || !hasSucceeded);
+            world.operationThrew(kind, exception, hadNoEffect || !hasSucceeded);
         }
     }
 
     void timedOut(Thread thread) {
         timeouts++;
-        host.operationTimedOut(kind, thread, !tally.hasSuccess());
+        world.operationTimedOut(kind, thread, !tally.hasSuccess());
     }
 }

@@ -3,7 +3,6 @@ package dev.detsim.workload;
 import dev.detsim.Sim;
 import dev.detsim.check.Anomaly;
 import dev.detsim.check.History;
-import dev.detsim.core.symptom.WorkloadHost;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +36,6 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
     final Sim sim;
     final History<I, O> history;
     final HistoryAccess access;
-    final WorkloadHost host;
     final Servers<I, O> servers;
     final Tally tally;
     final Suspects suspects;
@@ -66,7 +64,6 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
         options = workload.options;
         // The clocks of the nodes can be wrong.
         history = new History<>(() -> Instant.EPOCH.plus(sim.now()));
-        host = (WorkloadHost) sim.integration();
         access = new HistoryAccess(history, sim.integration());
         servers = new Servers<>(workload, () -> access.read(history::operations));
         suspects = new Suspects(sim.integration());
@@ -85,7 +82,7 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
         var turns = start(client -> client.takeTurns(times));
         TimeUnit.NANOSECONDS.sleep(options.duration.toNanos());
         TimeUnit.NANOSECONDS.sleep(times.end() - now());
-        var minority = options.breaksMinority ? MinorityFailure.of(seed, options.servers, host.areCrashesEnabled())
+        var minority = options.breaksMinority ? MinorityFailure.of(seed, options.servers, sim.integration().areCrashesEnabled())
                 : Optional.<MinorityFailure>empty();
         sim.heal();
         LongSupplier nextDeadline = () -> Math.max(now(), times.afterBackoff()) + options.recovery.toNanos();
@@ -99,7 +96,7 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
         long deadline = nextDeadline.getAsLong();
         var anomalies = recoverAndCheck(deadline);
         if (!options.servers.isEmpty()) {
-            boolean mayHelp = host.hasBrokenConnections();
+            boolean mayHelp = sim.integration().hasBrokenConnections();
             broken = sim.integration().timeOutBrokenConnections();
             anomalies = mayHelp ? afterTcpTimeouts(anomalies) : anomalies;
         }
@@ -148,7 +145,7 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
                 + options.recovery.toMillis() + " ms after the faults";
         var after = recoverAndCheck(newDeadline());
         if (after.isEmpty() && waiting.isEmpty()) {
-            host.rescuedByTcp(behind.isEmpty() ? options.servers.get(0).name() : behind.get(0), problem);
+            sim.integration().rescuedByTcp(behind.isEmpty() ? options.servers.get(0).name() : behind.get(0), problem);
         }
         return after;
     }

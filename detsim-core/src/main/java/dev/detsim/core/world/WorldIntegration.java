@@ -14,7 +14,6 @@ import dev.detsim.core.node.SimNodes;
 import dev.detsim.core.node.StatementFaults;
 import dev.detsim.core.plan.ErrorReply;
 import dev.detsim.core.plan.PlanText;
-import dev.detsim.core.symptom.WorkloadHost;
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Payload;
@@ -38,7 +37,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The implementation of {@link Integration}. */
-final class WorldIntegration implements Integration, WorkloadHost {
+final class WorldIntegration implements Integration {
     private final Threads threads;
     private final EventLog events;
     private final RunLog log;

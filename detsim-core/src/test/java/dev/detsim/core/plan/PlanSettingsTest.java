@@ -49,7 +49,7 @@ class PlanSettingsTest {
     @CsvSource(delimiter = '|', textBlock = """
             format 10                         | a plan of a later format needs a later release of detsim
             format 1;format 2                 | line 1 already sets [format]
-            option                            | expected option NAME VALUE, where NAME is races, memory, share,
+            option                            | expected option NAME VALUE, where NAME is races, symptoms, memory,
             option seeds 3                    | expected option NAME VALUE
             option races notice               | expected option races with the value stale
             option memory                     | expected option memory with the value classes and packages

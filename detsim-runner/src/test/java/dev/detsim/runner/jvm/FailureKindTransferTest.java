@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.DeadlockError;
 import dev.detsim.StuckError;
+import dev.detsim.SymptomError;
 import dev.detsim.TimeLimitError;
 import dev.detsim.UncaughtError;
 import dev.detsim.core.plan.MissedPlace;
@@ -22,7 +23,7 @@ class FailureKindTransferTest {
     /** One exception of each kind, in the order of the constants. */
     private static final List<Throwable> FAILURES = List.of(new StuckError(SECOND, "", ""), new LostSeed(""),
             new MissedPlace(""), new DeadlockError(""), new TimeLimitError(SECOND, ""),
-            new UncaughtError("", "", new Error()), new LeakedThreadsError("", List.of()), new TimeoutException(),
+            new UncaughtError("", "", new Error()), new LeakedThreadsError("", List.of()), new SymptomError("", null), new TimeoutException(),
             new UnsatisfiedLinkError(), new AssertionError(), new IllegalStateException());
 
     @Test

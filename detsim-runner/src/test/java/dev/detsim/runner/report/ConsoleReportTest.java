@@ -3,6 +3,8 @@ package dev.detsim.runner.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.RunResult;
+import dev.detsim.core.symptom.Symptom;
+import dev.detsim.core.symptom.Symptoms;
 import dev.detsim.core.trace.Folds;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Payload;
@@ -46,6 +48,8 @@ class ConsoleReportTest {
             IntStream.range(0, 12).mapToObj(i -> "app/worker-" + i + " waits since 1.000000 s for bytes from db:5432")
                     .toList();
     private static final List<Printed> OUTPUT = List.of(new Printed(false, WARNING.getBytes(StandardCharsets.UTF_8)));
+    private static final Symptoms SYMPTOMS = new Symptoms(List.of(new Symptom(Symptom.Type.WARNING, "lost", WARNING,
+            Optional.empty(), new Symptom.Origin("app", "main", 1, MILLISECOND), 1)), List.of(), List.of(), true);
 
     @TempDir
     private Path directory;
@@ -77,9 +81,9 @@ class ConsoleReportTest {
     }
 
     @Test
-    void theTimelineHasTheFaultAndItsWarningButNoNoise() {
+    void theReportHasTheWarningAndTheFaultButNoNoise() {
         assertThat(error().toString())
-                .containsSubsequence("\nTimeline ", " is killed\n", "prints: " + WARNING, "the test fails")
+                .containsSubsequence("\nSymptoms", WARNING, "\nTimeline ", " is killed\n", "the test fails")
                 .doesNotContain("=====", ":: Shop ::", "mkdir");
     }
 
@@ -182,7 +186,7 @@ class ConsoleReportTest {
 
     private static Throwable error(Replays replays, Settings options) {
         var events = events();
-        var recording = new Recording(events, events.size(), Folds.NONE).waiting(BLOCKED).printed(OUTPUT);
+        var recording = new Recording(events, events.size(), Folds.NONE).waiting(BLOCKED).printed(OUTPUT).showing(SYMPTOMS);
         var run = new RunResult(SEED, Optional.of(new AssertionError(String.join("\n", MESSAGE))), events.size(),
                 events.size() * MILLISECOND, 1, recording, new TreeMap<>(), List.of(), Map.of());
         return new FailureReport(LaunchTool.MAVEN, FINGERPRINT, options, replays)

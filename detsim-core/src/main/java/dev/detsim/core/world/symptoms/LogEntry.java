@@ -2,7 +2,6 @@ package dev.detsim.core.world.symptoms;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -63,7 +62,7 @@ record LogEntry(Object event) {
             case Enum<?> constant -> constant.name();
             case Throwable thrown -> Exceptions.of(thrown).text();
             case Number number when number.getClass().getClassLoader() == null -> number.toString();
-            case String _, StringBuilder _, Boolean _, Character _, UUID _, Duration _, Instant _ -> String.valueOf(value);
+            case String _, StringBuilder _, Boolean _, Character _, Duration _, Instant _ -> String.valueOf(value);
             case null, default -> otherwise;
         };
     }

@@ -70,7 +70,7 @@ public final class NodeLogs {
     @SuppressWarnings("ReferenceEquality") // The program's equals methods must not run.
     private void stackTrace(SimThread thread, Throwable printed) {
         check(thread, "", printed);
-        var heading = thread.warning;
+        var heading = thread.warning instanceof Symptom warning ? warning : null;
         thread.warning = null;
         if (heading != null && log.origin(thread).nanos() - heading.first().nanos() < LONGEST_GAP_NANOS) {
             // Simple loggers print the message first, and then let the exception print itself.

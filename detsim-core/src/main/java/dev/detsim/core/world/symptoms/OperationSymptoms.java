@@ -21,7 +21,7 @@ public final class OperationSymptoms {
         this.threads = threads;
     }
 
-    /** Implements {@code WorkloadHost.operationThrew} for the calling thread. */
+    /** Implements {@code Integration.operationThrew} for the calling thread. */
     public void threw(String kind, Throwable exception, boolean isExpected) {
         SimThread thread = Objects.requireNonNull(threads.running());
         log.observe(thread, () -> {
@@ -38,7 +38,7 @@ public final class OperationSymptoms {
         });
     }
 
-    /** Implements {@code WorkloadHost.operationTimedOut}. */
+    /** Implements {@code Integration.operationTimedOut}. */
     @SuppressWarnings("ReferenceEquality") // The program's equals methods must not run.
     public void timedOut(String kind, Thread visible, boolean isExpected) {
         log.observe(null, () -> threads.list().stream().filter(thread -> thread.visible() == visible)
@@ -61,7 +61,7 @@ public final class OperationSymptoms {
                         symptom.thrown().stream().flatMap(own -> Stream.of(own.method(), own.type()))).toList());
     }
 
-    /** Implements {@code WorkloadHost.rescuedByTcp}. */
+    /** Implements {@code Integration.rescuedByTcp}. */
     public void rescuedByTcp(String server, String problem) {
         log.observe(null, () -> {
             var origin = log.origin(server, "");

@@ -30,7 +30,7 @@ class FailingTestsTest {
                 .satisfiesExactly(
                         first -> assertThat(first).contains("prints: first", "virtual time 1.0")
                                 .doesNotContain("cleans up after first"),
-                        second -> assertThat(second).contains("prints: second", "virtual time 3.0",
-                                "prints: cleans up after first"));
+                        second -> assertThat(second).contains("prints: second", "virtual time 3.0")
+                                .doesNotContain("prints: first", "cleans up after first"));
     }
 }
