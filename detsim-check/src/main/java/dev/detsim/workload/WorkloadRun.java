@@ -82,7 +82,8 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
         var turns = start(client -> client.takeTurns(times));
         TimeUnit.NANOSECONDS.sleep(options.duration.toNanos());
         TimeUnit.NANOSECONDS.sleep(times.end() - now());
-        var minority = options.breaksMinority ? MinorityFailure.of(seed, options.servers, sim.integration().areCrashesEnabled())
+        var minority = options.breaksMinority
+                ? MinorityFailure.of(seed, options.servers, sim.integration().areCrashesEnabled())
                 : Optional.<MinorityFailure>empty();
         sim.heal();
         LongSupplier nextDeadline = () -> Math.max(now(), times.afterBackoff()) + options.recovery.toNanos();

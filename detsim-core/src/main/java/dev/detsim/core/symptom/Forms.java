@@ -19,9 +19,15 @@ public final class Forms {
             int start = at;
             boolean isValue = false;
             boolean hasLetter = false;
-            for (; at < end && isInWord(message.charAt(at)); at++) {
-                isValue |= message.charAt(at) == '/' || Character.isDigit(message.charAt(at));
-                hasLetter |= Character.isLetter(message.charAt(at));
+            for (; at < end; at++) {
+                char next = message.charAt(at);
+                if ((next >= 'a' && next <= 'z') || (next >= 'A' && Character.isLetter(next))) {
+                    hasLetter = true;
+                } else if (next == '/' || Character.isDigit(next)) {
+                    isValue = true;
+                } else if (next == ' ' || "._-$@".indexOf(next) < 0) {
+                    break;
+                }
             }
             if (hasLetter && !isValue) {
                 form.append(words++ == 0 ? "" : " ").append(message, start, at);
@@ -29,9 +35,5 @@ public final class Forms {
             at -= at > start ? 1 : 0;
         }
         return form.toString();
-    }
-
-    private static boolean isInWord(char next) {
-        return Character.isLetterOrDigit(next) || "/._-$@".indexOf(next) >= 0;
     }
 }

@@ -36,7 +36,9 @@ public final class ProgramFrames {
 
     /** Returns whether the class with this name belongs to the program. */
     public static boolean isOfProgram(String className) {
-        return !DETSIM.matcher(className).matches() && !LIBRARIES.matcher(className).matches();
+        // Most frames need no pattern, and this runs for each logged exception.
+        return !className.startsWith("java.") && !className.startsWith("jdk.")
+                && !(className.startsWith("dev.") ? DETSIM : LIBRARIES).matcher(className).matches();
     }
 
     /** Returns the program's frames in an exception, the innermost first. */

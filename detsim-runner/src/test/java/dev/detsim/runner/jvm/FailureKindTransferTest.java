@@ -23,7 +23,8 @@ class FailureKindTransferTest {
     /** One exception of each kind, in the order of the constants. */
     private static final List<Throwable> FAILURES = List.of(new StuckError(SECOND, "", ""), new LostSeed(""),
             new MissedPlace(""), new DeadlockError(""), new TimeLimitError(SECOND, ""),
-            new UncaughtError("", "", new Error()), new LeakedThreadsError("", List.of()), new SymptomError("", null), new TimeoutException(),
+            new UncaughtError("", "", new Error()), new LeakedThreadsError("", List.of()), new SymptomError("", null),
+            new TimeoutException(),
             new UnsatisfiedLinkError(), new AssertionError(), new IllegalStateException());
 
     @Test

@@ -186,7 +186,8 @@ class ConsoleReportTest {
 
     private static Throwable error(Replays replays, Settings options) {
         var events = events();
-        var recording = new Recording(events, events.size(), Folds.NONE).waiting(BLOCKED).printed(OUTPUT).showing(SYMPTOMS);
+        var recording =
+                new Recording(events, events.size(), Folds.NONE).waiting(BLOCKED).printed(OUTPUT).showing(SYMPTOMS);
         var run = new RunResult(SEED, Optional.of(new AssertionError(String.join("\n", MESSAGE))), events.size(),
                 events.size() * MILLISECOND, 1, recording, new TreeMap<>(), List.of(), Map.of());
         return new FailureReport(LaunchTool.MAVEN, FINGERPRINT, options, replays)

@@ -4,11 +4,11 @@ import dev.detsim.core.symptom.LogLevels;
 import dev.detsim.core.symptom.PrintedTrouble;
 import dev.detsim.core.symptom.Symptom;
 import dev.detsim.core.vm.SimThread;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the symptoms in what threads log and print. An entry that a logger also prints counts once. */
@@ -23,7 +23,7 @@ public final class NodeLogs {
     private static final long LONGEST_GAP_NANOS = 1_000_000_000;
 
     private final SymptomLog log;
-    private final Deque<String> logged = new ArrayDeque<>();
+    private final SequencedSet<String> logged = new LinkedHashSet<>();
     private final List<String> forbidden = new ArrayList<>();
 
     NodeLogs(SymptomLog log) {
@@ -121,10 +121,10 @@ public final class NodeLogs {
         int end = message.indexOf('\n');
         String line = end < 0 ? message : message.substring(0, end);
         if (line.length() >= SHORTEST && line.length() <= LONGEST) {
-            if (logged.size() == REMEMBERED) {
+            logged.addFirst(line);
+            if (logged.size() > REMEMBERED) {
                 logged.removeLast();
             }
-            logged.addFirst(line);
         }
     }
 
