@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
  */
 record Request(Protocol protocol, String resource, Set<String> values, boolean isRead, String result) {
     private static final Pattern HTTP = Pattern.compile("([A-Z]+) (/[^\\s?]*+)(\\S*+) HTTP/.*");
-    /** The name of the client comes first if the server has several. */
-    private static final Pattern WITH_RESULT = Pattern.compile("(?s)(?:[\\w.:-]+: )?(.*?)(?: -> (.*))?");
+    /** The name of the connection, such as {@code app#2}, may come first. */
+    private static final Pattern WITH_RESULT = Pattern.compile("(?s)(?:\\S+: )?(.*?)(?: -> (.*))?");
     private static final Pattern TABLE = Pattern.compile("(?i)\\b(?:from|into|update) ([\\w.\"`]+)");
     private static final Pattern LITERAL = Pattern.compile("'[^']*+'|\\b\\d++\\b");
     private static final Pattern WORD = Pattern.compile("\"[^\"]*+\"|\\S++");

@@ -91,7 +91,15 @@ public final class Requests {
                         && events.get(index).interruption().flatMap(Location::frame).equals(location.get().frame())
                         && events.get(index).interruption().isPresent())
                 .min(Comparator.comparingLong(index -> Math.abs(events.get(index).step() - interruption.step())))
+                .filter(index -> !mayHaveSent(index))
                 .flatMap(index -> nextMessage(events.subList(index, events.size()).stream(), interruption.place()));
+    }
+
+    /** A thread can also be interrupted in a write after its bytes have left. The next message then belongs to another write. */
+    private boolean mayHaveSent(int interruption) {
+        var own = events.get(interruption);
+        return events.subList(0, interruption).reversed().stream().takeWhile(event -> event.step() == own.step())
+                .anyMatch(event -> event.place().equals(own.place()) && event.kind() == Kind.NETWORK);
     }
 
     /** Returns the message that a thread is about to write, in or after a step. */

@@ -77,11 +77,11 @@ class SymptomSamples {
     @Simulation(seeds = 2, delays = Delays.NONE)
     void readsAStaleKey(Sim sim) {
         List.of("GET stock -> nil", "DEL stock -> 0", "SET stock 5 -> OK")
-                .forEach(command -> sim.integration().emit("command", "test: " + command));
+                .forEach(command -> sim.integration().emit("command", "test#1: " + command));
         IntStream.range(0, 40)
-                .forEach(count -> sim.integration().emit("command", "test: INCR requests -> " + (100 + count)));
-        sim.integration().emit("command", "test: GET stock -> 5");
-        sim.integration().emit("command", "test: DEL session -> 1");
+                .forEach(count -> sim.integration().emit("command", "test#1: INCR requests -> " + (100 + count)));
+        sim.integration().emit("command", "test#1: GET stock -> 5");
+        sim.integration().emit("command", "test#1: DEL session -> 1");
         assertEquals(4, 5);
     }
 
