@@ -151,9 +151,10 @@ final class MappedFiles {
     /** Behind the end of the file there are zeros. */
     private static void copy(OpenFile file, long position, long length, DetsimMappedMemory to, long at) {
         byte[] bytes = new byte[(int) Math.min(length, PAGE)];
+        var touched = TouchedPages.of(to, at, length);
         for (long done = 0; done < length;) {
-            int n = (int) Math.min(PAGE - (position + done) % PAGE, length - done);
-            if (!areBothEmpty(file, position + done, to, at + done)) {
+            int n = (int) Math.min(PAGE - inPage(position + done), length - done);
+            if (!areBothEmpty(file, position + done, to, at + done, touched)) {
                 Arrays.fill(bytes, (byte) 0);
                 file.read(ByteBuffer.wrap(bytes, 0, n), position + done);
                 to.write(at + done, bytes, n);
@@ -166,9 +167,15 @@ final class MappedFiles {
      * Returns whether a page is a hole in the file and has only zeros in memory. Preallocated files, such as Kafka's indexes, consist
      * mostly of such pages. Skipping them saves two copies, and the operating system need not allocate memory for them.
      */
-    private static boolean areBothEmpty(OpenFile file, long position, DetsimMappedMemory memory, long at) {
-        return position % PAGE == at % PAGE && file.inode() instanceof RegularFile regular && regular.isHole(position)
-                && memory.isZeroPage(at);
+    private static boolean areBothEmpty(OpenFile file, long position, DetsimMappedMemory memory, long at,
+            TouchedPages touched) {
+        return inPage(position) == inPage(at) && file.inode() instanceof RegularFile regular && regular.isHole(position)
+                && (!touched.contains(memory.address() + at) || memory.isZeroPage(at));
+    }
+
+    /** Returns the offset of a position in its page. Without the optimizing compiler, a division is a call into the VM. */
+    private static long inPage(long position) {
+        return position & (PAGE - 1);
     }
 
     /** Writes what was stored into the memory of a file. To be called before anybody reads, forces or changes the file. */
@@ -183,9 +190,10 @@ final class MappedFiles {
         byte[] stored = new byte[PAGE];
         byte[] kept = new byte[PAGE];
         long end = Math.min(m.to, m.file.inode().size());
+        var touched = TouchedPages.of(m.memory, m.from, Math.max(0, end - m.from));
         for (long at = m.from; at < end;) {
-            int n = (int) Math.min(PAGE - at % PAGE, end - at);
-            if (!areBothEmpty(m.file, at, m.memory, at)) {
+            int n = (int) Math.min(PAGE - inPage(at), end - at);
+            if (!areBothEmpty(m.file, at, m.memory, at, touched)) {
                 m.memory.read(at, stored, n);
                 m.file.read(ByteBuffer.wrap(kept, 0, n), at);
                 settle(m.file, at, Arrays.mismatch(stored, 0, n, kept, 0, n), ByteBuffer.wrap(stored, 0, n));

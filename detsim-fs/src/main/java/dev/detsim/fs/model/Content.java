@@ -66,7 +66,7 @@ final class Content {
 
     /** Returns whether the page that contains this position was never written, and so reads as zeros. */
     boolean isHole(long position) {
-        long page = position / PAGE;
+        long page = position >> Integer.numberOfTrailingZeros(PAGE);
         return page * PAGE >= originSize && (page >= pages.length || pages[(int) page] == null);
     }
 

@@ -1,7 +1,6 @@
 package dev.detsim.fs.model;
 
 import java.util.Arrays;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +34,7 @@ final class Overlay {
      */
     private final class Under implements Directory.Underlay {
         private final String path;
+        private String @Nullable [] sorted;
         private @Nullable Set<String> names;
         private boolean unreadable;
 
@@ -44,19 +44,27 @@ final class Overlay {
 
         @Override
         public @Nullable Inode look(String name) {
-            boolean there = names().contains(name) || unreadable;
+            boolean there = Arrays.binarySearch(sorted(), name, host.order()) >= 0 || unreadable;
             return there ? inode(path.equals("/") ? path + name : path + "/" + name) : null;
         }
 
         @Override
         public Set<String> names() {
             if (names == null) {
-                String[] list = host.list(path);
-                unreadable = list == null;
                 names = new TreeSet<>(host.order());
-                names.addAll(list == null ? List.of() : Arrays.asList(list));
+                names.addAll(Arrays.asList(sorted()));
             }
             return names;
+        }
+
+        private String[] sorted() {
+            if (sorted == null) {
+                String[] list = host.list(path);
+                unreadable = list == null;
+                sorted = list == null ? new String[0] : list.clone();
+                Arrays.sort(sorted, host.order());
+            }
+            return sorted;
         }
     }
 

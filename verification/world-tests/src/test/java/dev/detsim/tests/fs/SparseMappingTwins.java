@@ -26,6 +26,7 @@ final class SparseMappingTwins {
         Map<String, FileTwin> twins = new LinkedHashMap<>();
         twins.put("storesIntoHolesReachTheFile", SparseMappingTwins::storesIntoHolesReachTheFile);
         twins.put("aMappingSeesNewHolesAsZeros", SparseMappingTwins::aMappingSeesNewHolesAsZeros);
+        twins.put("aLargeMappingKeepsItsFewStores", SparseMappingTwins::aLargeMappingKeepsItsFewStores);
         return twins;
     }
 
@@ -56,6 +57,24 @@ final class SparseMappingTwins {
             f.write(ByteBuffer.wrap(new byte[] {1}), 3 * 4096 - 1);
             assertThat(map.get(5000)).isZero();
             assertThat(Files.readAllBytes(file)[5000]).isZero();
+        }
+    }
+
+    /** A mapping of this size asks the kernel which pages were touched. */
+    static void aLargeMappingKeepsItsFewStores(Path dir) throws IOException {
+        Path file = dir.resolve("a");
+        byte[] expected = new byte[1_500 * 4096 + 10];
+        int start = 3 * 4096 + 5;
+        try (FileChannel f = FileChannel.open(file, CREATE, READ, WRITE)) {
+            MappedByteBuffer map = f.map(MapMode.READ_WRITE, start, expected.length - start);
+            for (int at : new int[] {start, 700 * 4096 - 1, 900 * 4096, expected.length - 1}) {
+                map.put(at - start, (byte) 7);
+                expected[at] = 7;
+                assertThat(Files.readAllBytes(file)).isEqualTo(expected);
+            }
+            f.truncate(start + 1);
+            f.write(ByteBuffer.wrap(new byte[1]), expected.length - 1);
+            assertThat(map.get(900 * 4096 - start)).isZero();
         }
     }
 }
