@@ -3,6 +3,7 @@ package dev.detsim.agent.cache;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.detsim.agent.AgentException;
+import dev.detsim.agent.CacheHome;
 import dev.detsim.agent.classfile.Relevance;
 import dev.detsim.agent.jdk.JdkNeeds;
 import dev.detsim.agent.rewrite.ClassRewriter;
@@ -33,14 +34,14 @@ public record CacheDirectory(Optional<Path> path) {
      * The number of files that are kept of each kind, by the beginning of their names. Each build of the agent leaves
      * some behind.
      */
-    private static final Map<String, Integer> KEPT = Map.of("jdk-", 4, "statics-", 64);
+    private static final Map<String, Integer> KEPT = Map.of("jdk-", 4, "statics-", 64, "work-", 1024);
     private static final String SUFFIX = ".cache";
 
     /** The directory that the user named, or else the first usable one of the usual places. */
     public static CacheDirectory choose(@Nullable Path named, Map<String, String> environment) {
         if (named == null) {
             return new CacheDirectory(
-                    home(environment, System.getProperty("user.home")).filter(CacheDirectory::isUsable)
+                    CacheHome.of(environment, System.getProperty("user.home")).filter(CacheDirectory::isUsable)
                             .or(() -> temporary(Path.of(System.getProperty("java.io.tmpdir")))));
         }
         if (!isUsable(named)) {
@@ -48,13 +49,6 @@ public record CacheDirectory(Optional<Path> path) {
                     + " the agent argument [cache=...] or with DETSIM_AGENT_CACHE");
         }
         return new CacheDirectory(Optional.of(named));
-    }
-
-    /** For a user ID without a name, the JDK gives the home directory as "?". */
-    static Optional<Path> home(Map<String, String> environment, String userHome) {
-        return Stream.of(Path.of(environment.getOrDefault("XDG_CACHE_HOME", "")), Path.of(userHome, ".cache"),
-                Path.of(environment.getOrDefault("HOME", ""), ".cache")).filter(Path::isAbsolute).findFirst()
-                .map(caches -> caches.resolve("detsim"));
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.detsim.agent.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.agent.CacheHome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,8 +33,8 @@ class CacheDirectoryTest {
 
     @Test
     void aUserWithoutANameGetsNoCacheInTheProject() {
-        assertThat(CacheDirectory.home(Map.of(), "?")).isEmpty();
-        assertThat(CacheDirectory.home(Map.of("HOME", "/home/user"), "?"))
+        assertThat(CacheHome.of(Map.of(), "?")).isEmpty();
+        assertThat(CacheHome.of(Map.of("HOME", "/home/user"), "?"))
                 .contains(Path.of("/home/user/.cache/detsim"));
     }
 

@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 record Replayer(Trial trial, RunResult first, Experiments experiments, RunFiles files) {
     /** Number of final steps for which source locations are recorded. */
     private static final int LOCATED_STEPS = 1000;
-    /** A run with fewer steps is too short for the optimizing compiler. */
-    private static final long FEW_STEPS = 200_000;
+    /** A few runs with fewer steps than this are too short for the optimizing compiler. */
+    private static final long FEW_STEPS = 2_000_000;
     /** Number of a seed's failures whose failing lines are searched for fields to watch. */
     private static final int INSPECTED_FAILURES = 4;
 

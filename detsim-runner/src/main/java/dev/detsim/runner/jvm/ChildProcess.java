@@ -6,6 +6,7 @@ import dev.detsim.core.run.AssertionPlaces;
 import dev.detsim.core.run.RewriteGaps;
 import dev.detsim.runner.jvm.ChildProcesses.Printed;
 import dev.detsim.runner.launch.LastLines;
+import dev.detsim.runner.launch.WorkLength;
 import dev.detsim.runner.sweep.Subject;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -217,6 +218,7 @@ final class ChildProcess implements SeedProcess {
     /** Hangs up, so that the process keeps what it has rewritten, and ends. If it takes too long for that, it is killed. */
     @Override
     public void close() {
+        WorkLength.addChild(isAlive() ? cpuNanos() : 0);
         try {
             if (hangUp()) {
                 process.waitFor(FAREWELL);

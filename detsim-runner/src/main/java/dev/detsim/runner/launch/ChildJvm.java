@@ -42,7 +42,7 @@ record ChildJvm(List<String> command) {
     }
 
     /** Describes a child on the JDK in {@code home}, for tests such as {@code test}. */
-    static ChildJvm like(Path home, Class<?> test, boolean isSmall) throws IOException {
+    static ChildJvm like(Path home, Class<?> test, boolean isShort, boolean isCheaperWithC1) throws IOException {
         var command = new ArrayList<>(List.of(JdkFinder.launcher(home).toString(), "-XX:+IgnoreUnrecognizedVMOptions"));
         if (hasOldByteBuddy(test.getClassLoader())) {
             command.add("-Dnet.bytebuddy.experimental=true");
@@ -54,7 +54,7 @@ record ChildJvm(List<String> command) {
                 .filter(argument -> !OF_THIS_JDK.matcher(argument).matches()).map(Jacoco::withExclusions)
                 .forEach(command::add);
         command.addAll(JvmTuning.options(String.join(" ", command),
-                isSmall || JvmTuning.isShort(name -> System.getProperty(name, ""))));
+                isShort, isCheaperWithC1));
         if (!DetsimAgent.isOnCommandLine()) {
             command.add("-javaagent:" + agent());
         }
@@ -87,7 +87,7 @@ record ChildJvm(List<String> command) {
 
     /** Starts the child, which lives until this JVM or its build ends. */
     @SuppressWarnings("FutureReturnValueIgnored")
-    Connection start(boolean wantsSpare) throws IOException {
+    Connection start(boolean wantsSpare, String workFile) throws IOException {
         if (BUILD.filter(build -> !build.isAlive()).isPresent()) {
             throw new IllegalStateException("the build that started these tests has ended");
         }
@@ -95,7 +95,8 @@ record ChildJvm(List<String> command) {
         // The child deletes the file, unless it does not start.
         Files.write(arguments, NativeEncoding.encode(JvmArguments.file(command.subList(1, command.size()))));
         var builder =
-                new ProcessBuilder(command.get(0), "@" + arguments, arguments.toString(), String.valueOf(wantsSpare))
+                new ProcessBuilder(command.get(0), "@" + arguments, arguments.toString(), String.valueOf(wantsSpare),
+                        workFile)
                         .redirectErrorStream(true);
         builder.environment().keySet().removeAll(JvmArguments.VARIABLES);
         var process = builder.start();

@@ -20,11 +20,13 @@ public final class HostMain {
     private HostMain() {
     }
 
-    /** Deletes the argument file {@code arguments[0]}, serves the parent JVM, and exits with it. {@code arguments[1]} asks for a spare JVM. */
+    /** Deletes the argument file {@code arguments[0]}, serves the parent JVM, and exits with it. {@code arguments[1]} asks for a spare JVM, and
+     * {@code arguments[2]} is the file of a {@link WorkLength}. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         var server = new HostServer(System.in, FramedStreams.writer(new FileOutputStream(FileDescriptor.out)));
         Files.delete(Path.of(arguments[0]));
         WANTS_SPARE.set(Boolean.parseBoolean(arguments[1]));
+        WorkLength.recordAtExit(arguments[2]);
         var standardError = System.err;
         System.setIn(InputStream.nullInputStream());
         System.setOut(new PrintStream(new Relay(server, false), true, StandardCharsets.UTF_8));

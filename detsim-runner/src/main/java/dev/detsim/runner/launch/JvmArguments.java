@@ -19,7 +19,8 @@ public final class JvmArguments {
             + "|-XX:(AOTCacheOutput|ArchiveClassesAtExit)=.*|[^-].*|-Xloggc:.*|-Xlog:[^:]*:(?!std(out|err)\\b)[^:].*");
     /** Properties that follow from how a JVM was started. */
     private static final Pattern OF_ONE_JVM = Pattern.compile("java\\.vm\\.(info|compressedOopsMode)"
-            + "|sun\\.(java\\.(command|launcher)|management\\.compiler)|jdk\\.module\\.main.*|std(out|err)\\.encoding");
+            + "|sun\\.(java\\.(command|launcher)|management\\.compiler)|jdk\\.module\\.main.*|std(out|err)\\.encoding"
+            + "|" + Pattern.quote(WorkLength.PROPERTY));
     /** Properties that a JVM derives from its JDK and its machine. */
     private static final Pattern OF_THE_JDK =
             Pattern.compile("java\\.(home|library\\.path|(version|vendor|vm|specification"

@@ -29,6 +29,10 @@ public final class JvmTuning {
     private static final Pattern COLLECTOR = Pattern.compile(FILE + "|-XX:[+-]Use\\w*GC\\b|-XX:\\+AggressiveHeap");
     private static final Pattern COMPILER = Pattern.compile(FILE + "|-X(int|comp|mixed)|-XX:[+-]?Tiered");
     private static final Pattern PAGES = Pattern.compile(FILE + "|-XX:[+-]Use\\w*(Large|Huge)Pages");
+    private static final Pattern METASPACE = Pattern.compile(FILE + "|-XX:(Max)?MetaspaceSize=");
+    /** By default, the JVM makes a full collection each time that loaded classes have grown by a few megabytes. */
+    private static final String ROOMY_METASPACE = "-XX:MetaspaceSize=256m";
+    static final String ONLY_C1 = "-XX:TieredStopAtLevel=1";
 
     private JvmTuning() {
     }
@@ -40,13 +44,21 @@ public final class JvmTuning {
      * @param isShort whether the JVM will run only a few seeds
      */
     public static List<String> options(String given, boolean isShort) {
+        return options(given, isShort, isShort);
+    }
+
+    /** Does the same for work that is known to be cheaper with or without the optimizing compiler. */
+    public static List<String> options(String given, boolean isShort, boolean isCheaperWithC1) {
         var options = new ArrayList<String>();
         if (!COLLECTOR.matcher(given).find()) {
             boolean isSerial = isShort || Runtime.getRuntime().availableProcessors() <= FEW_PROCESSORS;
             options.add(isSerial ? "-XX:+UseSerialGC" : "-XX:+UseParallelGC");
         }
-        if (isShort && !COMPILER.matcher(given).find()) {
-            options.add("-XX:TieredStopAtLevel=1");
+        if (isCheaperWithC1 && !COMPILER.matcher(given).find()) {
+            options.add(ONLY_C1);
+        }
+        if (!METASPACE.matcher(given).find()) {
+            options.add(ROOMY_METASPACE);
         }
         if (!isShort && !PAGES.matcher(given).find() && offersHugePages()) {
             options.add("-XX:+UseTransparentHugePages");
@@ -69,8 +81,18 @@ public final class JvmTuning {
      * @param options the names of all system properties, configuration parameters and environment variables
      */
     static boolean isSmall(List<Method> simulations, Stream<String> options) {
-        return options.noneMatch(OPTION.asMatchPredicate()) && !simulations.isEmpty()
+        return options.noneMatch(JvmTuning::isOption) && !simulations.isEmpty()
                 && simulations.stream().mapToLong(JvmTuning::smallSeeds).sum() <= SMALL_SEEDS;
+    }
+
+    /** Returns whether these simulations have so few seeds that even a cluster or a framework ends before the optimizing compiler pays off. */
+    static boolean hasFewSeeds(List<Method> simulations, Stream<String> options) {
+        return options.noneMatch(JvmTuning::isOption) && !simulations.isEmpty()
+                && simulations.stream().mapToLong(JvmTuning::seeds).sum() <= FEW_SEEDS;
+    }
+
+    static boolean isOption(String name) {
+        return OPTION.matcher(name).matches();
     }
 
     /** Returns whether {@linkplain #isSmall small} simulations will probably need another JVM, and a processor is free to start it. */
@@ -83,13 +105,17 @@ public final class JvmTuning {
         return false;
     }
 
-    /** Returns the seeds of a simulation that may be small, and else too many. This module cannot name the annotation's class. */
+    /** Returns the seeds of a simulation that may be small, and else too many. */
     private static long smallSeeds(Method simulation) {
+        return simulation.getParameterCount() == 0 && simulation.getDeclaringClass().getAnnotations().length == 0
+                ? seeds(simulation) : Integer.MAX_VALUE;
+    }
+
+    /** Returns the seeds of a simulation that runs nothing else, and else too many. This module cannot name the annotation's class. */
+    private static long seeds(Method simulation) {
         var annotations = simulation.getAnnotations();
         try {
-            if (annotations.length == 1 && simulation.getParameterCount() == 0
-                    && simulation.getDeclaringClass().getAnnotations().length == 0
-                    && attribute(annotations[0], "enumerate").equals("")
+            if (annotations.length == 1 && attribute(annotations[0], "enumerate").equals("")
                     && Array.getLength(attribute(annotations[0], "seed")) == 0) {
                 return (Integer) attribute(annotations[0], "seeds");
             }

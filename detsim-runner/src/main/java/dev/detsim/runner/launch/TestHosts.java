@@ -7,11 +7,11 @@ import java.lang.management.ManagementFactory;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -60,12 +60,18 @@ public final class TestHosts {
                             have no effect. To debug them, set the JDK of your run configuration to [%s]."""
                             .formatted(Runtime.version().feature(), jdk));
         }
-        var names =
-                Stream.of(parameters.keySet(), System.getProperties().stringPropertyNames(), System.getenv().keySet())
-                        .flatMap(Set::stream);
-        boolean isSmall = JvmTuning.isSmall(selected, names);
-        var child = ChildJvm.like(jdk, test, isSmall);
-        return open(child.command(), () -> child.start(isSmall && JvmTuning.wantsSpare(selected)), hostClass,
+        var options = new HashMap<>(System.getenv());
+        options.putAll(parameters);
+        System.getProperties().stringPropertyNames().forEach(name -> options.put(name, System.getProperty(name, "")));
+        boolean isSmall = JvmTuning.isSmall(selected, options.keySet().stream());
+        boolean isShort = isSmall || JvmTuning.isShort(name -> System.getProperty(name, ""));
+        var work = WorkLength.of(System.getProperty("user.dir") + selected.stream()
+                .map(method -> method + Arrays.toString(method.getAnnotations())).sorted().toList(), options);
+        var child = ChildJvm.like(jdk, test, isShort, work.flatMap(WorkLength::isCheaperWithC1)
+                .orElse(isShort || JvmTuning.hasFewSeeds(selected, options.keySet().stream())));
+        return open(child.command(),
+                () -> child.start(isSmall && JvmTuning.wantsSpare(selected), work.map(WorkLength::file).orElse("")),
+                hostClass,
                 parameters);
     }
 

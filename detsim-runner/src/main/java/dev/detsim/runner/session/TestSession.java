@@ -3,6 +3,7 @@ package dev.detsim.runner.session;
 import dev.detsim.runner.executor.SeedRules;
 import dev.detsim.runner.launch.BuildMemory;
 import dev.detsim.runner.launch.Interrupts;
+import dev.detsim.runner.launch.WorkLength;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.phase.OrderPhase;
@@ -46,6 +47,7 @@ public final class TestSession {
         this.settings = settings;
         this.isSelected = isSelected;
         this.isCanceled = isCanceled;
+        WorkLength.recordAtExit(System.getProperty(WorkLength.PROPERTY, ""));
     }
 
     /** Runs one of so many subjects that are left to share the time budget. Its sweep ends early once it {@code isEnough}. */

@@ -30,7 +30,7 @@ class JvmCommandTest {
     @Test
     void argumentsAreKeptInOrder() {
         assertThat(arguments(Conditions.SAME, "-Xmx1g", "-javaagent:/x/detsim-agent.jar=cache=/c", "-Da=b c", "-ea"))
-                .filteredOn(argument -> !argument.startsWith("-XX:+Use")).containsExactly("-Xmx1g",
+                .filteredOn(argument -> !argument.matches("-XX:(\\+Use|Metaspace).*")).containsExactly("-Xmx1g",
                         "-javaagent:/x/detsim-agent.jar=cache=/c", "-Da=b c", "-ea",
                         "-Dstdout.encoding=UTF-8", "-Dstderr.encoding=UTF-8", "-cp", PATH,
                         JvmCommandTest.class.getName(),
@@ -43,7 +43,7 @@ class JvmCommandTest {
                 "-javaagent:/idea/lib/idea_rt.jar=1", "-Dcom.sun.management.jmxremote.port=9", "-Xlog:gc*:file=gc.log",
                 "+UseSerialGC", "-XX:AOTCacheOutput=app.aot",
                 "-Xlog:gc:gc.log:time", "-Xlog:gc", "-Xlog:gc:stdout:time", "-Xmx1g"))
-                .filteredOn(argument -> !argument.startsWith("-XX:+Use"))
+                .filteredOn(argument -> !argument.matches("-XX:(\\+Use|Metaspace).*"))
                 .startsWith("-Xlog:gc", "-Xlog:gc:stdout:time", "-Xmx1g", "-Dstdout.encoding=UTF-8");
     }
 

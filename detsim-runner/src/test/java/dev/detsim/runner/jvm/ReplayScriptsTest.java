@@ -63,7 +63,8 @@ class ReplayScriptsTest {
         var jvm = new ThisJvm(Path.of("java"), List.of("-Ddetsim.forks=2", "-Dgiven=1", "-agentlib:jdwp=x", "-Xint"),
                 List.of("/a b/classes"), system, getClass().getClassLoader());
         assertThat(JvmCommand.replay(jvm, List.of("detsim.seed=7"))).containsExactly("-Dgiven=1",
-                "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Ddetsim.memory=lib.", "-Dset.later=a\nb",
+                "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:MetaspaceSize=256m", "-Ddetsim.memory=lib.",
+                "-Dset.later=a\nb",
                 "-Ddetsim.seed=7", "-cp", "/a b/classes");
     }
 

@@ -16,7 +16,13 @@ class JvmTuningTest {
     @Test
     void aShortRunGetsTheSerialCollectorAndTheQuickCompiler() {
         assertThat(JvmTuning.options("-Xmx1g -Dmail=a@b", true)).containsExactly("-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1");
+                "-XX:TieredStopAtLevel=1", "-XX:MetaspaceSize=256m");
+    }
+
+    @Test
+    void aMeasurementChoosesTheCompiler() {
+        assertThat(JvmTuning.options("", false, true)).contains("-XX:TieredStopAtLevel=1");
+        assertThat(JvmTuning.options("", true, false)).noneMatch(option -> option.contains("Tiered"));
     }
 
     @Test
@@ -26,8 +32,10 @@ class JvmTuningTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"-XX:+UseZGC -Xint -XX:-UseTransparentHugePages", "@options.txt", "-ea \"@my options\"",
-        "-XX:+UseG1GC -XX:TieredStopAtLevel=4 -XX:+UseLargePages", "-XX:VMOptionsFile=options.txt"})
+    @ValueSource(strings = {"-XX:+UseZGC -Xint -XX:-UseTransparentHugePages -XX:MaxMetaspaceSize=64m", "@options.txt",
+        "-ea \"@my options\"",
+        "-XX:+UseG1GC -XX:TieredStopAtLevel=4 -XX:+UseLargePages -XX:MetaspaceSize=1g",
+        "-XX:VMOptionsFile=options.txt"})
     void theUsersChoicesAreKept(String given) {
         assertThat(JvmTuning.options(given, true)).isEmpty();
         assertThat(JvmTuning.options(given, false)).isEmpty();
@@ -78,5 +86,14 @@ class JvmTuningTest {
         var methods = Stream.of(Samples.class.getMethods()).filter(method -> method.getName().matches(names)).toList();
 
         assertThat(JvmTuning.isSmall(methods, Stream.of(option))).isEqualTo(isSmall);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cluster, user.dir, true", "cluster, detsim.seeds, false", "small, user.dir, false",
+        "exhaustive, user.dir, false"})
+    void aClusterWithFewSeedsNeedsNoOptimizingCompiler(String name, String option, boolean hasFewSeeds) {
+        var methods = Stream.of(Samples.class.getMethods()).filter(method -> method.getName().equals(name)).toList();
+
+        assertThat(JvmTuning.hasFewSeeds(methods, Stream.of(option))).isEqualTo(hasFewSeeds);
     }
 }

@@ -6,6 +6,7 @@ import dev.detsim.runner.upgrade.Jacoco;
 import dev.detsim.runner.upgrade.JvmOptions;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.StringJoiner;
 import java.util.TreeMap;
@@ -64,10 +65,12 @@ final class ArgLine {
     }
 
     /** Puts a collector and a compiler before these options, unless they or the environment choose one. */
-    static String tuned(String options, Properties user, Map<String, String> environment) {
+    static String tuned(String options, Properties user, Map<String, String> environment,
+            Optional<Boolean> isCheaperWithC1) {
         var given = new StringJoiner(" ").add(options);
         JvmArguments.VARIABLES.forEach(name -> given.add(environment.getOrDefault(name, "")));
-        var tuning = JvmTuning.options(given.toString(), JvmTuning.isShort(name -> user.getProperty(name, "")));
+        boolean isShort = JvmTuning.isShort(name -> user.getProperty(name, ""));
+        var tuning = JvmTuning.options(given.toString(), isShort, isCheaperWithC1.orElse(isShort));
         return (String.join(" ", tuning) + " " + options).strip();
     }
 }

@@ -2,6 +2,7 @@ package dev.detsim.maven;
 
 import dev.detsim.agent.JdkVersion;
 import dev.detsim.runner.command.UserProperties;
+import dev.detsim.runner.launch.WorkLength;
 import dev.detsim.runner.summary.SummaryRow;
 import dev.detsim.runner.upgrade.ProjectJvm;
 import dev.detsim.runner.upgrade.ServerModules;
@@ -240,13 +241,18 @@ abstract class WorldsMojo extends AbstractMojo {
         var environment = new HashMap<>(System.getenv());
         Optional.ofNullable(own.getChild("environmentVariables")).stream().flatMap(all -> Stream.of(all.getChildren()))
                 .forEach(variable -> environment.put(variable.getName(), String.valueOf(variable.getValue())));
-        var argLine = ArgLine.tuned(upgrade.argLine(), session.getUserProperties(), environment);
+        var options = new HashMap<>(environment);
+        session.getUserProperties().forEach((name, value) -> options.put(name.toString(), value.toString()));
+        var work = WorkLength.of(tested.getBasedir() + " " + runner.goal() + " " + run.id(), options);
+        var argLine = ArgLine.tuned(upgrade.argLine(), session.getUserProperties(), environment,
+                work.flatMap(WorkLength::isCheaperWithC1));
         if (!text(Dom.value(own, RERUNS).orElse("${" + runner.prefix() + RERUNS + "}")).matches("0?")) {
             getLog().info(
                     "Ignoring " + RERUNS + ": a failing seed is reproducible, so failed tests are not retried");
         }
         var properties = properties(summary.directory(ignoresFailures(own)));
         properties.put(ProjectJvm.PROPERTY, announce(upgrade.own(), run.id()).toString());
+        work.ifPresent(length -> properties.put(WorkLength.PROPERTY, length.file()));
         var configuration = runner.only(session.getUserProperties().getProperty("test"),
                 SurefireConfiguration.of(own, argLine, properties));
         if (isSet("hunt") || isSet("budget")) {

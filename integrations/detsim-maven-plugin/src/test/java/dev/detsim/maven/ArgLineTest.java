@@ -3,6 +3,7 @@ package dev.detsim.maven;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 
@@ -41,13 +42,22 @@ class ArgLineTest {
     @Test
     void aSingleSeedRunsWithTheQuickCompiler() {
         user.setProperty("detsim.seed", "7");
-        assertThat(ArgLine.tuned("-Xmx1g", user, Map.of()))
-                .isEqualTo("-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx1g");
+        assertThat(ArgLine.tuned("-Xmx1g", user, Map.of(), Optional.empty()))
+                .isEqualTo("-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=256m -Xmx1g");
+    }
+
+    @Test
+    void aMeasurementChoosesTheCompiler() {
+        assertThat(ArgLine.tuned("", user, Map.of(), Optional.of(true))).contains("-XX:TieredStopAtLevel=1");
+
+        user.setProperty("detsim.seed", "7");
+        assertThat(ArgLine.tuned("", user, Map.of(), Optional.of(false))).doesNotContain("Tiered");
     }
 
     @Test
     void aCollectorInTheEnvironmentIsKept() {
-        assertThat(ArgLine.tuned("-Xmx1g", user, Map.of("JAVA_TOOL_OPTIONS", "-XX:+UseZGC"))).doesNotContain("GC");
+        assertThat(ArgLine.tuned("-Xmx1g", user, Map.of("JAVA_TOOL_OPTIONS", "-XX:+UseZGC"), Optional.empty()))
+                .doesNotContain("GC");
     }
 
     @Test
