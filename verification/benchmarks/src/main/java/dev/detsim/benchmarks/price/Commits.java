@@ -16,6 +16,10 @@ public final class Commits {
     private static final String PLAIN = "plain";
     private static final int PAIRS = Integer.getInteger("pairs", 4);
     private static final String WORKLOADS = "dev.detsim.workloads.";
+    /** The package of the clusters with faults. They have their own class path, and some of their seeds may fail. */
+    private static final String SYSTEMS = "dev.detsim.systems.";
+    /** For a cluster, the optimizing compiler would not pay off within a comparison. */
+    private static final String ONLY_C1 = "-XX:TieredStopAtLevel=1";
     /** The JVM option that gives each node its own logging in old commits, too. */
     private static final String OWN_LOGGING = "-Ddetsim.share=-org.slf4j.,-ch.qos.logback.";
     private static final String NO_LOGGING = "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider";
@@ -25,33 +29,41 @@ public final class Commits {
             new Workload("Echo", WORKLOADS + "Echo#roundTrips", 50, 20, NO_LOGGING),
             new Workload("Spring", WORKLOADS + "Spring#oneNode", 30, 8, OWN_LOGGING),
             new Workload("ThreeSprings", WORKLOADS + "Spring#threeNodes", 12, 4, OWN_LOGGING),
-            new Workload("ZooKeeper", WORKLOADS + "Ensemble#threeServers", 40, 30, NO_LOGGING));
+            new Workload("ZooKeeper", WORKLOADS + "Ensemble#threeServers", 40, 30, NO_LOGGING),
+            new Workload("ZooKeeperCluster", SYSTEMS + "ZooKeeperCluster#run", 20, 25, ONLY_C1),
+            new Workload("RatisCluster", SYSTEMS + "RatisCluster#run", 3, 5, ONLY_C1),
+            new Workload("KafkaCluster", SYSTEMS + "KafkaClusterTest#acknowledgedRecordsSurviveFaults", 3, 5, ONLY_C1));
 
     private record Workload(String name, String method, int warmUpSeeds, int seedsPerPair, String option) {
+        boolean isCluster() {
+            return method.startsWith(SYSTEMS);
+        }
     }
 
     private Commits() {
     }
 
     /**
-     * Takes the root directories of the old and the new build, the class path of the workloads, and a regular expression for their names. In
+     * Takes the root directories of the old and the new build, the class paths of the small workloads and of the clusters, and a regular expression for their names. In
      * place of the old build, {@code plain} selects a JVM without detsim.
      */
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        if (arguments.length != 4) {
+        if (arguments.length != 5) {
             throw new IllegalArgumentException(
-                    "the arguments are " + List.of(arguments) + ": expected four. Run build/compare");
+                    "the arguments are " + List.of(arguments) + ": expected five. Run build/compare");
         }
-        var selected = ALL.stream().filter(workload -> Pattern.matches(arguments[3], workload.name())).toList();
+        var selected = ALL.stream().filter(workload -> Pattern.matches(arguments[4], workload.name())).toList();
         if (selected.isEmpty()) {
-            throw new IllegalArgumentException("no workload matches [" + arguments[3] + "]: expected some of "
+            throw new IllegalArgumentException("no workload matches [" + arguments[4] + "]: expected some of "
                     + ALL.stream().map(Workload::name).toList());
         }
-        System.out.println("| Workload | Seeds | Old, ms per seed | New | New / old (range) | Old, steps | New |");
-        System.out.println("| --- | --- | --- | --- | --- | --- | --- |");
+        System.out.println(
+                "| Workload | Seeds | Old, ms per seed | New | New / old (range) | Old, steps | New | Old, failed | New |");
+        System.out.println("| --- | --- | --- | --- | --- | --- | --- | --- | --- |");
         for (Workload workload : selected) {
-            var sides = List.of(side(arguments[0], arguments[1], arguments[2], workload),
-                    side(arguments[1], arguments[1], arguments[2], workload));
+            String libraries = arguments[workload.isCluster() ? 3 : 2];
+            var sides = List.of(side(arguments[0], arguments[1], libraries, workload),
+                    side(arguments[1], arguments[1], libraries, workload));
             System.out.println(compare(workload, sides));
         }
     }
@@ -64,7 +76,7 @@ public final class Commits {
         if (!isPlain) {
             options.add("-javaagent:" + root.resolve("detsim-agent/target/detsim-agent.jar"));
         }
-        return new Side(build, options, List.of(isPlain ? PLAIN : "world"));
+        return new Side(build, options, List.of(isPlain ? PLAIN : workload.isCluster() ? "failures" : "world"));
     }
 
     /** Returns the class directories of a build. The agent and its hooks come from the agent's jar. */
@@ -90,10 +102,11 @@ public final class Commits {
             }
         }
         var pairs = new Pairs(sides, rounds);
-        return String.format(Locale.ROOT, "| %s | %d to %d | %,.0f | %,.0f | %s | %,.0f | %,.0f |", workload.name(),
+        return String.format(Locale.ROOT, "| %s | %d to %d | %,.0f | %,.0f | %s | %,.0f | %,.0f | %.0f%% | %.0f%% |",
+                workload.name(),
                 warmUp, warmUp + PAIRS * workload.seedsPerPair() - 1, mean(pairs, 0, "millis"),
                 mean(pairs, 1, "millis"), pairs.ratios(1, measured -> measured.number("millis")).format(2),
-                mean(pairs, 0, "steps"), mean(pairs, 1, "steps"));
+                mean(pairs, 0, "steps"), mean(pairs, 1, "steps"), mean(pairs, 0, "failed"), mean(pairs, 1, "failed"));
     }
 
     private static double mean(Pairs pairs, int side, String value) {

@@ -1,0 +1,117 @@
+package dev.detsim.systems;
+
+import dev.detsim.Faults;
+import dev.detsim.Node;
+import dev.detsim.RestartPolicy;
+import dev.detsim.Sim;
+import dev.detsim.workload.SetWorkload;
+import java.io.File;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.ratis.client.RaftClient;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.retry.RetryPolicies;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.TransactionContext;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.util.SizeInBytes;
+import org.apache.ratis.util.TimeDuration;
+
+/** Three Ratis servers with gRPC under the default faults, for {@code build/compare}. */
+final class RatisCluster {
+    private static final int PORT = 9872;
+
+    void run(Sim sim) throws Exception {
+        List<Node> servers = sim.nodes("r", 3);
+        for (Node server : servers) {
+            server.restarts(RestartPolicy.ALWAYS, Duration.ofSeconds(1)).main(() -> serve(server.name())).start();
+        }
+        for (Node server : servers) {
+            server.awaitPort(PORT, Duration.ofSeconds(30));
+        }
+        sim.faults(Faults.swarm(), servers);
+        var retries =
+                RetryPolicies.retryUpToMaximumCountWithFixedSleep(20, TimeDuration.valueOf(100, TimeUnit.MILLISECONDS));
+        new SetWorkload(
+                _ -> new Client(RaftClient.newBuilder().setProperties(new RaftProperties()).setRaftGroup(group())
+                        .setRetryPolicy(retries).build()))
+                .run(sim);
+    }
+
+    private static RaftGroup group() {
+        return RaftGroup.valueOf(RaftGroupId.valueOf(new UUID(0, 1)), Stream.of("r1", "r2", "r3")
+                .map(host -> RaftPeer.newBuilder().setId(host).setAddress(host + ":" + PORT).build()).toList());
+    }
+
+    private static void serve(String host) throws Exception {
+        var properties = new RaftProperties();
+        RaftServerConfigKeys.setStorageDir(properties, List.of(new File("/data")));
+        RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
+        RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf("16KB"));
+        RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, SizeInBytes.valueOf("32KB"));
+        RaftServerConfigKeys.Log.setWriteBufferSize(properties, SizeInBytes.valueOf("64KB"));
+        GrpcConfigKeys.Server.setPort(properties, PORT);
+        RaftServer.newBuilder().setServerId(RaftPeerId.valueOf(host)).setGroup(group()).setProperties(properties)
+                .setOption(RaftStorage.StartupOption.RECOVER).setStateMachine(new Elements()).build().start();
+        new CountDownLatch(1).await();
+    }
+
+    /** A set of numbers, which a server rebuilds from its log. */
+    private static final class Elements extends BaseStateMachine {
+        private final Set<String> elements = new LinkedHashSet<>();
+
+        @Override
+        public synchronized CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+            var entry = transaction.getLogEntry();
+            elements.add(entry.getStateMachineLogEntry().getLogData().toStringUtf8());
+            updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
+            return CompletableFuture.completedFuture(Message.EMPTY);
+        }
+
+        @Override
+        public synchronized CompletableFuture<Message> query(Message request) {
+            return CompletableFuture.completedFuture(Message.valueOf(String.join("\n", elements)));
+        }
+    }
+
+    private record Client(RaftClient client) implements SetWorkload.Client {
+        @Override
+        public void add(long element) throws IOException {
+            text(client.io().send(Message.valueOf(Long.toString(element))));
+        }
+
+        @Override
+        public List<Long> read() throws IOException {
+            return text(client.io().sendReadOnly(Message.EMPTY)).lines().map(Long::valueOf).toList();
+        }
+
+        private static String text(RaftClientReply reply) throws IOException {
+            if (!reply.isSuccess()) {
+                throw reply.getException();
+            }
+            return reply.getMessage().getContent().toStringUtf8();
+        }
+
+        @Override
+        public void close() throws IOException {
+            client.close();
+        }
+    }
+}

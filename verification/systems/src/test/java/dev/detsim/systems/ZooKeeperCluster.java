@@ -1,0 +1,76 @@
+package dev.detsim.systems;
+
+import dev.detsim.Faults;
+import dev.detsim.Node;
+import dev.detsim.RestartPolicy;
+import dev.detsim.Sim;
+import dev.detsim.workload.SetWorkload;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.server.quorum.QuorumPeerMain;
+
+/** Three ZooKeeper servers under the default faults, for {@code build/compare}. It is no test, because some seeds find known bugs. */
+final class ZooKeeperCluster {
+    private static final int PORT = 2181;
+
+    void run(Sim sim) throws Exception {
+        List<Node> servers = sim.nodes("zk", 3);
+        for (Node server : servers) {
+            server.property("zookeeper.admin.enableServer", "false").property("zookeeper.preAllocSize", "16")
+                    .property("zookeeper.jmx.log4j.disable", "true")
+                    .restarts(RestartPolicy.ALWAYS, Duration.ofSeconds(1))
+                    .main(() -> serve(server.name().substring("zk".length()))).start();
+        }
+        for (Node server : servers) {
+            server.awaitPort(PORT, Duration.ofSeconds(30));
+        }
+        sim.faults(Faults.swarm(), servers);
+        new SetWorkload(index -> new Client(new ZooKeeper(servers.get(index).name() + ":" + PORT, 4_000, _ -> {})))
+                .run(sim);
+    }
+
+    private static void serve(String id) throws Exception {
+        Files.writeString(Files.createDirectories(Path.of("/data")).resolve("myid"), id);
+        Path settings = Files.writeString(Path.of("/tmp/zoo.cfg"), """
+                dataDir=/data
+                clientPort=2181
+                tickTime=200
+                initLimit=10
+                syncLimit=5
+                server.1=zk1:2888:3888
+                server.2=zk2:2888:3888
+                server.3=zk3:2888:3888
+                """);
+        QuorumPeerMain.main(new String[] {settings.toString()});
+    }
+
+    private record Client(ZooKeeper session) implements SetWorkload.Client {
+        @Override
+        public void add(long element) throws Exception {
+            session.create("/n" + element, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        }
+
+        @Override
+        public List<Long> read() throws Exception {
+            var synced = new CompletableFuture<KeeperException.Code>();
+            session.sync("/", (code, _, _) -> synced.complete(KeeperException.Code.get(code)), this);
+            if (synced.get() != KeeperException.Code.OK) {
+                throw KeeperException.create(synced.get());
+            }
+            return session.getChildren("/", false).stream().filter(name -> name.startsWith("n"))
+                    .map(name -> Long.valueOf(name.substring(1))).toList();
+        }
+
+        @Override
+        public void close() throws InterruptedException {
+            session.close();
+        }
+    }
+}
