@@ -150,6 +150,15 @@ public interface Integration {
     /** Records that the operation of a thread has timed out. The other parameters are those of {@link #operationThrew}. */
     void operationTimedOut(String kind, Thread thread, boolean isExpected);
 
+    /** Reports that an operation of a workload has made progress. That allows all threads more work before they are throttled. */
+    void operationSucceeded();
+
+    /**
+     * Sets the period in which threads and nodes that repeat themselves are throttled, because a workload waits for a late recovery.
+     * It replaces the previous one. Both ends are {@linkplain Sim#now times of the simulation}.
+     */
+    void throttleRecovery(Duration start, Duration end);
+
     /** Records that a server has recovered only after TCP's timeouts were skipped. {@code problem} says what was wrong before. */
     void rescuedByTcp(String server, String problem);
 

@@ -25,4 +25,9 @@ public final class DetsimBefore27Hooks {
     public static void preClose(Object dispatcher, FileDescriptor fd, long reader, long writer) {
         DetsimSocketHooks.calls().wake(DetsimFileHooks.number(fd));
     }
+
+    /** {@code StackTraceElement.of} in a {@code Throwable}. */
+    public static StackTraceElement[] frames(Object backtrace, int depth) {
+        return DetsimKnownTraces.of(backtrace, depth);
+    }
 }

@@ -5,6 +5,7 @@ import jdk.internal.misc.Unsafe;
 
 /** The hooks of what Linux alone has: the natives of {@code epoll(7)} and {@code eventfd(2)}. */
 public final class DetsimLinuxHooks {
+    private static final long LARGE_BUFFER_BYTES = 256 << 10;
     private DetsimLinuxHooks() {
     }
 
@@ -84,6 +85,15 @@ public final class DetsimLinuxHooks {
             calls().close(fd);
         } else {
             Real.CLOSE.invokeExact(fd);
+        }
+    }
+
+    /** {@code Unsafe.setMemory} for a new direct buffer. Some builds of the JDK clear it in pieces, with a method of {@code Bits}. */
+    public static void clearBuffer(Unsafe unsafe, long address, long bytes, byte value) {
+        if (bytes >= LARGE_BUFFER_BYTES && value == 0 && DetsimMode.inWorld()) {
+            DetsimPages.discard(address, bytes);
+        } else {
+            unsafe.setMemory(address, bytes, value);
         }
     }
 }

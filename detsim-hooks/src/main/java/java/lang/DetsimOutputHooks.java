@@ -73,6 +73,7 @@ public final class DetsimOutputHooks {
         DetsimWorld w = DetsimWorld.current();
         if (w != null && entry != null) {
             w.streams.endEntry(logger, entry);
+            w.streams.afterEntry();
         }
     }
 
@@ -132,6 +133,7 @@ public final class DetsimOutputHooks {
         DetsimCarrier c = DetsimCarrier.current();
         if (c != null && c.inside != null && c.current != null) {
             DetsimConsole.deliver(c.current);
+            c.inside.streams.afterEntry();
         }
     }
 

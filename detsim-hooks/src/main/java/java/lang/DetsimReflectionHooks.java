@@ -7,6 +7,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodHandles.Lookup;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.VarHandle;
+import java.lang.reflect.Method;
 
 /**
  * The hooks of lookups at run time, by method handles, var handles and reflection. If the table of rewrites replaces
@@ -90,10 +91,10 @@ public final class DetsimReflectionHooks {
 
     /** All but a few lookups are told apart by the type, at little cost. */
     private static boolean mayBeMethod(MethodType type) {
+        String returned = type.returnType().descriptorString();
         for (Substitute s : substitutes) {
-            String wanted = s.descriptor;
-            int end = wanted.lastIndexOf(')') + 1;
-            if (end > 0 && type.returnType().descriptorString().equals(wanted.substring(end))) {
+            int end = s.descriptor.length() - returned.length();
+            if (end > 0 && s.descriptor.charAt(end - 1) == ')' && s.descriptor.endsWith(returned)) {
                 return true;
             }
         }
@@ -107,6 +108,19 @@ public final class DetsimReflectionHooks {
         } catch (IllegalArgumentException e) {
             return null;
         }
+    }
+
+    /** {@code Class.getMethod}; null leaves the search to the JDK. */
+    public static Method knownMethod(Class<?> type, String name, Class<?>[] parameters) {
+        return name != null && DetsimMode.inWorld() ? DetsimKnownMethods.find(type, name, parameters) : null;
+    }
+
+    /** The result of that search. */
+    public static Method foundMethod(Method found, Class<?> type) {
+        if (DetsimMode.inWorld()) {
+            DetsimKnownMethods.add(type, found);
+        }
+        return found;
     }
 
     /** {@code Lookup.bind}; null leaves it alone. */
@@ -152,8 +166,9 @@ public final class DetsimReflectionHooks {
     }
 
     private static boolean mayBeField(Class<?> type) {
+        String descriptor = type.descriptorString();
         for (Substitute s : substitutes) {
-            if (s.descriptor.equals(type.descriptorString())) {
+            if (s.descriptor.equals(descriptor)) {
                 return true;
             }
         }

@@ -32,6 +32,9 @@ public abstract class DetsimStandardStreams {
     /** Records that entry as a symptom, if it is one. The logger is null for an exception. */
     public abstract void endEntry(@Nullable Object logger, Object entry);
 
+    /** Lets other threads run if the calling thread keeps logging. A loop that does little else has no other scheduling point. */
+    public abstract void afterEntry();
+
     /** Takes the exception that ends the calling thread before the thread's handler runs, and null after it. */
     public abstract void endsThread(@Nullable Throwable exception);
 }

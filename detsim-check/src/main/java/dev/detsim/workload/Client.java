@@ -177,6 +177,10 @@ final class Client<C extends WorkloadClient, I, O> {
             symptoms.succeeded();
         }
         var exception = result.exception();
+        // A complete final read may still lack data. An incomplete one, such as a poll of a backlog, has made progress.
+        if (exception == null && result.isSuccess() != number.equals(FINAL)) {
+            sim.integration().operationSucceeded();
+        }
         if (exception != null) {
             tally.threw(exception);
         }

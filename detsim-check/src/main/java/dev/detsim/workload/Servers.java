@@ -81,6 +81,9 @@ final class Servers<I, O> {
 
     /** Returns a line that names the server of each client in an anomaly, after a line break; empty if the servers are unknown. */
     String legend(Anomaly anomaly) {
+        if (byClient.isEmpty()) {
+            return "";
+        }
         var pairs =
                 operations.get().stream().filter(operation -> anomaly.operations().contains(operation.invoked()))
                         .map(Operation::client).distinct().sorted().filter(byClient::containsKey)

@@ -3,6 +3,7 @@ package dev.detsim.workload;
 import dev.detsim.Sim;
 import dev.detsim.check.Anomaly;
 import dev.detsim.check.History;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 final class WorkloadRun<C extends WorkloadClient, I, O> {
     /** The first pause between two rounds of final reads, in nanoseconds. Each further pause is twice as long. */
     private static final long FIRST_PAUSE = 100_000_000;
+    /** The time for recovery, divided by this, is not throttled at its start and at its end. */
+    private static final int MARGIN_DIVISOR = 10;
     /** The rounds of final reads that must be complete, if reads may be stale. */
     private static final int ROUNDS = 3;
     /** After a stale final read, the number of complete ones in a row that show that all replicas have caught up. */
@@ -127,12 +130,19 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
         return history;
     }
 
+    /** The first and the last tenth of the time run at full speed. Either is enough for a system whose timeouts are generous. */
     private List<Anomaly> recoverAndCheck(long deadline) throws Exception {
-        if (!workload.isLocal() || !tally.isEnough()) {
-            tally.startRecovery();
-            await(start(client -> client.recover(deadline)));
+        var margin = options.recovery.dividedBy(MARGIN_DIVISOR);
+        sim.integration().throttleRecovery(sim.now().plus(margin), Duration.ofNanos(deadline).minus(margin));
+        try {
+            if (!workload.isLocal() || !tally.isEnough()) {
+                tally.startRecovery();
+                await(start(client -> client.recover(deadline)));
+            }
+            return finalCheck(deadline);
+        } finally {
+            sim.integration().throttleRecovery(Duration.ZERO, Duration.ZERO);
         }
-        return finalCheck(deadline);
     }
 
     /** Gives servers that have not recovered a second chance, now that TCP has given up on the broken connections. Success gets a notice. */

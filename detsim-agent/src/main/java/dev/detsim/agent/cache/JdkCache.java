@@ -1,8 +1,10 @@
 package dev.detsim.agent.cache;
 
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.zip.CRC32C;
 
 /** The rewritten classes of one JDK build by one build of the agent. Immutable. */
@@ -29,6 +31,11 @@ public final class JdkCache {
     /** Whether the class is rewritten. */
     public boolean knows(String className) {
         return entries.containsKey(className);
+    }
+
+    /** Returns the internal names of the rewritten classes. */
+    public Set<String> names() {
+        return Collections.unmodifiableSet(entries.keySet());
     }
 
     /** Whether these bytes are the ones from which the class was rewritten; another agent may have changed them. */

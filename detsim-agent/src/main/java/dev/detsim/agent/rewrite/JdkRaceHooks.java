@@ -85,7 +85,8 @@ public final class JdkRaceHooks {
         if (!insert(type)) {
             return classFile;
         }
-        ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+        // The constant pool keeps its order. Otherwise the JVM searches it for each constant when it redefines the class.
+        ClassWriter writer = new ClassWriter(new ClassReader(classFile), ClassWriter.COMPUTE_MAXS);
         type.accept(writer);
         return writer.toByteArray();
     }

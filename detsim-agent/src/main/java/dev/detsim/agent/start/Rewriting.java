@@ -16,6 +16,7 @@ import dev.detsim.agent.statics.StaticsTransformer;
 import dev.detsim.agent.statics.StaticsTransformer.Origin;
 import java.lang.instrument.ClassFileTransformer;
 import java.security.ProtectionDomain;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 /** Gives the JVM the rewritten form of each class that it loads or redefines. */
 final class Rewriting implements ClassFileTransformer {
     private final JdkCache cache;
+    /** The names of the classes in the cache, with dots. All loaded classes are compared with them after many runs. */
+    private final Set<String> rewrittenNames = new HashSet<>();
     private final Relevance relevance;
     private final ClassRewriter rewriter;
     /** For loggers that are a process's own: to them, the rows for shared ones do not apply. */
@@ -41,6 +44,9 @@ final class Rewriting implements ClassFileTransformer {
     Rewriting(JdkCache cache, Relevance relevance, ClassRewriter rewriter, ClassRewriter ownLoggers,
             InheritedMethods inherited, Log log) {
         this.cache = cache;
+        for (String name : cache.names()) {
+            rewrittenNames.add(name.replace('/', '.'));
+        }
         this.relevance = relevance;
         this.rewriter = rewriter;
         this.ownLoggers = ownLoggers;
@@ -133,7 +139,7 @@ final class Rewriting implements ClassFileTransformer {
 
     /** Whether the class should have been rewritten, but was loaded by a thread that was in here. */
     boolean hasMissed(Class<?> loaded) {
-        return !loaded.isHidden() && !loaded.isArray() && CachedModules.contains(loaded.getModule())
+        return rewrittenNames.contains(loaded.getName()) && CachedModules.contains(loaded.getModule())
                 && isPending(loaded.getName().replace('.', '/'));
     }
 

@@ -153,12 +153,14 @@ final class ClassPoints {
                 ? AccessLevel.LIBRARY : level;
     }
 
-    /** Returns whether it is a static initializer that writes only the fields of its own class, which no other thread can use yet. */
+    /** Returns whether it is a static initializer that shares no plain memory. No other thread can use the fields of its own class yet, and those of
+     * other classes that hold an object are mostly constants. */
     private static boolean initializesOnly(MethodNode method, String owner) {
         return (method.name.equals(Names.CLINIT) || method.name.equals(Names.INITIALIZER))
                 && Stream.of(method.instructions.toArray())
                         .noneMatch(instruction -> instruction instanceof FieldInsnNode field
                                 && !Names.held(field.owner).equals(owner)
-                                && (field.getOpcode() == Opcodes.PUTSTATIC || field.getOpcode() == Opcodes.PUTFIELD));
+                                && (field.getOpcode() == Opcodes.PUTSTATIC || field.getOpcode() == Opcodes.PUTFIELD
+                                        || !field.desc.startsWith("L")));
     }
 }

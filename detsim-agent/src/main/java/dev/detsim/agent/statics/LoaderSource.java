@@ -8,11 +8,15 @@ import org.jspecify.annotations.Nullable;
 
 /** The class files that a loader finds as resources. It does not keep the loader alive. */
 final class LoaderSource implements ClassSource {
+    /** The loader of a node's own class path. It supplies that path, and its parent has only the JDK. */
+    private static final String OF_PROGRAM = "dev.detsim.core.node.ProgramLoader";
     private static final ClassLoader SYSTEM = ClassLoader.getSystemClassLoader();
     private final WeakReference<ClassLoader> loader;
     private final Predicate<String> ignored;
     private final Predicate<String> keptShared;
     private final Supplier<ClassPathFiles> classPath;
+    /** The files of a node's own class path; null for other loaders. */
+    private final @Nullable ClassPathFiles program;
 
     LoaderSource(ClassLoader loader, Predicate<String> ignored, Predicate<String> keptShared,
             Supplier<ClassPathFiles> classPath) {
@@ -20,6 +24,8 @@ final class LoaderSource implements ClassSource {
         this.ignored = ignored;
         this.keptShared = keptShared;
         this.classPath = classPath;
+        program = loader instanceof Supplier<?> paths && loader.getClass().getName().equals(OF_PROGRAM)
+                ? new ClassPathFiles((String) paths.get(), ClassPathFiles.Memory.NONE) : null;
     }
 
     @Override
@@ -39,8 +45,8 @@ final class LoaderSource implements ClassSource {
     /** The loader of the class path is asked for the many classes that are used, but not loaded: it need not read them. */
     @Override
     public long fingerprint(String className) {
-        long found = loader.get() != SYSTEM || ignored.test(className) ? ClassPathFiles.UNKNOWN
-                : classPath.get().fingerprint(className);
+        ClassPathFiles files = ignored.test(className) ? null : loader.get() == SYSTEM ? classPath.get() : program;
+        long found = files == null ? ClassPathFiles.UNKNOWN : files.fingerprint(className);
         return found == ClassPathFiles.UNKNOWN ? ClassSource.super.fingerprint(className) : found;
     }
 

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
@@ -20,7 +21,7 @@ import java.util.zip.CRC32;
  * the test's class path, as a JVM that was started with {@code -cp}. There is one for each class path in a JVM, made and used outside of
  * all worlds: the first run would be another one if it loaded classes for the others. What is static belongs to each process all the same.
  */
-final class ProgramLoader extends URLClassLoader {
+final class ProgramLoader extends URLClassLoader implements Supplier<String> {
     private static final String API = "dev.detsim.api.";
     private static final Map<List<Path>, ProgramLoader> KNOWN = new ConcurrentHashMap<>();
     private final List<Path> classPath;
@@ -96,6 +97,12 @@ final class ProgramLoader extends URLClassLoader {
     /** As in {@code java.class.path}. */
     String classPath() {
         return classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+    }
+
+    /** Gives the agent the class path, so that it can check its cache without reading each class. */
+    @Override
+    public String get() {
+        return classPath();
     }
 
     @Override

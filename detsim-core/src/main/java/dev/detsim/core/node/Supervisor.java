@@ -9,6 +9,7 @@ import dev.detsim.core.driver.DiskDriver;
 import dev.detsim.core.driver.Host;
 import dev.detsim.core.driver.InstalledDrivers;
 import dev.detsim.core.driver.NetworkDriver;
+import dev.detsim.core.process.DiskChanges;
 import dev.detsim.core.process.ProcessKilled;
 import dev.detsim.core.process.SimProcess;
 import dev.detsim.core.time.Clock;
@@ -58,6 +59,8 @@ final class Supervisor {
     private int mainStatus;
     private @Nullable Exit exit;
     private boolean paused;
+    /** What the last process that exited by itself has changed on the disk. */
+    private DiskChanges lastChanges = new DiskChanges();
 
     Supervisor(Machine machine, ProcessFactory factory, Clock clock, Threads threads, Processes processes,
             InstalledDrivers drivers, RunLog log, EventLog events) {
@@ -210,13 +213,23 @@ final class Supervisor {
             log.symptoms.nodes.exited(host.name(), status, again, () -> ending.lastWords().toString());
         }
         if (again && ending != stopped) {
-            var _ = clock.after(pause, () -> {
-                if (process == ending && !ending.alive() && !powerless) {
-                    start();
-                }
-            });
+            restartAfter(pause, ending, ending.diskChanges().repeats(lastChanges));
+            lastChanges = ending.diskChanges();
         }
         terminate(status);
+    }
+
+    private void restartAfter(long nanos, SimProcess ended, boolean isRepetition) {
+        var _ = clock.after(nanos, () -> {
+            if (process == ended && !ended.alive() && !powerless) {
+                long delay = isRepetition ? processes.throttle().beforeRestart(host.name()) : 0;
+                if (delay > 0) {
+                    restartAfter(delay, ended, true);
+                } else {
+                    start();
+                }
+            }
+        });
     }
 
     /** Ends the process after its last non-daemon thread has ended. Shutdown hooks run first. */

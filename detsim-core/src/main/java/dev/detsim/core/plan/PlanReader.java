@@ -35,7 +35,8 @@ final class PlanReader {
     private static final String DISKS_FORM = "disks random, or disks cached 1000ns forced 100000ns doublings 10";
     private static final Pattern SWITCHES =
             Pattern.compile(
-                    "switches accesses (\\d{1,9}) starts (\\d{1,2}) others (\\d{1,2})( with plain memory( and libraries)?)?");
+                    "switches accesses (\\d{1,9}) starts (\\d{1,2}) others (\\d{1,2})( with plain memory( and libraries)?)?"
+                            + "( coarse)?( throttled)?");
     private static final String SWITCHES_FORM = "switches random, or switches accesses 8 starts 4 others 16";
     private static final Pattern PROCESSORS = Pattern.compile("processors (random|[1-9]\\d{0,3})");
     private static final String PROCESSORS_FORM = "processors random, or processors 4";
@@ -263,7 +264,8 @@ final class PlanReader {
 
     private static SwitchRates rates(Matcher m) {
         return new SwitchRates(Integer.parseInt(m.group(1)), Integer.parseInt(m.group(2)),
-                Integer.parseInt(m.group(3)), m.group(4) != null, m.group(5) != null);
+                Integer.parseInt(m.group(3)), m.group(4) != null, m.group(5) != null, m.group(6) != null,
+                m.group(7) != null);
     }
 
     private static NodeSpeed speed(Matcher m) {

@@ -181,7 +181,8 @@ public final class PlanText {
 
     private static String words(SwitchRates r) {
         return "accesses " + r.accesses() + " starts " + r.starts() + " others " + r.others()
-                + (r.plain() ? " with plain memory" : "") + (r.libraries() ? " and libraries" : "");
+                + (r.plain() ? " with plain memory" : "") + (r.libraries() ? " and libraries" : "")
+                + (r.coarse() ? " coarse" : "") + (r.throttled() ? " throttled" : "");
     }
 
     static String line(NodeSpeed s) {

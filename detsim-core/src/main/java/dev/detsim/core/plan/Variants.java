@@ -119,7 +119,8 @@ final class Variants {
         ThreadPlan threads = plan.threads();
         Optional<SwitchRates> rates = threads.switches()
                 .filter(old -> (old.plain() || !threads.isCalm()) && choose(2) == 0)
-                .map(old -> threads.isCalm() ? new SwitchRates(8 << choose(4), 4, 16, true, old.libraries()) : old);
+                .map(old -> threads.isCalm() ? new SwitchRates(8 << choose(4), 4, 16, true, old.libraries())
+                        .underFaults(old.coarse(), old.throttled()) : old);
         return new ThreadPlan(rates, choose(2) == 0 ? threads.speeds() : List.of(), threads.often(), Optional.empty(),
                 Optional.empty(), false, variant);
     }

@@ -139,7 +139,12 @@ public final class Settings {
     }
 
     private static boolean isLeftOut(String key) {
-        return SELECTORS.contains(key) || LEFT_OUT.stream().anyMatch(key::startsWith);
+        for (String prefix : LEFT_OUT) {
+            if (key.startsWith(prefix)) {
+                return true;
+            }
+        }
+        return SELECTORS.contains(key);
     }
 
     /** The properties of the JVM. */

@@ -40,6 +40,7 @@ public final class SimProcess extends DetsimProcess implements Owner {
     private final StartUp startUp;
     private final FileTable files;
     private final LastWords lastWords = new LastWords();
+    private final DiskChanges diskChanges = new DiskChanges();
     private final Answers commands;
     private final List<Object> referents = new ArrayList<>();
     private final List<Object> ownReferences = new ArrayList<>();
@@ -255,5 +256,10 @@ public final class SimProcess extends DetsimProcess implements Owner {
     /** Returns how far it has come with its start-up. */
     public StartUp startUp() {
         return startUp;
+    }
+
+    /** Returns the checksum of its changes on the disk. */
+    public DiskChanges diskChanges() {
+        return diskChanges;
     }
 }

@@ -43,6 +43,7 @@ final class WorldRun {
     private final World world;
     private final WatchedWorld watched;
     private final CutOffWatch cutOff;
+    private final SlowRuns slow;
     private Watchdog watchdog;
     private final HeapWatch heap = new HeapWatch();
     private final MissedClasses missedClasses = new MissedClasses();
@@ -53,6 +54,7 @@ final class WorldRun {
         watched = world.watched();
         watchdog = new Watchdog(options.watchdog());
         cutOff = new CutOffWatch(options.cutOff());
+        slow = new SlowRuns(options.plan());
     }
 
     static RunResult run(RunOptions options, SimBody body) {
@@ -68,7 +70,7 @@ final class WorldRun {
 
     private RunResult run(SimBody body) {
         DetsimObjectPaths old = DetsimObjectPaths.hand(body);
-        begin(world.hooks());
+        begin();
         world.enableDiagnostics();
         try {
             return await(body);
@@ -76,6 +78,7 @@ final class WorldRun {
             world.resources.close(e);
             throw e;
         } finally {
+            slow.end();
             world.releaseReferents();
             DetsimRaces.end(world.hooks());
             DetsimWrites.end(world.hooks());
@@ -89,19 +92,18 @@ final class WorldRun {
         return new WorldRun(RunOptions.of(0), null, _ -> {}).run(body);
     }
 
-    private static synchronized void begin(DetsimWorld begun) {
+    private static synchronized void begin() {
         Unblocker.acquire(); // First, because it can fail.
         if (DetsimMode.active++ == 0) {
             SharedOutput.begin();
         }
-        DetsimAccessPoints.plainWorlds += begun.hasPlainPoints ? 1 : 0;
     }
 
     private static synchronized void end(DetsimWorld ended) {
         if (--DetsimMode.active == 0) {
             SharedOutput.end();
         }
-        DetsimAccessPoints.plainWorlds -= ended.hasPlainPoints ? 1 : 0;
+        ended.setPlainPoints(false, false);
         Unblocker.release();
     }
 
@@ -192,6 +194,7 @@ final class WorldRun {
                 reportFullHeap();
                 return new Stuck(watched.runningThread(), new StuckError(HeapWatch.advice()));
             }
+            slow.look(watched.runningName(), world.clock.now());
             if (cutOff.expires()) {
                 world.cutOff();
                 watchdog = new Watchdog(LAST_STEP);

@@ -117,6 +117,7 @@ final class WorldSim implements Sim {
                 new FaultActions(world.effects, world.drivers, nodes, checked, reach), reach);
         next.start(world.options.plan(), faults, episodes.nextFaultStream());
         nemesis = next;
+        world.faultsStart(checked.size());
     }
 
     private void finishFaults() {
@@ -147,6 +148,7 @@ final class WorldSim implements Sim {
             nemesis.stop();
             nemesis = null;
         }
+        world.faultsEnd();
         if (world.drivers.network() != null) {
             world.drivers.network().heal();
         }

@@ -24,15 +24,21 @@ public final class AccessRate {
 
     private final SwitchRates rates;
     private final boolean startsDense;
+    private boolean isCoarse;
 
     AccessRate(SwitchRates rates, boolean startsDense) {
         this.rates = rates;
         this.startsDense = startsDense;
     }
 
+    /** Gives all threads the longest distance between their points. Some points remain, so that a spin loop lets other threads run. */
+    void coarsen() {
+        isCoarse = true;
+    }
+
     /** Returns whether a running thread gets fewer points only as long as no thread that can see its memory is ready. */
     public boolean isSparse(ThreadState thread, Turns turns) {
-        if (thread.workSinceProgress <= SPARSE_AFTER_NANOS || rates.accesses() == 0) {
+        if (isCoarse || thread.workSinceProgress <= SPARSE_AFTER_NANOS || rates.accesses() == 0) {
             return false;
         }
         // The test's threads share objects with all nodes. The exit from a monitor can wake a thread without any hook.
@@ -41,12 +47,16 @@ public final class AccessRate {
     }
 
     /**
-     * Returns the number of accesses until a thread's next point. It is exponentially distributed, so each access is as likely to be one.
+     * Returns the number of accesses until a thread's next point. Unless the run is coarse, it is exponentially distributed, so each access
+     * is as likely to be one.
      *
      * @param points the number of points that the thread has had
      * @param random 64 random bits
      */
     public int next(ThreadState thread, boolean isSparse, long points, long random) {
+        if (isCoarse) {
+            return (int) Long.remainderUnsigned(random, 2 * LONGEST_DISTANCE);
+        }
         if (rates.accesses() == 0) {
             return 0;
         }

@@ -1,6 +1,7 @@
 package dev.detsim.core.schedule;
 
 import dev.detsim.Delays;
+import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.plan.SwitchRates;
 import dev.detsim.core.plan.ThreadPlan;
@@ -20,6 +21,9 @@ import dev.detsim.core.random.Draws;
  */
 public record Schedule(Strategy strategy, Pace pace, SwitchRates switches, NodeSpeeds speeds, AccessRate accesses,
         Jitter jitter, SiteDelays sites, DelayBudget budget) {
+    /** Of this many consecutive seeds of a cluster, all but one are {@linkplain #coarsen coarse}. */
+    private static final int FINE_PERIOD = 4;
+
     /** Returns the schedule of a plan. The seed chooses whatever the plan does not list. */
     public static Schedule of(RunPlan plan) {
         ThreadPlan threads = plan.threads();
@@ -28,7 +32,8 @@ public record Schedule(Strategy strategy, Pace pace, SwitchRates switches, NodeS
         boolean prefersYoung = search == SearchStrategy.YOUNGEST_FIRST;
         boolean choosesDelays = threads.holdUps().isEmpty();
         boolean isAlways = threads.often() == Delays.ALWAYS;
-        SwitchRates switches = threads.switches().orElseGet(() -> search.switchRates(key));
+        SwitchRates switches = threads.switches()
+                .orElseGet(() -> search.switchRates(key).underFaults(isCoarse(plan), threads.often() != Delays.NONE));
         var draws = new Draws(key, "schedule");
         var speeds = new NodeSpeeds(threads.speeds(), key);
         var budget = new DelayBudget();
@@ -42,6 +47,19 @@ public record Schedule(Strategy strategy, Pace pace, SwitchRates switches, NodeS
         }
         return threads.turns().map(turns -> new ReplayStrategy(turns, random)).map(replay -> random.by(replay, replay))
                 .orElse(random);
+    }
+
+    /** A test that asks for more delays, or for more scheduling points, looks for race conditions in every seed. */
+    private static boolean isCoarse(RunPlan plan) {
+        long position = plan.seed() + plan.threads().variant() + (plan.test().hashCode() >>> 1);
+        return plan.threads().often() != Delays.ALWAYS && plan.settings().get(PlanSettings.Option.MEMORY).isEmpty()
+                && Math.floorMod(position, FINE_PERIOD) != 0;
+    }
+
+    /** Makes few accesses scheduling points, and candidates for a delay, for the rest of the run. */
+    public void coarsen() {
+        accesses.coarsen();
+        sites.coarsen();
     }
 
     /** Returns a copy with another strategy and pace. */

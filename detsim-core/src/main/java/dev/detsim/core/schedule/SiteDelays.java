@@ -41,6 +41,7 @@ public final class SiteDelays {
     /** Whether a delay must wait for the previous one to end. A race needs one thread to run, so two delays can cancel each other out. */
     private boolean isOneAtATime;
     private long lockstepNanos;
+    private boolean isCoarse;
 
     /** Creates the delays of a run. {@code mayChoose} tells whether its plan leaves them to the seed. */
     SiteDelays(long key, SearchStrategy strategy, boolean mayChoose, DelayBudget budget) {
@@ -68,6 +69,11 @@ public final class SiteDelays {
         tables.forEach((node, table) -> table.startEpisode(Draws.key(key, node)));
     }
 
+    /** Limits the delays at accesses to a sample of the sites. Each thread then needs a new {@linkplain #visitsOf tracker}. */
+    void coarsen() {
+        isCoarse = true;
+    }
+
     /** Returns whether the seed chooses any delays by site. Otherwise, visits need not be counted. */
     public boolean areAny() {
         return chooses;
@@ -77,7 +83,7 @@ public final class SiteDelays {
     public SiteVisits visitsOf(ThreadState thread) {
         SiteTable table = tables.computeIfAbsent(thread.process.host,
                 node -> new SiteTable(Draws.key(key, node)));
-        return new SiteVisits(table, threshold, thread);
+        return new SiteVisits(table, threshold, thread, isCoarse);
     }
 
     /**
@@ -86,7 +92,7 @@ public final class SiteDelays {
      */
     public long chosen(SiteVisits visits, Clock clock, BooleanSupplier isAnotherReady) {
         long now = clock.now();
-        long nanos = visits.isDue() && !(isOneAtATime && budget.isDelaying(now)) ? duration(visits) : 0;
+        long nanos = visits.takeDue() && !(isOneAtATime && budget.isDelaying(now)) ? duration(visits) : 0;
         if (nanos == 0 || !isAnotherReady.getAsBoolean()
                 && !clock.isTimerDueWithin(isLong(visits) ? budget.available(now) : nanos)) {
             return 0;
@@ -119,7 +125,7 @@ public final class SiteDelays {
 
     /** Returns the run's strategy, and the instructions that it has reached and delayed if that strategy searches by site. */
     public SiteCoverage coverage() {
-        return new SiteCoverage(points(false), points(true), strategy.displayName());
+        return new SiteCoverage(points(false), points(true), strategy.displayName() + (isCoarse ? ", coarse" : ""));
     }
 
     private List<Integer> points(boolean onlyDelayed) {

@@ -24,7 +24,9 @@ public enum Omission {
     /** A single error that no call could get. */
     UNUSED_ERROR,
     /** Longer outages. The subject is the way to get them. */
-    LONGER_OUTAGES;
+    LONGER_OUTAGES,
+    /** The full speed of a node that was throttled. */
+    FULL_SPEED;
 
     /** Returns the name of its counter for a subject, such as the name of a node. */
     public String counter(String subject) {

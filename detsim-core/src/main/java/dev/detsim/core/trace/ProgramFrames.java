@@ -49,7 +49,17 @@ public final class ProgramFrames {
 
     /** Returns the program's frames in an exception, followed by those in its causes. */
     public static Stream<StackTraceElement> withCauses(Throwable thrown) {
-        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(1 + MOST_CAUSES)
-                .flatMap(ProgramFrames::of);
+        return chain(thrown, MOST_CAUSES).flatMap(ProgramFrames::of);
+    }
+
+    /** Returns an exception and at most so many of its causes, which can form a cycle. */
+    public static Stream<Throwable> chain(Throwable thrown, int mostCauses) {
+        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(1L + mostCauses);
+    }
+
+    /** Returns whether a workload has thrown an exception because too few of its operations have succeeded. */
+    public static boolean isTooFewOperations(Throwable thrown) {
+        return Stream.of(thrown.getStackTrace()).limit(1)
+                .anyMatch(frame -> frame.getClassName().equals("dev.detsim.workload.Tally"));
     }
 }

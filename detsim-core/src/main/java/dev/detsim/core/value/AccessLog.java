@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,10 +99,19 @@ public final class AccessLog {
     private List<RawAccess> latest() {
         List<RawAccess> latest = new ArrayList<>(recent);
         threads.values().forEach(latest::addAll);
+        var byClass = latest.stream().collect(Collectors.groupingBy(AccessLog::targetClass));
         List<RawAccess> earlier = writes.values().stream().flatMap(Deque::stream)
-                .filter(write -> latest.stream().anyMatch(write::hasSameVariable)).toList();
+                .filter(write -> byClass.getOrDefault(targetClass(write), List.of()).stream()
+                        .anyMatch(write::hasSameVariable))
+                .toList();
         latest.addAll(earlier);
         return latest;
+    }
+
+    /** Stands in for the identity hash of the target, which only the program may ask for. */
+    private static String targetClass(RawAccess access) {
+        Object target = access.operands().target();
+        return target == null ? "" : target.getClass().getName();
     }
 
     private Deque<RawAccess> of(long thread) {

@@ -53,7 +53,7 @@ public final class Deadlocks {
     /** A report of such threads, or null. */
     public @Nullable DeadlockError find() {
         List<SimThread> waiting = waiting();
-        if (waiting.size() < 2) {
+        if (waiting.size() < 2 || waiting.stream().allMatch(Deadlocks::awaitsNotification)) {
             return null;
         }
         LockGraph graph = new LockGraph(waiting);
@@ -64,7 +64,8 @@ public final class Deadlocks {
     /** The threads that wait for one who has the lock, in the order in which they were made. Most worlds end without any. */
     private List<SimThread> waiting() {
         forgetOthers();
-        return noted.stream().filter(t -> !t.dead && hasOwner(t)).sorted(Comparator.comparingInt(t -> t.number))
+        return noted.stream().filter(t -> !t.dead && hasOwner(t) && !hasTimeout(t))
+                .sorted(Comparator.comparingInt(t -> t.number))
                 .toList();
     }
 
@@ -74,6 +75,17 @@ public final class Deadlocks {
                 : noted.stream().filter(t -> t.linked && !t.dead && t.lastRan <= nanos && !t.state.isReady()
                         && (DetsimVirtualThreads.get().isEntering(t) || isOwned(LockSupport.getBlocker(t.vehicle()))))
                         .toList();
+    }
+
+    /** Such threads alone cannot form a cycle, because the last of them had to own the monitor on which it waits. */
+    private static boolean awaitsNotification(SimThread t) {
+        var kernel = DetsimVirtualThreads.get();
+        return t.state.isAtMonitor() && !kernel.isEntering(t) && !kernel.awaitsInitializer(t);
+    }
+
+    /** A thread that was notified before its timeout waits for the monitor without one. */
+    private static boolean hasTimeout(SimThread t) {
+        return t.deadline() != Long.MAX_VALUE && !DetsimVirtualThreads.get().isEntering(t);
     }
 
     private static boolean hasOwner(SimThread t) {

@@ -1,5 +1,6 @@
 package dev.detsim.core.vm;
 
+import java.util.Comparator;
 import jdk.internal.misc.Unsafe;
 
 /**
@@ -29,14 +30,18 @@ public final class MonitorOwner {
     /** For a thread that waits to enter a monitor: true if that belongs to no thread of {@code threads}. */
     public static boolean isOutside(SimThread t, Threads threads) {
         long owner = ownerOf(t.vehicle());
-        return owner == ANONYMOUS ? !isOwnedBy(threads, Snapshot.of(t.vehicle()).waitsFor())
+        return owner == ANONYMOUS ? !isOwnedBy(threads, t, Snapshot.of(t.vehicle()).waitsFor())
                 : !t.process.numbers().isIdOfThread(owner) && !threads.isIdOfThread(owner);
     }
 
-    private static boolean isOwnedBy(Threads threads, Object monitor) {
+    /** Each candidate costs a stack walk. The owner is usually in the same process, and has run a moment ago. */
+    private static boolean isOwnedBy(Threads threads, SimThread waiter, Object monitor) {
         SimThread last = threads.lastOwner;
-        if (last == null || !last.linked || !owns(last, monitor)) {
-            last = threads.list().stream().filter(t -> owns(t, monitor)).findFirst().orElse(null);
+        if (last == null || !last.linked || last.process != waiter.process || !owns(last, monitor)) {
+            last = threads.list().stream().filter(t -> t != waiter)
+                    .sorted(Comparator.<SimThread, Boolean>comparing(t -> t.process != waiter.process)
+                            .thenComparingLong(t -> -t.lastRan))
+                    .filter(t -> owns(t, monitor)).findFirst().orElse(null);
             threads.lastOwner = last;
         }
         return last != null;

@@ -16,6 +16,7 @@ public final class Snapshot {
     private static final Method PARK_BLOCKER = method("parkBlocker");
     private static final Method BLOCKED_ON = method("blockedOn");
     private static final Method WAITING_ON = method("waitingOn");
+    private static final Method OWNS_ANY = method("ownsMonitors");
     private static final Method OWNED = method("ownedMonitorsAt", int.class);
     private final Object snapshot;
     private final Object waitsFor;
@@ -81,7 +82,8 @@ public final class Snapshot {
     /** The monitors that it owns. A thread in {@code Object.wait} still lists the one that it waits on: left out. */
     public List<Object> owned() {
         List<Object> owned = new ArrayList<>();
-        for (int depth = 0; depth < stack().length; depth++) {
+        int frames = (Boolean) invoke(OWNS_ANY, snapshot) ? stack().length : 0;
+        for (int depth = 0; depth < frames; depth++) {
             owned.addAll(ownedAt(depth));
         }
         return owned;

@@ -200,7 +200,12 @@ public final class StackFinder {
 
     /** Whether a frame belongs to the program, or to what it calls. */
     static boolean isUsers(StackTraceElement frame) {
-        return !ThreadReport.isOurs(frame) && MACHINERY.stream().noneMatch(frame.getClassName()::startsWith);
+        for (String prefix : MACHINERY) {
+            if (frame.getClassName().startsWith(prefix)) {
+                return false;
+            }
+        }
+        return !ThreadReport.isOurs(frame);
     }
 
     private static StackTraceElement[] frames(@Nullable SimThread seen, @Nullable SimThread running) {

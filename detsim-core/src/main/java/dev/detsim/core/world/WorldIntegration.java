@@ -187,6 +187,16 @@ final class WorldIntegration implements Integration {
     }
 
     @Override
+    public void operationSucceeded() {
+        effects.outages.throttle.operationSucceeded();
+    }
+
+    @Override
+    public void throttleRecovery(Duration start, Duration end) {
+        effects.outages.throttle.awaitsRecovery(start.toNanos(), end.toNanos());
+    }
+
+    @Override
     public void rescuedByTcp(String server, String problem) {
         log.symptoms.operations.rescuedByTcp(server, problem);
     }

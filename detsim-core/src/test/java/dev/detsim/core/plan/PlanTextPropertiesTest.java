@@ -166,7 +166,8 @@ class PlanTextPropertiesTest {
         boolean isPlain = random.nextBoolean();
         return new ThreadPlan(
                 Optional.of(new SwitchRates(random.nextInt(64), random.nextInt(65), random.nextInt(65),
-                        isPlain, isPlain && random.nextBoolean())).filter(_ -> random.nextBoolean()),
+                        isPlain, isPlain && random.nextBoolean(), random.nextBoolean(), random.nextBoolean()))
+                        .filter(_ -> random.nextBoolean()),
                 NODES.stream().filter(_ -> random.nextBoolean()).map(n -> new NodeSpeed(n, random.nextInt(100_000)))
                         .toList(),
                 often, holdUps.filter(_ -> random.nextBoolean()), turns.filter(_ -> random.nextBoolean()), false,

@@ -68,6 +68,11 @@ public final class CausalChain {
             this(event, followsGap, instead, "");
         }
 
+        /** Returns a row without gap, difference or note for each event. */
+        public static List<Row> unmarked(List<TraceEvent> events) {
+            return events.stream().map(event -> new Row(event, false, Optional.empty())).toList();
+        }
+
         /** Returns a copy whose description ends with this text. */
         public Row noting(String text) {
             return new Row(event, followsGap, instead, text);

@@ -39,7 +39,7 @@ final class FaultStory {
             var event = events.get(index);
             isAfterFault |= event.isFault();
             novel.set(index,
-                    event.kind() != Kind.ACCESS && !isWarning(event) && visibility.isVisible(index)
+                    event.kind() != Kind.ACCESS && visibility.isVisible(index) && !isWarning(event)
                             && shapes.add(gist(event))
                             && isAfterFault && !comparison.isUsual(event));
         }

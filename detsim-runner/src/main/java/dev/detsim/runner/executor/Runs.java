@@ -274,6 +274,7 @@ public final class Runs implements AutoCloseable {
     public Progress progress(String label, int seeds) {
         var progress = new Progress(label, seeds, trial.settings().output().progress(), trial.around().clocks()::nanos,
                 trial.around().console().err());
+        progress.watch(trial.plan());
         progress.endBy(() -> deadline().remaining().toNanos());
         return progress;
     }

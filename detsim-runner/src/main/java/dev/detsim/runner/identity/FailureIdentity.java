@@ -66,7 +66,7 @@ public final class FailureIdentity {
 
     /** The cause of a workload's failure is what a client saw last. That is a matter of chance if a server is down. */
     private static boolean isExplained(Throwable thrown, Symptoms symptoms) {
-        return !symptoms.causes().isEmpty() && thrown.toString().contains("too few operations succeeded: ");
+        return !symptoms.causes().isEmpty() && ProgramFrames.isTooFewOperations(thrown);
     }
 
     /** Returns whether two exceptions are the same failure. */

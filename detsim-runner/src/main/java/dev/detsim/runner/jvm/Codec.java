@@ -17,7 +17,7 @@ import java.io.Serializable;
 import java.io.StreamCorruptedException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-import java.lang.reflect.RecordComponent;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -175,16 +175,16 @@ public final class Codec {
 
     private record RecordForm(String type, Object[] values) implements Form {
         static RecordForm of(Record value) {
-            var values =
-                    Stream.of(value.getClass().getRecordComponents()).map(part -> component(value, part)).toArray();
+            var accessors = RecordMembers.of(value.getClass()).accessors();
+            var values = new Object[accessors.size()];
+            Arrays.setAll(values, index -> component(value, accessors.get(index)));
             return new RecordForm(value.getClass().getName(), values);
         }
 
         /** A class that is written as it is may be initialised by that. */
-        private static @Nullable Object component(Record value, RecordComponent part) {
+        private static @Nullable Object component(Record value, Method part) {
             try {
-                part.getAccessor().setAccessible(true);
-                var component = part.getAccessor().invoke(value);
+                var component = part.invoke(value);
                 return component instanceof Class<?> type ? new ClassForm(type.getName()) : component;
             } catch (ReflectiveOperationException impossible) {
                 throw new IllegalStateException("cannot read " + part, impossible);
@@ -194,9 +194,10 @@ public final class Codec {
         @Override
         public Object value() throws ReflectiveOperationException {
             var record = named(type);
-            var types = Stream.of(record.getRecordComponents()).map(RecordComponent::getType).toArray(Class<?>[]::new);
-            var constructor = record.getDeclaredConstructor(types);
-            constructor.setAccessible(true);
+            if (!record.isRecord()) {
+                throw new NoSuchMethodException("the class [" + type + "] is no record");
+            }
+            var constructor = RecordMembers.of(record).constructor();
             try {
                 return constructor.newInstance(values);
             } catch (IllegalArgumentException otherComponents) {

@@ -1,13 +1,16 @@
 package dev.detsim.runner.report;
 
 import dev.detsim.RunResult;
+import dev.detsim.core.run.SlowRuns;
 import dev.detsim.runner.sweep.Listener;
+import dev.detsim.runner.sweep.SweepPlan;
 import dev.detsim.runner.sweep.Tally;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Prints a line now and then while a sweep runs. */
 public final class Progress implements Listener {
@@ -15,6 +18,9 @@ public final class Progress implements Listener {
     private static final long SECOND = 1_000_000_000;
     /** The number of new classes between two lines that shows a start-up. */
     private static final int MANY_CLASSES = 200;
+
+    /** A seed is named once it has run this many times as long as the mean time between two results. */
+    private static final int SLOW_FACTOR = 3;
 
     private final String test;
     private final int planned;
@@ -26,6 +32,8 @@ public final class Progress implements Listener {
     private int failed;
     private volatile String line;
     private LongSupplier untilDeadline = () -> Long.MAX_VALUE;
+    /** The name of the test in its plans; null if slow seeds are not named. */
+    private @Nullable String watched;
     private long classes = loadedClasses();
     /** The state when the first seed had ended. Rates are measured from there, so that they leave out the start-up. */
     private Optional<Mark> warm = Optional.empty();
@@ -50,6 +58,11 @@ public final class Progress implements Listener {
         untilDeadline = remainingNanos;
     }
 
+    /** Names the slow seeds of this plan that run in this JVM. */
+    public void watch(SweepPlan plan) {
+        watched = plan.options(0).plan().test();
+    }
+
     /** Where a subject has several tests, the sweep goes on after a failure. */
     @Override
     public void ran(RunResult result) {
@@ -61,7 +74,8 @@ public final class Progress implements Listener {
         var now = nanos.getAsLong();
         var mark = new Mark(now, tally.seeds(), tally.nanos());
         warm = warm.or(() -> Optional.of(mark).filter(_ -> mark.seeds > 0));
-        line = counts(mark.seeds) + warm.map(first -> rates(first, mark)).orElseGet(() -> startUp(now));
+        line = counts(mark.seeds) + warm.map(first -> rates(first, mark)).orElseGet(() -> startUp(now))
+                + slowSeed(mark);
         if (period.isPositive() && now - printed >= period.toNanos()) {
             printed = now;
             classes = loadedClasses();
@@ -90,6 +104,22 @@ public final class Progress implements Listener {
                 planned == Integer.MAX_VALUE ? Figures.count(seeds, "seed") + " so far"
                         : Figures.count(seeds) + " of " + Figures.count(planned, "seed"),
                 failed == 0 ? "" : ", %s failed".formatted(Figures.count(failed)));
+    }
+
+    /** The first seed is slow anyway as long as it loads classes. */
+    private String slowSeed(Mark now) {
+        return Optional.ofNullable(watched).flatMap(SlowRuns::of)
+                .filter(_ -> now.seeds > 0 || loadedClasses() - classes < MANY_CLASSES)
+                .map(run -> slowSeed(run, now.seeds, now.time - began)).orElse("");
+    }
+
+    /** Describes a running seed if it is far slower than those that have ended, given the real nanoseconds of the whole sweep. */
+    static String slowSeed(SlowRuns.Run run, long ended, long elapsed) {
+        long age = run.age().toNanos();
+        return ended > 0 && age <= SLOW_FACTOR * (elapsed - age) / ended ? ""
+                : "; seed %d has run for %s and reached %s of virtual time, and %d%% of its recent work was in thread %s"
+                        .formatted(run.seed(), roughly(age), Figures.seconds(run.nanos()), run.percent(),
+                                Plain.line(run.thread()));
     }
 
     private String startUp(long now) {

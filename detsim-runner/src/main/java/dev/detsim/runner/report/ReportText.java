@@ -61,6 +61,7 @@ final class ReportText {
                     .ifPresent(tail::add);
         }
         SpeedUpNotice.of(explanation.first()).ifPresent(tail::add);
+        SpeedUpNotice.ofThrottle(explanation.first()).ifPresent(tail::add);
         RaceNotice.section(explanation.first().races()).ifPresent(tail::add);
         tail.addAll(Plain.first(others(), MOST_ITEMS));
         original().ifPresent(tail::add);
@@ -85,6 +86,7 @@ final class ReportText {
         LastValues.of(explanation.told().writes(), Integer.MAX_VALUE).ifPresent(text::add);
         section("Blocked threads:", explanation.told().waiting()).ifPresent(text::add);
         SpeedUpNotice.of(explanation.first()).ifPresent(text::add);
+        SpeedUpNotice.ofThrottle(explanation.first()).ifPresent(text::add);
         RaceNotice.of(explanation.subject().spoken(), explanation.first().races()).ifPresent(text::add);
         section("Threads that could not be stopped:", explanation.leftovers()).ifPresent(text::add);
         text.addAll(others());
@@ -126,7 +128,7 @@ final class ReportText {
     private Optional<String> requests() {
         return story.trails(FEWEST_EVENTS).stream().map(trail -> trail.heading() + "\n"
                 + Timeline
-                        .brief(trail.events().stream().map(event -> new Row(event, false, Optional.empty())).toList()))
+                        .brief(Row.unmarked(trail.events())))
                 .reduce((first, next) -> first + "\n" + next);
     }
 

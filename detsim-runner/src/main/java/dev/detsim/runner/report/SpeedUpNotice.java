@@ -3,15 +3,23 @@ package dev.detsim.runner.report;
 import dev.detsim.RunResult;
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.Durations;
+import dev.detsim.core.trace.Omission;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** The line of a report that says that the clock ran faster than the work of the threads, which can make a generous timeout expire. */
+/** The lines of a report that say that threads were slow compared with the clock, which can make a generous timeout expire. */
 final class SpeedUpNotice {
     /** Half of the shortest timeout that a correct program can rely on. */
     private static final long LEAST_MILLIS = 250;
 
     private SpeedUpNotice() {
+    }
+
+    /** Returns the line for a failing run in which nodes were throttled. */
+    static Optional<String> ofThrottle(RunResult run) {
+        return Optional.of(Omission.FULL_SPEED.subjects(run.counters().keySet())).filter(nodes -> !nodes.isEmpty())
+                .map(nodes -> "Throttled: %s, for repeated warnings, restarts or messages. -Ddetsim.delays=none runs at full speed."
+                        .formatted(Plain.line(String.join(", ", nodes))));
     }
 
     /** Returns the line for a failing run; empty if its clock was hardly sped up. */

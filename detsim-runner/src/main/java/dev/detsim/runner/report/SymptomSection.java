@@ -13,7 +13,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -68,8 +67,7 @@ public final class SymptomSection {
     /** The exception that fails the run is already in the headline. */
     private Stream<Symptom> candidates() {
         var headline = run.failure().filter(_ -> FailureKind.UNCAUGHT.ended(run)).map(Throwable::getCause).stream()
-                .flatMap(thrown -> Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
-                        .limit(1 + ProgramFrames.MOST_CAUSES))
+                .flatMap(thrown -> ProgramFrames.chain(thrown, ProgramFrames.MOST_CAUSES))
                 .map(StatedFailure::typeOf).toList();
         var forms = new HashSet<String>();
         return Stream.concat(symptoms.all().stream(), symptoms.causes().stream())

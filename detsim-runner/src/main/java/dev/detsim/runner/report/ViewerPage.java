@@ -58,7 +58,6 @@ final class ViewerPage {
     }
 
     private static String requests(Requests.Trail trail) {
-        var rows = trail.events().stream().map(event -> new Row(event, false, Optional.empty())).toList();
-        return trail.heading() + "\n" + Timeline.linkable(rows) + "\n\n";
+        return trail.heading() + "\n" + Timeline.linkable(Row.unmarked(trail.events())) + "\n\n";
     }
 }

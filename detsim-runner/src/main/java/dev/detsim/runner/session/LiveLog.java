@@ -30,7 +30,7 @@ final class LiveLog implements FindingLog {
     /** Time for saving failures one by one. After it they are saved in batches, because each save rewrites the whole report. */
     private static final Duration UNBATCHED = Duration.ofSeconds(2);
     /** Pause between two batches, as a multiple of the time that the last save took. */
-    private static final int PAUSE_FACTOR = 5;
+    private static final int PAUSE_FACTOR = 30;
 
     private final Setup setup;
     private final Trial trial;

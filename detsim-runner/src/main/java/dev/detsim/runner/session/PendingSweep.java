@@ -67,6 +67,7 @@ final class PendingSweep implements TimeBudget.Claim {
         var progress =
                 new Progress(own.subject().spoken(), own.plan().seeds().count(), own.settings().output().progress(),
                         own.around().clocks()::nanos, own.around().console().err());
+        progress.watch(own.plan());
         Worlds.prefixOutput(own.settings().output().nodes() == Settings.NodeOutput.PREFIXED);
         try (var target = new RunTarget(own, jvms, seeds.count())) {
             var sweep = new Sweep(own.plan().with(seeds, Integer.MAX_VALUE), target.clocks(), progress);

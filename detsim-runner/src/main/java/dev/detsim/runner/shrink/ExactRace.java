@@ -39,7 +39,8 @@ record ExactRace(Trigger failing, Attempts attempts) {
     private Trigger withOnly(Delay stop) {
         var calm = failing.nonPreemptive().withDelays(List.of(stop));
         var threads = calm.plan().threads();
-        var rates = new SwitchRates(0, 0, 0, true, threads.switches().filter(SwitchRates::libraries).isPresent());
+        var rates = new SwitchRates(0, 0, 0, true, threads.switches().filter(SwitchRates::libraries).isPresent())
+                .underFaults(false, threads.switches().filter(SwitchRates::throttled).isPresent());
         return new Trigger(calm.plan().scheduled(new ThreadPlan(Optional.of(rates), threads.speeds(), threads.often(),
                 threads.holdUps(), Optional.empty(), true, threads.variant())), calm.parts());
     }

@@ -18,6 +18,8 @@ final class Passes {
     private static final int MANY_DELAYS = 5;
     /** Number of schedules under which those faults are tried. */
     private static final int SCHEDULES_WITHOUT_DELAYS = 16;
+    /** Number of schedules under which the faults of a fine-grained run are tried in a coarse one. */
+    private static final int COARSE_SCHEDULES = 2;
     /** A trigger that explains its interleaving with at most this many delays needs no restart. */
     private static final int MAX_DELAYS_WITHOUT_RESTART = 2;
     /** Maximum number of faults in a trigger for which a restart is tried. */
@@ -86,6 +88,7 @@ final class Passes {
         var without = failing.withDelays(List.of());
         boolean needsLuck = !failing.faults().isEmpty() && failing.delays().size() > MANY_DELAYS;
         return attempts.failingVariant(without.nonPreemptive(), 1)
+                .or(() -> without.coarse().flatMap(coarse -> attempts.failingVariant(coarse, COARSE_SCHEDULES)))
                 .or(() -> failing.delays().isEmpty() ? Optional.empty()
                         : attempts.failingVariant(without, needsLuck ? SCHEDULES_WITHOUT_DELAYS : 1));
     }

@@ -19,7 +19,8 @@ public record RacingPair(ThreadStack first, ThreadStack second, RunPlan failing,
         List<String> classes) {
     /** Returns whether every access of the project was a scheduling point, so that other seeds find the same two accesses. */
     public boolean isExact() {
-        return failing.threads().switches().filter(rates -> rates.accesses() == 0 && rates.plain()).isPresent();
+        return failing.threads().switches().filter(rates -> rates.accesses() == 0 && rates.plain() && !rates.coarse())
+                .isPresent();
     }
 
     /** Returns the methods in which the two threads are, in a fixed order. */

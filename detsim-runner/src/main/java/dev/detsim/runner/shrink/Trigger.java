@@ -80,9 +80,25 @@ record Trigger(RunPlan plan, List<Part> parts) {
     Trigger nonPreemptive() {
         var threads = plan.threads();
         return new Trigger(plan.scheduled(new ThreadPlan(
-                threads.switches().map(rates -> new SwitchRates(0, 0, 0, rates.plain(), rates.libraries())),
+                threads.switches().map(SwitchRates::withoutPreemptions),
                 threads.speeds(), threads.often(), threads.holdUps(), Optional.empty(), true, threads.variant())),
                 parts);
+    }
+
+    /** Returns a coarse copy of a fine-grained trigger with faults on a random schedule. Its runs are cheaper. */
+    Optional<Trigger> coarse() {
+        var threads = plan.threads();
+        return threads.switches().filter(_ -> isFineGrainedCluster())
+                .map(rates -> new Trigger(
+                        plan.scheduled(new ThreadPlan(Optional.of(rates.underFaults(true, rates.throttled())),
+                                threads.speeds(), threads.often(), threads.holdUps(), Optional.empty(), false,
+                                threads.variant())),
+                        parts));
+    }
+
+    private boolean isFineGrainedCluster() {
+        return !plan.threads().isCalm() && plan.threads().switches().filter(SwitchRates::coarse).isEmpty()
+                && faults().stream().flatMap(fault -> fault.targets().stream()).distinct().count() > 1;
     }
 
     /** Returns the plan with its operations and faults, in which the seed chooses the delays. */
@@ -99,7 +115,7 @@ record Trigger(RunPlan plan, List<Part> parts) {
 
     /**
      * Returns how much a reader has to understand. Random preemptions that the failure may need count as more than a few parts, and a delay at
-     * every visit as at least two. Of two triggers that are otherwise equal, the non-preemptive one is smaller.
+     * every visit as at least two. Of two triggers that are otherwise equal, the non-preemptive one is smallest, and then the coarse one.
      */
     int size() {
         boolean isRandom = !plan.threads().isCalm();
@@ -107,6 +123,6 @@ record Trigger(RunPlan plan, List<Part> parts) {
                 .filter(at -> at.visit() == Position.EVERY).count();
         long weight = parts.stream().distinct().count() + repeating * (operations().size() > 2 ? REPEATING_WEIGHT : 1)
                 + (isRandom && !explainsInterleaving() ? RANDOM_SCHEDULE_WEIGHT : 0);
-        return (int) (2 * weight + (isRandom ? 1 : 0));
+        return (int) (3 * weight + (isRandom ? 1 : 0) + (isFineGrainedCluster() ? 1 : 0));
     }
 }

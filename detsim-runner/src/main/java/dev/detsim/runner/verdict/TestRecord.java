@@ -35,6 +35,8 @@ public final class TestRecord {
     public static final String WHOLE = "";
 
     private static final int MOST_NOTICES = 100;
+    /** Far more are kept, because those that the user ignores must not displace the others. */
+    private static final int MOST_KEPT_NOTICES = 10_000;
 
     private final Subject subject;
     private final boolean isShard;
@@ -131,14 +133,14 @@ public final class TestRecord {
         var known = notices.get(bug.form());
         if (known != null) {
             notices.put(bug.form(), new Notice(known.bug(), known.first(), known.runs() + 1));
-        } else if (notices.size() < MOST_NOTICES) {
+        } else if (notices.size() < MOST_KEPT_NOTICES) {
             notices.put(bug.form(), new Notice(bug, run.get(), 1));
         }
     }
 
     /** Returns the likely bugs that count under some rules, in the order in which they were found. */
     public synchronized List<Notice> notices(SymptomRules rules) {
-        return notices.values().stream().filter(notice -> rules.counts(notice.bug())).toList();
+        return notices.values().stream().filter(notice -> rules.counts(notice.bug())).limit(MOST_NOTICES).toList();
     }
 
     /** Returns the symptoms of the passing seeds. */

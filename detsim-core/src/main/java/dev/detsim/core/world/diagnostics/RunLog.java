@@ -79,13 +79,20 @@ public final class RunLog {
     public void fold(@Nullable SimThread running, Kind kind, long value) {
         if (isTraced(running)) {
             trace.fold(kind, value);
+            if (kind == Kind.DISK && running != null) {
+                running.process.diskChanges().add(value);
+            }
         }
     }
 
     /** Folds bytes of the calling thread into the trace hash. */
     public void fold(Kind kind, byte[] bytes, int from, int length) {
-        if (isTraced(threads.running())) {
+        SimThread running = threads.running();
+        if (isTraced(running)) {
             trace.fold(kind, bytes, from, length);
+            if (kind == Kind.DISK && running != null) {
+                running.process.diskChanges().add(bytes, from, length);
+            }
         }
     }
 

@@ -4,6 +4,7 @@ import dev.detsim.DeadlockError;
 import dev.detsim.TimeLimitError;
 import dev.detsim.core.driver.InstalledDrivers;
 import dev.detsim.core.trace.Payload;
+import dev.detsim.core.trace.ProgramFrames;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.ThreadReport;
 import dev.detsim.core.vm.Threads;
@@ -65,8 +66,7 @@ public final class Waiting {
 
     /** Returns whether a failure says that something has not happened in time. */
     static boolean isStall(Throwable failure) {
-        return isTooLate(failure) || failure instanceof TimeLimitError || Stream.of(failure.getStackTrace()).limit(1)
-                .anyMatch(frame -> frame.getClassName().equals("dev.detsim.workload.Tally"));
+        return isTooLate(failure) || failure instanceof TimeLimitError || ProgramFrames.isTooFewOperations(failure);
     }
 
     private static boolean isTooLate(Throwable failure) {

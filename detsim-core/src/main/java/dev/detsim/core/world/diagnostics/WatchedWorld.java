@@ -36,6 +36,11 @@ public final class WatchedWorld {
                 t == null ? 0 : t.cpuNanos());
     }
 
+    /** Returns the node and name of the thread that makes the step; empty between two steps. */
+    public String runningName() {
+        return stepper.baton.holder().current instanceof SimThread t ? ThreadReport.name(t) : "";
+    }
+
     /** The thread that makes the step, and its stack. */
     public Leftover runningThread() {
         SimThread awaiting = stepper.awaiting();

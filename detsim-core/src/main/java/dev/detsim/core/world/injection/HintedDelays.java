@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the delays whose {@linkplain Hint hints} count scheduling points. It must see every point until it {@link #isOver}. */
 final class HintedDelays {
@@ -57,6 +59,13 @@ final class HintedDelays {
             takePlaced(List.of(t.process.host().name()), here, due);
         }
         return due;
+    }
+
+    /** Returns the test of whether a hint names the access that a thread is about to count; null if no hint names the thread. */
+    @Nullable
+    BooleanSupplier isNextAccess(SimThread t) {
+        NavigableMap<Long, List<Delay>> coming = counted.isEmpty() ? null : counted.get(t.state.id());
+        return coming == null ? null : () -> !coming.isEmpty() && coming.firstKey() <= t.state.position() + 1;
     }
 
     private void take(String thread, long point, List<Delay> due) {

@@ -10,6 +10,7 @@ import dev.detsim.Integration.Outage;
 import dev.detsim.core.plan.FaultEvent;
 import dev.detsim.core.random.Draws;
 import dev.detsim.core.schedule.OutageTimes;
+import dev.detsim.core.schedule.Throttle;
 import dev.detsim.core.time.Clock;
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.Omission;
@@ -46,6 +47,8 @@ public final class Outages {
     private final Clock clock;
     private final Threads threads;
     private final RunLog log;
+    /** Slows down repeated work during outages and recoveries. */
+    public final Throttle throttle;
     /** The start of each outage that is in force. */
     private final List<Long> starts = new ArrayList<>();
     /** The current faults; null if they cannot cause an outage. */
@@ -63,7 +66,8 @@ public final class Outages {
     private record Workload(SimThread thread, long start, long duration, long recovery) {
     }
 
-    Outages(long limit, Clock clock, Threads threads, RunLog log) {
+    Outages(long limit, Clock clock, Threads threads, RunLog log, Throttle throttle) {
+        this.throttle = throttle;
         this.limit = limit;
         this.clock = clock;
         this.threads = threads;
@@ -101,6 +105,7 @@ public final class Outages {
 
     /** Allows one long outage early in the workload that the running thread starts now. */
     public void workloadStarts(long duration, long recovery, boolean isDurationSet) {
+        throttle.workloadStarts(duration);
         Faults enabled = faults;
         if (enabled != null && (enabled.longOutages() == LongOutages.ALWAYS
                 || (enabled.longOutages() == LongOutages.IN_WORKLOADS && !isDurationSet))) {
@@ -154,6 +159,7 @@ public final class Outages {
         Long start = clock.now();
         if (areAllowed() && duration > ordinary() && duration <= Math.max(LONGEST, 2 * ordinary() + 2)) {
             latest = Optional.of(new Outage(Duration.ofNanos(start), Duration.ofNanos(start + duration)));
+            throttle.outageStarts(duration);
             // The rest of the test, such as its later episodes, keeps the time that it would have had.
             addedToLimit += workload == null ? 0 : 2 * duration;
         }

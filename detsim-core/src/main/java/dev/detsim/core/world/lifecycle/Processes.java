@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.detsim.DeadlockError;
 import dev.detsim.core.driver.Host;
 import dev.detsim.core.process.SimProcess;
+import dev.detsim.core.schedule.Throttle;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Stepper;
 import dev.detsim.core.vm.Threads;
@@ -108,6 +109,11 @@ public final class Processes {
                 thread.clockJumped(nanos);
             }
         });
+    }
+
+    /** Returns the throttle, which a restart must ask. */
+    public Throttle throttle() {
+        return stepper.turns.throttle();
     }
 
     /** Pauses the threads of a process until each pause has been matched by a {@link #resume}. */

@@ -6,6 +6,7 @@ import dev.detsim.core.vm.Threads;
 import dev.detsim.core.world.diagnostics.RunLog;
 import dev.detsim.core.world.lifecycle.Processes;
 import java.io.PrintStream;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The standard output and error of each simulated process, which the process may redirect. */
@@ -14,9 +15,13 @@ public final class StandardStreams extends DetsimStandardStreams {
     private final Threads threads;
     private final Output output;
     private final RunLog log;
+    /** Preempts a thread whose time slice is over. */
+    private final Consumer<SimThread> passCall;
 
     /** Creates the streams of a world. Unless they are redirected, they write to {@code output}. */
-    public StandardStreams(Processes processes, Threads threads, Output output, RunLog log) {
+    public StandardStreams(Processes processes, Threads threads, Output output, RunLog log,
+            Consumer<SimThread> passCall) {
+        this.passCall = passCall;
         this.threads = threads;
         this.processes = processes;
         this.output = output;
@@ -74,6 +79,14 @@ public final class StandardStreams extends DetsimStandardStreams {
         SimThread thread = threads.running();
         if (thread != null) {
             log.symptoms.logs.end(thread, logger, entry);
+        }
+    }
+
+    @Override
+    public void afterEntry() {
+        SimThread thread = threads.running();
+        if (thread != null && thread.logging == null && processes.throttle().isOn()) {
+            passCall.accept(thread);
         }
     }
 

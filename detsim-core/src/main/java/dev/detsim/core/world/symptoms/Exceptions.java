@@ -47,12 +47,9 @@ final class Exceptions {
 
     /** Returns a line for an exception and for each of its causes. */
     static String describeAll(Throwable thrown) {
-        return chain(thrown).map(each -> each.getClass().getName() + ": " + each.getMessage())
+        return ProgramFrames.chain(thrown, MOST_CAUSES)
+                .map(each -> each.getClass().getName() + ": " + each.getMessage())
                 .collect(Collectors.joining("\n"));
-    }
-
-    private static Stream<Throwable> chain(Throwable thrown) {
-        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MOST_CAUSES);
     }
 
     /** The first call of {@code getStackTrace} fixes the frames, and those of a class loader are left out only inside the simulation. */
@@ -71,7 +68,7 @@ final class Exceptions {
 
     /** Returns whether an exception is or wraps a serialization failure or a deadlock of SQL, which needs no fault. */
     static boolean isRollback(Throwable thrown) {
-        return chain(thrown)
+        return ProgramFrames.chain(thrown, MOST_CAUSES)
                 .anyMatch(each -> Fields.get(each, "SQLState") instanceof String state && state.startsWith("40"));
     }
 }

@@ -148,7 +148,12 @@ public final class NodeLogs {
     }
 
     private boolean isEcho(String text) {
-        return logged.stream().anyMatch(text::contains);
+        for (String line : logged) {
+            if (line.length() <= text.length() && text.contains(line)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void check(SimThread thread, String message, @Nullable Throwable thrown) {

@@ -5,6 +5,7 @@ import dev.detsim.InvariantViolation;
 import dev.detsim.SymptomError;
 import dev.detsim.UncaughtError;
 import dev.detsim.core.plan.PlanSettings;
+import dev.detsim.core.schedule.Throttle;
 import dev.detsim.core.symptom.Forms;
 import dev.detsim.core.symptom.PrintedTrouble;
 import dev.detsim.core.symptom.Symptom;
@@ -39,6 +40,7 @@ public final class SymptomLog {
     private final BlockedLocks locks;
     private final Listener listener;
     private @Nullable Deadlocks waits;
+    private @Nullable Throttle throttle;
     private Consumer<Throwable> onFailure = _ -> {};
     private boolean isClosed;
 
@@ -60,8 +62,9 @@ public final class SymptomLog {
         locks = new BlockedLocks(threads, faults, symptom -> add(symptom, null));
     }
 
-    /** Sets the source of the threads that wait for locks, and the way to fail the run. Call once, before the world starts. */
-    public void connect(Deadlocks lockWaits, Consumer<Throwable> failing) {
+    /** Sets the source of the threads that wait for locks, the throttle for repeated warnings, and the way to fail the run. Call once, before the world starts. */
+    public void connect(Deadlocks lockWaits, Throttle repetitions, Consumer<Throwable> failing) {
+        throttle = repetitions;
         waits = lockWaits;
         onFailure = failing;
     }
@@ -103,7 +106,9 @@ public final class SymptomLog {
 
     /** Records trouble in a thread's log. {@code original} is null unless the exception is known as an object. */
     Symptom logged(SimThread thread, PrintedTrouble trouble, @Nullable Throwable original) {
-        return addOfThread(thread, trouble, "has logged", original);
+        var symptom = addOfThread(thread, trouble, "has logged", original);
+        Objects.requireNonNull(throttle).logged(thread.state, symptom.form());
+        return symptom;
     }
 
     /** Takes back a symptom that {@link #logged} has returned. */
