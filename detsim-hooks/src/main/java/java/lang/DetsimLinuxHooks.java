@@ -6,6 +6,7 @@ import jdk.internal.misc.Unsafe;
 /** The hooks of what Linux alone has: the natives of {@code epoll(7)} and {@code eventfd(2)}. */
 public final class DetsimLinuxHooks {
     private static final long LARGE_BUFFER_BYTES = 256 << 10;
+
     private DetsimLinuxHooks() {
     }
 

@@ -26,7 +26,9 @@ public enum Omission {
     /** Longer outages. The subject is the way to get them. */
     LONGER_OUTAGES,
     /** The full speed of a node that was throttled. */
-    FULL_SPEED;
+    FULL_SPEED,
+    /** Most scheduling points in memory, because the run was coarse. It has no subject. */
+    MEMORY_POINTS;
 
     /** Returns the name of its counter for a subject, such as the name of a node. */
     public String counter(String subject) {

@@ -29,7 +29,11 @@ public final class Omissions {
                 .map(millis -> "longest outage: %s. For longer ones, %s".formatted(
                         Figures.seconds(millis.most() * 1_000_000),
                         String.join(", or ", Omission.LONGER_OUTAGES.subjects(counters))));
-        return Stream.concat(outage.stream(), lines(counters).stream()).map("  "::concat);
+        var coarse = Optional.ofNullable(tally.counters().get(Omission.MEMORY_POINTS.counter("")))
+                .map(seeds -> "coarse seeds: %s, which rarely find races inside a node. With detsim.memory, all seeds search for those"
+                        .formatted(Figures.count(seeds.total())));
+        return Stream.of(outage.stream(), coarse.stream(), lines(counters).stream()).flatMap(part -> part)
+                .map("  "::concat);
     }
 
     /** Returns the lines for the names of the counters that are not zero. */

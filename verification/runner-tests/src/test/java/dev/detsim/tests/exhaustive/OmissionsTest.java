@@ -64,6 +64,14 @@ class OmissionsTest {
             });
         }
 
+        @Simulation(seeds = 8)
+        void hasTwoTargets(Sim sim) throws Exception {
+            var nodes = sim.nodes("n", 2);
+            nodes.forEach(node -> node.main(() -> Thread.sleep(Long.MAX_VALUE)).start());
+            sim.faults(Faults.swarm().only(FaultKind.KILL), nodes);
+            Thread.sleep(100);
+        }
+
         private static void runs(Sim sim, Node.Main main) throws InterruptedException {
             Node node = sim.node("store").main(main);
             sim.faults(Faults.swarm().only(FaultKind.KILL), List.of(node));
@@ -125,6 +133,12 @@ class OmissionsTest {
     void aRestartThatTakesEvenLongerIsNamed() {
         assertThat(Outcome.of(Programs.class, "restartsSlowly").passed()).contains("as far as they ran",
                 "ended before store had restarted");
+    }
+
+    @Test
+    void aSweepCountsItsCoarseSeeds() {
+        assertThat(Outcome.of(Programs.class, "hasTwoTargets").passed()).contains("coarse seeds: 6,");
+        assertThat(Outcome.of(Programs.class, "hasTwoTargets", "delays", "always").passed()).doesNotContain("coarse");
     }
 
     @ParameterizedTest
