@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class CostTest {
     private static final Map<String, Long> EXPECTED =
-            Map.of("raft steps", 48_577L, "raft kilobytes", 102_090L, "echo steps", 21_786L, "echo kilobytes", 5_671L);
+            Map.of("raft steps", 39_542L, "raft kilobytes", 97_283L, "echo steps", 21_786L, "echo kilobytes", 5_671L);
 
     @Test
     void stepsAndAllocationStayWithinFivePercent() throws Exception {
