@@ -102,6 +102,10 @@ public final class Commits {
             }
         }
         var pairs = new Pairs(sides, rounds);
+        if (Math.max(mean(pairs, 0, "failed"), mean(pairs, 1, "failed")) >= 100) {
+            throw new IllegalStateException("every seed of " + workload.name()
+                    + " has failed, so its cost means nothing: run " + workload.method() + " alone to see why");
+        }
         return String.format(Locale.ROOT, "| %s | %d to %d | %,.0f | %,.0f | %s | %,.0f | %,.0f | %.0f%% | %.0f%% |",
                 workload.name(),
                 warmUp, warmUp + PAIRS * workload.seedsPerPair() - 1, mean(pairs, 0, "millis"),
