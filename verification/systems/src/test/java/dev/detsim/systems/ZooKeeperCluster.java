@@ -5,6 +5,7 @@ import dev.detsim.Node;
 import dev.detsim.RestartPolicy;
 import dev.detsim.Sim;
 import dev.detsim.workload.SetWorkload;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,7 +17,7 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 
-/** Three ZooKeeper servers under the default faults, for {@code build/compare}. It is no test, because some seeds find known bugs. */
+/** Three ZooKeeper servers under the default faults, for {@code build/compare}. It is no test, because a seed can find a bug of ZooKeeper. */
 final class ZooKeeperCluster {
     private static final int PORT = 2181;
 
@@ -32,8 +33,7 @@ final class ZooKeeperCluster {
             server.awaitPort(PORT, Duration.ofSeconds(30));
         }
         sim.faults(Faults.swarm(), servers);
-        new SetWorkload(index -> new Client(new ZooKeeper(servers.get(index).name() + ":" + PORT, 4_000, _ -> {})))
-                .run(sim);
+        new SetWorkload(index -> new Client(servers.get(index).name() + ":" + PORT)).run(sim);
     }
 
     private static void serve(String id) throws Exception {
@@ -51,16 +51,36 @@ final class ZooKeeperCluster {
         QuorumPeerMain.main(new String[] {settings.toString()});
     }
 
-    private record Client(ZooKeeper session) implements SetWorkload.Client {
+    private static final class Client implements SetWorkload.Client {
+        private final String address;
+        private ZooKeeper session;
+
+        Client(String address) throws IOException {
+            this.address = address;
+            session = connect(address);
+        }
+
+        private static ZooKeeper connect(String address) throws IOException {
+            return new ZooKeeper(address, 4_000, _ -> {});
+        }
+
+        /** A long outage expires the session. */
+        private ZooKeeper live() throws IOException {
+            if (!session.getState().isAlive()) {
+                session = connect(address);
+            }
+            return session;
+        }
+
         @Override
         public void add(long element) throws Exception {
-            session.create("/n" + element, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            live().create("/n" + element, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         }
 
         @Override
         public List<Long> read() throws Exception {
             var synced = new CompletableFuture<KeeperException.Code>();
-            session.sync("/", (code, _, _) -> synced.complete(KeeperException.Code.get(code)), this);
+            live().sync("/", (code, _, _) -> synced.complete(KeeperException.Code.get(code)), this);
             if (synced.get() != KeeperException.Code.OK) {
                 throw KeeperException.create(synced.get());
             }
