@@ -36,6 +36,10 @@ public final class AccessRate {
         isCoarse = true;
     }
 
+    boolean isCoarse() {
+        return isCoarse;
+    }
+
     /** Returns whether a running thread gets fewer points only as long as no thread that can see its memory is ready. */
     public boolean isSparse(ThreadState thread, Turns turns) {
         if (isCoarse || thread.workSinceProgress <= SPARSE_AFTER_NANOS || rates.accesses() == 0) {

@@ -33,14 +33,16 @@ public record Schedule(Strategy strategy, Pace pace, SwitchRates switches, NodeS
         boolean choosesDelays = threads.holdUps().isEmpty();
         boolean isAlways = threads.often() == Delays.ALWAYS;
         SwitchRates switches = threads.switches()
-                .orElseGet(() -> search.switchRates(key).underFaults(isCoarse(plan), threads.often() != Delays.NONE));
+                .orElseGet(
+                        () -> search.switchRates(key).underFaults(choosesCoarse(plan), threads.often() != Delays.NONE));
         var draws = new Draws(key, "schedule");
         var speeds = new NodeSpeeds(threads.speeds(), key);
         var budget = new DelayBudget();
+        var accesses = new AccessRate(switches, !prefersYoung);
         var random = new Schedule(new RandomStrategy(switches, draws, new Draws(key, "carriers"), prefersYoung),
-                new DrawnPace(draws, speeds), switches, speeds, new AccessRate(switches, !prefersYoung),
+                new DrawnPace(draws, speeds), switches, speeds, accesses,
                 new Jitter(key, budget, choosesDelays && (isAlways || search == SearchStrategy.JITTER), isAlways),
-                new SiteDelays(key, search, choosesDelays, budget), budget);
+                new SiteDelays(key, search, choosesDelays, budget, accesses), budget);
         if (threads.isCalm()) {
             var calm = new CalmStrategy(speeds);
             return random.by(calm, calm);
@@ -49,17 +51,25 @@ public record Schedule(Strategy strategy, Pace pace, SwitchRates switches, NodeS
                 .orElse(random);
     }
 
-    /** A test that asks for more delays, or for more scheduling points, looks for race conditions in every seed. */
-    private static boolean isCoarse(RunPlan plan) {
-        long position = plan.seed() + plan.threads().variant() + (plan.test().hashCode() >>> 1);
-        return plan.threads().often() != Delays.ALWAYS && plan.settings().get(PlanSettings.Option.MEMORY).isEmpty()
+    /**
+     * A test that asks for more delays, or for more scheduling points, looks for race conditions in every seed. So does a variant, which
+     * may have to reproduce one.
+     */
+    private static boolean choosesCoarse(RunPlan plan) {
+        long position = plan.seed() + (plan.test().hashCode() >>> 1);
+        return plan.threads().variant() == 0 && plan.threads().often() != Delays.ALWAYS
+                && plan.settings().get(PlanSettings.Option.MEMORY).isEmpty()
                 && Math.floorMod(position, FINE_PERIOD) != 0;
     }
 
-    /** Makes few accesses scheduling points, and candidates for a delay, for the rest of the run. */
+    /** Makes few accesses scheduling points, and candidates for a delay, for the rest of the run. Each thread then needs a new {@linkplain SiteDelays#visitsOf tracker}. */
     public void coarsen() {
         accesses.coarsen();
-        sites.coarsen();
+    }
+
+    /** Returns whether the run has become coarse. */
+    public boolean isCoarse() {
+        return accesses.isCoarse();
     }
 
     /** Returns a copy with another strategy and pace. */

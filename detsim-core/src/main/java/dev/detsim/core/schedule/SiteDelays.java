@@ -33,6 +33,7 @@ public final class SiteDelays {
     private final SearchStrategy strategy;
     private final boolean chooses;
     private final DelayBudget budget;
+    private final AccessRate accesses;
     private final Map<String, SiteTable> tables = new TreeMap<>();
     /** The key of the current episode's choices. */
     private long key;
@@ -41,11 +42,11 @@ public final class SiteDelays {
     /** Whether a delay must wait for the previous one to end. A race needs one thread to run, so two delays can cancel each other out. */
     private boolean isOneAtATime;
     private long lockstepNanos;
-    private boolean isCoarse;
 
     /** Creates the delays of a run. {@code mayChoose} tells whether its plan leaves them to the seed. */
-    SiteDelays(long key, SearchStrategy strategy, boolean mayChoose, DelayBudget budget) {
+    SiteDelays(long key, SearchStrategy strategy, boolean mayChoose, DelayBudget budget, AccessRate accesses) {
         runKey = key;
+        this.accesses = accesses;
         this.strategy = strategy;
         this.budget = budget;
         chooses = mayChoose && strategy.delaysBySite();
@@ -69,11 +70,6 @@ public final class SiteDelays {
         tables.forEach((node, table) -> table.startEpisode(Draws.key(key, node)));
     }
 
-    /** Limits the delays at accesses to a sample of the sites. Each thread then needs a new {@linkplain #visitsOf tracker}. */
-    void coarsen() {
-        isCoarse = true;
-    }
-
     /** Returns whether the seed chooses any delays by site. Otherwise, visits need not be counted. */
     public boolean areAny() {
         return chooses;
@@ -83,7 +79,7 @@ public final class SiteDelays {
     public SiteVisits visitsOf(ThreadState thread) {
         SiteTable table = tables.computeIfAbsent(thread.process.host,
                 node -> new SiteTable(Draws.key(key, node)));
-        return new SiteVisits(table, threshold, thread, isCoarse);
+        return new SiteVisits(table, threshold, thread, accesses.isCoarse());
     }
 
     /**
@@ -125,7 +121,8 @@ public final class SiteDelays {
 
     /** Returns the run's strategy, and the instructions that it has reached and delayed if that strategy searches by site. */
     public SiteCoverage coverage() {
-        return new SiteCoverage(points(false), points(true), strategy.displayName() + (isCoarse ? ", coarse" : ""));
+        return new SiteCoverage(points(false), points(true),
+                strategy.displayName() + (accesses.isCoarse() ? ", coarse" : ""));
     }
 
     private List<Integer> points(boolean onlyDelayed) {

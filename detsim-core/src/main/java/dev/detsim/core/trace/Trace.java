@@ -32,8 +32,8 @@ public class Trace {
         fold(kind, first * 31 + Draws.mix(second));
     }
 
-    /** Folds bytes. */
-    public void fold(Kind kind, byte[] bytes, int from, int length) {
+    /** Folds bytes, and returns their checksum. */
+    public long fold(Kind kind, byte[] bytes, int from, int length) {
         long h = length;
         int i = from;
         for (int end = from + length - Long.BYTES; i <= end; i += Long.BYTES) {
@@ -44,6 +44,7 @@ public class Trace {
             h = h * 0x100000001b3L + bytes[i];
         }
         fold(kind, h);
+        return h;
     }
 
     /** Nothing is folded any more: the body has ended. */

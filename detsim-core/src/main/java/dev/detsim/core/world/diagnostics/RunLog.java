@@ -89,9 +89,9 @@ public final class RunLog {
     public void fold(Kind kind, byte[] bytes, int from, int length) {
         SimThread running = threads.running();
         if (isTraced(running)) {
-            trace.fold(kind, bytes, from, length);
+            long checksum = trace.fold(kind, bytes, from, length);
             if (kind == Kind.DISK && running != null) {
-                running.process.diskChanges().add(bytes, from, length);
+                running.process.diskChanges().add(checksum);
             }
         }
     }

@@ -171,18 +171,19 @@ public final class Triggers {
 
     /**
      * Reaches a rare state after a pause that is longer than any ordinary fault. Half of the seeds have one. The test's name decides which, so
-     * a row needs a name for which one of the first three does.
+     * a row needs a name for which one of the first three does. With two nodes, most of these seeds are coarse.
      */
     public static int expiredLease(Sim sim, boolean isSecond) throws InterruptedException {
         var isExpired = new AtomicBoolean();
-        Node node = sim.node("holder").main(() -> {
+        var holders = sim.nodes("holder", 2);
+        holders.forEach(node -> node.main(() -> {
             while (true) {
                 Duration renewed = sim.now();
                 Thread.sleep(500);
                 isExpired.compareAndSet(false, sim.now().minus(renewed).toSeconds() >= 4);
             }
-        }).start();
-        sim.faults(Faults.swarm().only(FaultKind.PAUSE).withLongOutages(), List.of(node));
+        }).start());
+        sim.faults(Faults.swarm().only(FaultKind.PAUSE).withLongOutages(), holders);
         Thread.sleep(60_000);
         sim.heal();
         Thread.sleep(1_000);

@@ -147,6 +147,18 @@ class CoarseSchedulingTest {
         }
     }
 
+    /** Some variants of a kept plan leave the rates of preemption to the seed. They must still be able to reproduce a race condition. */
+    @Test
+    void aVariantOfASeedIsNeverCoarse(@TempDir Path directory) throws IOException {
+        Path plan = directory.resolve("plan.txt");
+        for (int number = 0; number < 16; number++) {
+            Files.writeString(plan, "format 6\noption others inherited\nseed %d\nschedule random variant %d\n"
+                    .formatted(number % 4, 1 + number / 4));
+
+            assertThat(isCoarse(Simulator.plan(plan).run(onServer(3, () -> null)))).isFalse();
+        }
+    }
+
     @Test
     void thePlanOfThreadsAloneHasNoNewWords(@TempDir Path directory) throws IOException {
         Path plan = directory.resolve("plan.txt");
