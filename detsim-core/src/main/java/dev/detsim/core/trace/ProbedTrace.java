@@ -50,11 +50,11 @@ public final class ProbedTrace extends Trace {
     }
 
     @Override
-    public void fold(Kind kind, byte[] bytes, int from, int length) {
+    public long fold(Kind kind, byte[] bytes, int from, int length) {
         if (isLookedAt(count + 1)) {
             shown = "%d bytes %s".formatted(length, text(bytes, from, Math.min(length, SHOWN)));
         }
-        super.fold(kind, bytes, from, length);
+        return super.fold(kind, bytes, from, length);
     }
 
     private boolean isLookedAt(long fold) {
