@@ -2,6 +2,7 @@ package dev.detsim;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.detsim.core.plan.DefaultKinds;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;
@@ -58,9 +59,9 @@ public record Faults(Set<FaultKind> kinds, Duration meanQuiet, Duration meanFaul
      */
     public static Faults swarm() {
         return new Faults(
-                EnumSet.complementOf(
+                new DefaultKinds(EnumSet.complementOf(
                         EnumSet.of(FaultKind.DISK_ERROR, FaultKind.SLOW_STATEMENT, FaultKind.ROLLING_RESTART,
-                                FaultKind.ERROR_REPLY)),
+                                FaultKind.ERROR_REPLY))),
                 Duration.ofMillis(400), Duration.ofMillis(600), MAJORITY, LongOutages.IN_WORKLOADS);
     }
 
@@ -73,14 +74,17 @@ public record Faults(Set<FaultKind> kinds, Duration meanQuiet, Duration meanFaul
     public Faults with(FaultKind first, FaultKind... rest) {
         Set<FaultKind> more = EnumSet.of(first, rest);
         more.addAll(kinds);
-        return new Faults(more, meanQuiet, meanFault, quorum, longOutages);
+        return new Faults(kinds instanceof DefaultKinds ? new DefaultKinds(more) : more, meanQuiet, meanFault, quorum,
+                longOutages);
     }
 
-    /** The same without these kinds. */
+    /** The same without these kinds. Remove {@link FaultKind#DISK_ERROR} to keep a search by call site from adding it. */
     public Faults without(FaultKind first, FaultKind... rest) {
-        Set<FaultKind> fewer = EnumSet.copyOf(kinds);
-        fewer.removeAll(EnumSet.of(first, rest));
-        return new Faults(fewer, meanQuiet, meanFault, quorum, longOutages);
+        Set<FaultKind> removed = EnumSet.of(first, rest);
+        Set<FaultKind> fewer = EnumSet.complementOf(EnumSet.copyOf(removed));
+        fewer.retainAll(kinds);
+        boolean isDefault = kinds instanceof DefaultKinds && !removed.contains(FaultKind.DISK_ERROR);
+        return new Faults(isDefault ? new DefaultKinds(fewer) : fewer, meanQuiet, meanFault, quorum, longOutages);
     }
 
     /** The same with another quorum: so many of the targets stay up, from 0 to all. */

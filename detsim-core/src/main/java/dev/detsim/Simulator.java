@@ -194,13 +194,15 @@ public final class Simulator {
     public int runEachLoss(SimBody body) {
         RunResult run =
                 with(options
-                        .exploring(new Exploration(false, Exploration.ALL_DISK_STATES, true, false, Optional.empty())))
+                        .exploring(new Exploration(Exploration.Listing.NOTHING, Exploration.ALL_DISK_STATES, true,
+                                false, Optional.empty())))
                         .result(body);
         List<Survey.PowerFailure> failures = run.recording().evidence().survey().powerFailures();
         if (!run.passed()) {
             RunPlan named = DiskStates.named(options.plan(), failures);
             if (options.planFile().isPresent() && !run.tainted()) {
-                with(options.planned(named).exploring(new Exploration(false, 0, false, false, Optional.empty())))
+                with(options.planned(named)
+                        .exploring(new Exploration(Exploration.Listing.NOTHING, 0, false, false, Optional.empty())))
                         .result(body);
             }
             throw error(run, failures.isEmpty() ? "" : ", disk state " + String.join(",", DiskStates.of(named)));

@@ -26,6 +26,13 @@ public final class DetsimKillHooks {
             DetsimKillHooks.<RuntimeException>goOn(thrown);
         }
         DetsimOverflowHooks.caught(caught);
+        if (DetsimMode.active != 0 && Thread.currentCarrierThread() instanceof DetsimCarrier c && c.inside != null
+                && c.current != null) {
+            Runnable listener = c.current.onHandler;
+            if (listener != null) {
+                listener.run();
+            }
+        }
     }
 
     /** Throws here what no caller declares: a caller that threw it would have to cast it, and fail. */

@@ -112,6 +112,7 @@ public @interface Simulation {
      * <li>{@code fault-pairs} also injects a second fault after each first one, to test crashes during recovery.
      * <li>{@code error-replies} also answers each HTTP call with 429, 503 and 504, and aborts each transaction.
      * <li>{@code disk-states} tries every state that a power failure can leave, instead of a sample.
+     * <li>{@code call-sites} searches a long test with crashes, stalls and errors at each distinct call stack, the most promising first.
      * <li>{@code limit:50000} sets the maximum number of faults to try. The default is 10,000.
      * <li>{@code schedules} tries every schedule with few preemptions, for ten seconds after the seeds. {@code schedules:1m} sets the time.
      * </ul>

@@ -1,7 +1,9 @@
 package dev.detsim.core.driver;
 
 import dev.detsim.core.plan.ErrorReply;
+import dev.detsim.core.trace.CallError;
 import dev.detsim.core.trace.CallPart;
+import dev.detsim.core.trace.SystemCall;
 import java.util.Optional;
 
 /** The network's view of the faults on single calls. A call is a request on a TCP connection, and its reply. The defaults inject nothing. */
@@ -18,6 +20,20 @@ public interface Calls {
      * @param isOnStack     false if the thread works for that code asynchronously
      */
     record Caller(boolean isApplication, String location, boolean isOnStack) {
+    }
+
+    /** Returns whether any system call may get an error now. Only then does {@link #errorOf} have to be asked. */
+    default boolean hasCallErrors() {
+        return false;
+    }
+
+    /**
+     * Returns the error for the system call that the running thread makes now, and counts it as injected.
+     *
+     * @param peer what a retry of the call has in common with it, such as an address; empty for calls on files
+     */
+    default Optional<CallError> errorOf(SystemCall call, String peer) {
+        return Optional.empty();
     }
 
     /** Notes that the calling process connects to a node. */

@@ -8,6 +8,7 @@ import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Operation;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.Point;
+import dev.detsim.core.trace.SystemCall;
 import dev.detsim.core.trace.ThreadStack;
 import java.net.InetAddress;
 import java.util.List;
@@ -105,9 +106,9 @@ public interface DriverContext {
         point(at);
     }
 
-    /** Passes a scheduling point before a disk operation. */
-    default void diskPoint(Operation operation, Supplier<String> what) {
-        point(Point.DISK, what);
+    /** Passes the scheduling point before a system call. */
+    default void point(SystemCall call, Supplier<String> what) {
+        point(call.isOfDisk() ? Point.DISK : Point.NETWORK, what);
     }
 
     /** Injects the faults that wait for an operation of a host which has no scheduling point of its own. Throws as {@link #point} does. */

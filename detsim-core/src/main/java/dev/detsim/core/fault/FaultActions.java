@@ -71,6 +71,9 @@ public final class FaultActions {
 
     /** Injects a fault that lasts for so many nanoseconds, and returns what ends it. {@code statements} chooses the slow statements. */
     Fault apply(FaultEvent e, long nanos, Draws statements) {
+        if (e.ofCall().isPresent()) {
+            return effects.inject(e.ofCall().get(), e.targets().getFirst());
+        }
         return switch (e.kind()) {
             case KILL -> crash(chosen(e), SimNode::kill);
             case POWER_OFF -> crash(chosen(e), SimNode::powerOff);

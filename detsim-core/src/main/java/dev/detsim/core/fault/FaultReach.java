@@ -9,6 +9,7 @@ import dev.detsim.core.plan.FaultEvent;
 import dev.detsim.core.process.StartUp;
 import dev.detsim.core.trace.Omission;
 import dev.detsim.core.trace.Operation;
+import dev.detsim.core.trace.Survey;
 import dev.detsim.core.world.diagnostics.RunLog;
 import dev.detsim.core.world.injection.CallFaults.Route;
 import dev.detsim.core.world.injection.Effects;
@@ -50,6 +51,8 @@ public final class FaultReach {
     }
 
     void targets(List<SimNode> targets, Set<FaultKind> kinds) {
+        targets.stream().filter(node -> FaultActions.role(node) != Survey.Role.STUBS).map(SimNode::name)
+                .forEach(log.downNodes::watch);
         periods.add(new Period(targets.stream().map(SimNode::name).toList(), kinds.stream().sorted()
                 .filter(kind -> !effects.operations.isListing()
                         || Stream.of(Operation.values()).anyMatch(each -> FaultEvent.suits(kind, each)))
@@ -69,6 +72,7 @@ public final class FaultReach {
         if (periods.isEmpty()) {
             return;
         }
+        log.downNodes.countIn(log);
         nodes.nodes().forEach(this::countNode);
         String test = nodes.test().name();
         if (gets(test, FaultKind.RESET)) {

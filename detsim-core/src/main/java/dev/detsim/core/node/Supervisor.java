@@ -125,6 +125,7 @@ final class Supervisor {
         }
         powerless = false;
         process = factory.newProcess(machine, ++incarnations);
+        log.downNodes.remove(host.name());
         note(NodeEvent.STARTED, incarnations == 1 ? "starts" : "restarts (run " + incarnations + ")");
         if (program != null) {
             log.fold(Kind.PROCESS, program.fingerprint());
@@ -208,12 +209,15 @@ final class Supervisor {
 
     private void endedByItself(int status) {
         SimProcess ending = current();
-        boolean again = policy == RestartPolicy.ALWAYS || policy == RestartPolicy.ON_FAILURE && status != 0;
+        boolean isPolicy = policy == RestartPolicy.ALWAYS || policy == RestartPolicy.ON_FAILURE && status != 0;
+        // To stop after an injected error is correct. A program that is no server, and reports success, has finished its work.
+        boolean again = isPolicy || (ending.failedCallAt().isPresent()
+                && (status != 0 || ending.startUp().untilListening().isPresent()));
         if (ending != stopped) {
             log.symptoms.nodes.exited(host.name(), status, again, () -> ending.lastWords().toString());
         }
         if (again && ending != stopped) {
-            restartAfter(pause, ending, ending.diskChanges().repeats(lastChanges));
+            restartAfter(isPolicy ? pause : 0, ending, ending.diskChanges().repeats(lastChanges));
             lastChanges = ending.diskChanges();
         }
         terminate(status);
@@ -294,6 +298,7 @@ final class Supervisor {
             processes.resume(ending);
         }
         ending.end();
+        log.downNodes.add(host.name());
     }
 
     void powerOff() {

@@ -13,6 +13,9 @@ final class FaultDescriptions {
         List<String> targets = fault.targets();
         String names = String.join(", ", targets);
         String time = Durations.text(fault.duration());
+        if (fault.ofCall().isPresent()) {
+            return fault.ofCall().get().description(names, time);
+        }
         String lasts = " for " + time;
         int strength = fault.strength();
         boolean isOne = targets.size() == 1;

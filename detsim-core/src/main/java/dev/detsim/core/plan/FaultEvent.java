@@ -16,7 +16,7 @@ import java.util.Optional;
  *                 around a bridge or in a ring, or from the sender to the receiver of a slow link, who may be missing: then
  *                 all that the sender sends is slow
  * @param strength percent of packets, of statements or of calls on a disk that it strikes, milliseconds by which a link is slow or a
- *                 clock ahead, or kilobytes a second that fit through a link; {@link #ONCE}, the number of an {@link ErrorReply}, or 0 for other kinds
+ *                 clock ahead, or kilobytes a second that fit through a link; {@link #ONCE}, the number of an {@link ErrorReply}, that of a {@link CallFault}, or 0 for other kinds
  * @param effect   0 if it strikes at that time; else it waits for the so-many-th effect of its targets on network or disk after it,
  *                 and strikes just before that, or when half of its time is over
  * @param place    where the program is when it strikes, in place of its time and effect
@@ -80,7 +80,17 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
 
     /** Returns whether its targets cannot be heard from while it lasts. */
     public boolean isOutage() {
-        return isOutage(kind);
+        return isOutage(kind) && ofCall().isEmpty();
+    }
+
+    /** Returns what it does to a single system call, if it is such a fault. */
+    public Optional<CallFault> ofCall() {
+        return CallFault.of(kind, strength);
+    }
+
+    /** Returns its name in plans, counters and reports. */
+    public String name() {
+        return ofCall().map(CallFault::name).orElseGet(() -> PlanText.name(kind));
     }
 
     /** Returns whether faults of this kind are partitions, pauses or downtimes. */
@@ -137,7 +147,7 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
 
     /** Whether some of its targets cannot do their part of a quorum. */
     public boolean disables() {
-        return disables(kind);
+        return disables(kind) || ofCall().filter(fault -> !fault.isOnce()).isPresent();
     }
 
     /** Whether a fault of this kind keeps nodes from doing their part of a quorum. */
@@ -150,6 +160,11 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
                     SILENT_CONNECTION, SLOW_STATEMENT, ERROR_REPLY ->
                 false;
         };
+    }
+
+    /** Returns whether it can be placed before such an operation. */
+    public boolean suits(Operation operation) {
+        return ofCall().isPresent() ? operation != Operation.END : suits(kind, operation);
     }
 
     /** Returns whether a fault of this kind can be placed before such an operation. */

@@ -2,6 +2,7 @@ package dev.detsim.core.plan;
 
 import dev.detsim.FaultKind;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -56,13 +57,19 @@ final class FaultReader {
 
     static FaultEvent read(String line) {
         Matcher m = PlanReader.match(COMMA.matcher(line).replaceAll(","), FORM, EXPECTED);
-        FaultKind kind = kind(m.group("kind"));
-        List<String> targets = m.group("nodes") == null ? List.of() : List.of(m.group("nodes").split(",", -1));
-        checkTargets(kind, targets);
+        String name = m.group("kind");
         String ending = m.group("strength") == null ? "" : m.group("strength");
-        int strength = kind == FaultKind.ERROR_REPLY ? ErrorReply.parse(ending).number()
-                : kind == FaultKind.DISK_ERROR && ending.equals("once") ? FaultEvent.ONCE
-                        : strength(kind).of(kind, ending);
+        Optional<CallFault> ofCall =
+                CallFault.names().contains(name) ? Optional.of(CallFault.parse(name, ending)) : Optional.empty();
+        FaultKind kind = ofCall.map(CallFault::kind).orElseGet(() -> kind(name));
+        List<String> targets = m.group("nodes") == null ? List.of() : List.of(m.group("nodes").split(",", -1));
+        if (ofCall.isPresent() && (m.group("at") != null || targets.size() != 1)) {
+            throw new IllegalArgumentException(
+                    "[" + name + "] is a fault of one call: expected one node and its call, as in fault " + name
+                            + " n1 before operation 17");
+        }
+        checkTargets(kind, targets);
+        int strength = ofCall.map(CallFault::strength).orElseGet(() -> strength(kind, ending));
         long duration = PlanReader.nanos(m.group("lasts"));
         if (m.group("operation") != null) {
             check(kind, targets, 1, 1, "one node, whose operations are counted");
@@ -94,7 +101,14 @@ final class FaultReader {
                 .orElseThrow(
                         () -> new IllegalArgumentException("unknown fault kind [" + EditedText.excerpt(name)
                                 + "]: expected one of "
-                                + Stream.of(FaultKind.values()).map(PlanText::name).toList()));
+                                + Stream.concat(Stream.of(FaultKind.values()).map(PlanText::name),
+                                        CallFault.names().stream()).toList()));
+    }
+
+    private static int strength(FaultKind kind, String ending) {
+        return kind == FaultKind.ERROR_REPLY ? ErrorReply.parse(ending).number()
+                : kind == FaultKind.DISK_ERROR && ending.equals("once") ? FaultEvent.ONCE
+                        : strength(kind).of(kind, ending);
     }
 
     private static Strength strength(FaultKind kind) {

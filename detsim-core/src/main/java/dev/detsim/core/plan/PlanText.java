@@ -211,7 +211,8 @@ public final class PlanText {
                 .orElseGet(() -> e.operation() > 0 ? "before operation " + e.operation()
                         : "at " + seconds(e.at()) + (e.effect() == 0 ? ""
                                 : " " + e.counting().name().toLowerCase(Locale.ROOT) + " " + e.effect()));
-        return "fault " + name(e.kind()) + targets + " " + moment + " for " + seconds(e.duration()) + strength;
+        return "fault " + e.name() + targets + " " + moment + " for " + seconds(e.duration())
+                + e.ofCall().map(CallFault::ending).orElse(strength);
     }
 
     /** The name of a kind of fault for people, in plans, counters and reports: {@code slow-link}. */

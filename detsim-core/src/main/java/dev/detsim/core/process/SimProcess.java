@@ -10,6 +10,7 @@ import dev.detsim.core.time.StartDate;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -41,6 +42,7 @@ public final class SimProcess extends DetsimProcess implements Owner {
     private final FileTable files;
     private final LastWords lastWords = new LastWords();
     private final DiskChanges diskChanges = new DiskChanges();
+    private OptionalLong failedCallAt = OptionalLong.empty();
     private final Answers commands;
     private final List<Object> referents = new ArrayList<>();
     private final List<Object> ownReferences = new ArrayList<>();
@@ -256,6 +258,16 @@ public final class SimProcess extends DetsimProcess implements Owner {
     /** Returns how far it has come with its start-up. */
     public StartUp startUp() {
         return startUp;
+    }
+
+    /** Notes that one of its calls has got an injected error after which a correct process may stop. */
+    public void failedCall(long now) {
+        failedCallAt = OptionalLong.of(now);
+    }
+
+    /** Returns the virtual time of the latest {@link #failedCall}. */
+    public OptionalLong failedCallAt() {
+        return failedCallAt;
     }
 
     /** Returns the checksum of its changes on the disk. */

@@ -133,6 +133,7 @@ final class WorldSim implements Sim {
     void end() {
         finishFaults();
         world.effects.awaitRestart();
+        world.effects.pauseUntil(world.uncaught.settledAt());
         world.effects.outages.count();
         reach.count();
         if (hasMissedFaults && !hasHadFaults) {

@@ -17,6 +17,8 @@ public final class CounterNames {
     public static final String IMPOSSIBLE_FAULTS = "faults that can never strike ";
     /** The milliseconds of the longest partition, pause or downtime; absent unless such faults are enabled and the test body has returned. */
     public static final String LONGEST_OUTAGE = "longest outage in ms";
+    /** Prefix of the largest number of fault targets that were down at once. The number of targets follows. */
+    public static final String MOST_DOWN = "most nodes down at once, of ";
     /** Prefix of what a run's faults have left out: the name of an {@link Omission}, a space, and what it applies to. */
     public static final String LEFT_OUT = "left out: ";
     /** The calls of {@code System.gc()}, which collect nothing. */

@@ -11,11 +11,12 @@ import java.util.List;
  * @param isTruncated   whether the run had more scheduling choices than a survey lists
  * @param gaps          the kinds of choice that are missing from {@code branches}
  * @param scenarios     the number of small scenarios that the test has declared
+ * @param callSites     the distinct call stacks of the operations
  */
 public record Survey(List<Target> targets, List<PowerFailure> powerFailures, List<Branch> branches,
-        boolean isTruncated, List<Gap> gaps, int scenarios) {
+        boolean isTruncated, List<Gap> gaps, int scenarios, CallSurvey callSites) {
     /** The survey of a run that belongs to no search. */
-    public static final Survey NONE = new Survey(List.of(), List.of(), List.of(), false, List.of(), 0);
+    public static final Survey NONE = new Survey(List.of(), List.of(), List.of(), false, List.of(), 0, CallSurvey.NONE);
 
     /** A kind of scheduling choice that a run has met, but has not listed. */
     public enum Gap {

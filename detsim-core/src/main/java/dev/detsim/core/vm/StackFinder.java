@@ -193,6 +193,18 @@ public final class StackFinder {
                 .filter(frame -> own.has(frame.getClassName(), t.visible().getContextClassLoader()));
     }
 
+    /** Returns whether the innermost frame of a thread outside the JDK is in the project's own code. */
+    public boolean isInOwnCode(SimThread t) {
+        DetsimMode.enterReal();
+        try {
+            return Stream.of(frames(t, threads.running()))
+                    .filter(frame -> isUsers(frame) && !Whereabouts.isOfJdk(frame)).limit(1)
+                    .anyMatch(frame -> own.has(frame.getClassName(), t.visible().getContextClassLoader()));
+        } finally {
+            DetsimMode.exitReal();
+        }
+    }
+
     private static List<String> stack(@Nullable SimThread seen, @Nullable SimThread running) {
         return Stream.of(frames(seen, running)).filter(StackFinder::isUsers).limit(FRAMES)
                 .map(StackTraceElement::toString).toList();

@@ -119,7 +119,7 @@ public final class Containers {
             sim.heal();
         }
         hasFaults = areTargets && isInTest && !(running.isEmpty() && stubs.isEmpty());
-        effects.calls.surveyStubs(hasFaults && !stubs.isEmpty() && effects.operations.isListing());
+        effects.calls.surveyStubs(hasFaults && !stubs.isEmpty() && effects.needsCallers());
         if (hasFaults) {
             sim.faults(ENUMERATED, Stream.concat(running.stream(), stubs.stream()).toList());
             effects.target(List.of()); // the test checks nothing after its last operation

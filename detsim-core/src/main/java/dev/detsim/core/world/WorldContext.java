@@ -19,6 +19,7 @@ import dev.detsim.core.trace.Location;
 import dev.detsim.core.trace.Operation;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.Point;
+import dev.detsim.core.trace.SystemCall;
 import dev.detsim.core.trace.ThreadStack;
 import dev.detsim.core.trace.TraceEvent.Reach;
 import dev.detsim.core.vm.SimThread;
@@ -183,12 +184,12 @@ final class WorldContext implements DriverContext {
 
     @Override
     public void point(Point at, Supplier<String> what) {
-        point(at, at == Point.DISK ? Operation.DISK : Operation.NETWORK, what);
+        point(at, at == Point.DISK ? SystemCall.OTHER_DISK : SystemCall.OTHER_NETWORK, what);
     }
 
     @Override
-    public void diskPoint(Operation operation, Supplier<String> what) {
-        point(Point.DISK, operation, what);
+    public void point(SystemCall call, Supplier<String> what) {
+        point(call.isOfDisk() ? Point.DISK : Point.NETWORK, call, what);
     }
 
     @Override
@@ -199,10 +200,10 @@ final class WorldContext implements DriverContext {
         }
     }
 
-    private void point(Point at, Operation operation, Supplier<String> what) {
+    private void point(Point at, SystemCall call, Supplier<String> what) {
         SimThread t = threads.running();
         if (t != null) {
-            effects.next(t, operation, what);
+            effects.next(t, call, what);
             t.process.startUp().usesDevice(now());
             points.beforeEffect(t, at);
         }

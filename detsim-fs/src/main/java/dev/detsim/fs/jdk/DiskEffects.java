@@ -6,8 +6,10 @@ import dev.detsim.core.trace.Operation;
 import dev.detsim.core.trace.Payload.DiskCall;
 import dev.detsim.core.trace.Payload.DiskCall.Effect;
 import dev.detsim.core.trace.Point;
+import dev.detsim.core.trace.SystemCall;
 import dev.detsim.fs.model.Disk;
 import dev.detsim.fs.model.OpenFile;
+import dev.detsim.fs.model.OpenFlags;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.IntSupplier;
@@ -59,21 +61,34 @@ final class DiskEffects {
 
     /** To be called before an effect that concerns no open file, and is called {@code what}, such as {@code rename}. */
     void point(String what, String path) {
-        point(what, path, null);
+        point(callNamed(what), what, path, null);
     }
 
     /** To be called before an effect on an open file: others may run first, and while memory answers the call. */
     void point(String what, @Nullable OpenFile file) {
-        point(what, file == null ? "" : file.name(), file);
+        point(callNamed(what), what, file == null ? "" : file.name(), file);
     }
 
-    private void point(String what, String name, @Nullable OpenFile file) {
-        Operation operation = switch (what) {
-            case "read", "write" -> Operation.TRANSFER;
-            case "fsync" -> Operation.FSYNC;
-            default -> Operation.DISK;
+    /** Does the same before a write to a regular file. */
+    void pointBeforeWrite(OpenFile file, boolean grows) {
+        point(grows ? SystemCall.APPEND : SystemCall.OVERWRITE, "write", file.name(), file);
+    }
+
+    private static SystemCall callNamed(String what) {
+        return switch (what) {
+            case "read" -> SystemCall.READ;
+            case "write" -> SystemCall.DEVICE_WRITE;
+            case "fsync" -> SystemCall.FSYNC;
+            case "truncate" -> SystemCall.TRUNCATE;
+            case "rename" -> SystemCall.RENAME;
+            case "unlink", "rmdir", "remove" -> SystemCall.UNLINK;
+            case "mkdir" -> SystemCall.MKDIR;
+            default -> SystemCall.OTHER_DISK;
         };
-        world.diskPoint(operation, () -> brief(what, name));
+    }
+
+    private void point(SystemCall call, String what, String name, @Nullable OpenFile file) {
+        world.point(call, () -> brief(what, name));
         disks.faults().awaitAnswer(file);
         world.work(cached);
     }
@@ -112,6 +127,24 @@ final class DiskEffects {
         return disk;
     }
 
+    /** Passes the scheduling point before a file or directory is opened, and returns 0 or the negated errno of an injected error. */
+    int open(String path, int flags) {
+        boolean mayCreate = (flags & OpenFlags.O_CREAT) != 0;
+        if (mayCreate || (flags & OpenFlags.O_TRUNC) != 0) {
+            point(mayCreate ? SystemCall.CREATE : SystemCall.OPEN, "open", path, null);
+            boolean creates =
+                    mayCreate && world.calls().hasCallErrors() && disks.current().look(path, true).value() == null;
+            return disks.faults().errorOf(creates ? SystemCall.CREATE : SystemCall.OPEN, path);
+        }
+        Disk disk = disks.current();
+        boolean hasPoint = disk.isChanged(path, true) && !DetsimLoaderCall.isActive();
+        if (hasPoint) {
+            point(SystemCall.OPEN, "look at", path, null);
+        }
+        recovery.add(disk, path, false);
+        return hasPoint ? disks.faults().errorOf(SystemCall.OPEN, path) : 0;
+    }
+
     /** Notes that a process is about to open a file or to list a directory, and returns its disk. */
     Disk opening(Disk disk, String path) {
         recovery.add(disk, path, true);
@@ -142,7 +175,8 @@ final class DiskEffects {
 
     private int change(String call, String subject, IntSupplier change, Supplier<Target> target) {
         point(call, subject);
-        int result = change.getAsInt();
+        int error = disks.faults().errorOf(callNamed(call), subject);
+        int result = error != 0 ? error : change.getAsInt();
         if (result == 0) {
             changed(call, subject, target.get());
         }

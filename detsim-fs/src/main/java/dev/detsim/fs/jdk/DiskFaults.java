@@ -9,8 +9,10 @@ import dev.detsim.core.driver.WaitQueue;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Payload.DiskCall;
 import dev.detsim.core.trace.Payload.FaultChange;
+import dev.detsim.core.trace.SystemCall;
 import dev.detsim.fs.fault.DiskErrors;
 import dev.detsim.fs.fault.DiskErrors.Rule;
+import dev.detsim.fs.model.Errno;
 import dev.detsim.fs.model.OpenFile;
 import java.nio.file.Path;
 import java.util.List;
@@ -57,6 +59,27 @@ public final class DiskFaults {
             struck("disk-error", call, file);
         }
         return fails;
+    }
+
+    /** Returns the negated errno that a fault gives to the running thread's call on a path, or 0. */
+    int errorOf(SystemCall call, String path) {
+        if (!world.calls().hasCallErrors() || call.errors().isEmpty()) {
+            return 0;
+        }
+        return world.calls().errorOf(call, "").map(error -> {
+            world.emit(Kind.DISK, () -> new DiskCall(DiskCall.Effect.ERROR,
+                    "gets the injected error " + error + " in " + call.word() + " " + path, List.of(path)));
+            return -switch (error) {
+                case ENOSPC -> Errno.ENOSPC;
+                case EMFILE -> Errno.EMFILE;
+                default -> Errno.EIO;
+            };
+        }).orElse(0);
+    }
+
+    /** Does the same for a call on an open file. */
+    int errorOf(SystemCall call, OpenFile file) {
+        return world.calls().hasCallErrors() ? errorOf(call, file.inode().path()) : 0;
     }
 
     /** How many of so many bytes more the calling process's disk has room for, which may be full. */

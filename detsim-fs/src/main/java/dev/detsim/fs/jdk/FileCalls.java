@@ -72,7 +72,8 @@ final class FileCalls implements DetsimFileCalls {
     @Override
     public String @Nullable [] list(File file) {
         String path = file.getAbsolutePath();
-        List<String> names = effects.opening(effects.look(path, true), path).list(path).value();
+        List<String> names =
+                effects.open(path, 0) != 0 ? null : effects.opening(disks.current(), path).list(path).value();
         return names == null ? null : names.toArray(String[]::new);
     }
 

@@ -1,6 +1,7 @@
 package dev.detsim.fs.jdk;
 
 import dev.detsim.DiskError;
+import dev.detsim.core.trace.SystemCall;
 import dev.detsim.fs.model.Errno;
 import dev.detsim.fs.model.OpenFile;
 import dev.detsim.fs.model.RegularFile;
@@ -22,7 +23,9 @@ record Forces(HostDisks disks, DiskEffects effects, MappedFiles mapped) {
     int sync(OpenFile file, long from, long to) {
         effects.force();
         mapped.settle(file.inode());
-        int refused = file.inode() instanceof RegularFile ? force(file, from, to) : file.sync(from, to);
+        boolean fails = disks.faults().errorOf(SystemCall.FSYNC, file) != 0;
+        int refused = file.inode() instanceof RegularFile ? force(file, from, to, fails)
+                : fails ? -Errno.EIO : file.sync(from, to);
         if (refused == 0) {
             effects.synced(file);
         }
@@ -30,8 +33,8 @@ record Forces(HostDisks disks, DiskEffects effects, MappedFiles mapped) {
     }
 
     /** A disk that lies says 0. */
-    private int force(OpenFile file, long from, long to) {
-        if (disks.faults().strike(DiskError.FORCE, file)) {
+    private int force(OpenFile file, long from, long to, boolean fails) {
+        if (disks.faults().strike(DiskError.FORCE, file) || fails) {
             file.failBytes(from, to);
         }
         if (file.hearsOfFailure()) {

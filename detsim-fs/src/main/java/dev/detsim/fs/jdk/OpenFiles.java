@@ -3,6 +3,7 @@ package dev.detsim.fs.jdk;
 import dev.detsim.DiskError;
 import dev.detsim.core.driver.Owner;
 import dev.detsim.core.driver.WaitQueue;
+import dev.detsim.core.trace.SystemCall;
 import dev.detsim.fs.jdk.DiskEffects.Unlock;
 import dev.detsim.fs.model.Descriptors;
 import dev.detsim.fs.model.Errno;
@@ -50,10 +51,9 @@ final class OpenFiles {
 
     /** {@code open(2)}: a descriptor, or a negated errno. */
     int open(String path, int flags, int mode) {
-        if ((flags & (OpenFlags.O_CREAT | OpenFlags.O_TRUNC)) != 0) {
-            effects.point("open", path);
-        } else {
-            effects.look(path, true);
+        int error = effects.open(path, flags);
+        if (error != 0) {
+            return error;
         }
         if (!disks.process().files().hasRoom()) {
             return -Errno.EMFILE;
@@ -138,7 +138,7 @@ final class OpenFiles {
 
     private int readShared(int fd, OpenFile file, ByteBuffer to, long position) {
         effects.point("read", file);
-        if (disks.faults().strike(DiskError.READ, file)) {
+        if (disks.faults().strike(DiskError.READ, file) || disks.faults().errorOf(SystemCall.READ, file) != 0) {
             return -Errno.EIO;
         }
         OpenFile open = settled(fd);
@@ -173,7 +173,7 @@ final class OpenFiles {
         }
         written.enter();
         try {
-            effects.point("write", file);
+            effects.pointBeforeWrite(file, file.target(position) + from.remaining() > written.size());
             return settled(fd) == null ? -Errno.EBADF : writes.write(file, written, from, position);
         } finally {
             written.leave();
@@ -189,6 +189,9 @@ final class OpenFiles {
     int truncate(int fd, long size) {
         effects.point("truncate", get(fd));
         OpenFile file = settled(fd);
+        if (file != null && disks.faults().errorOf(SystemCall.TRUNCATE, file) != 0) {
+            return -Errno.EIO;
+        }
         long before = file == null ? 0 : file.inode().size();
         int result = file == null ? -Errno.EBADF : file.truncate(size, disks.now());
         if (result == 0 && file != null && file.inode() instanceof RegularFile cut) {

@@ -190,7 +190,11 @@ final class PathCalls implements DetsimPathCalls {
 
     @Override
     public int opendir(String path) {
-        Disk disk = effects.opening(effects.look(path, true), path);
+        int error = effects.open(path, 0);
+        if (error != 0) {
+            return error;
+        }
+        Disk disk = effects.opening(disks.current(), path);
         return disks.process().files().hasRoom() ? stream(disk.list(path)) : -Errno.EMFILE;
     }
 

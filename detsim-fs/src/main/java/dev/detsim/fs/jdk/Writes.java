@@ -1,6 +1,7 @@
 package dev.detsim.fs.jdk;
 
 import dev.detsim.DiskError;
+import dev.detsim.core.trace.SystemCall;
 import dev.detsim.fs.model.Errno;
 import dev.detsim.fs.model.OpenFile;
 import dev.detsim.fs.model.RegularFile;
@@ -87,6 +88,10 @@ record Writes(HostDisks disks, DiskEffects effects, MappedFiles mapped, Forces f
         }
         if (disks.faults().strike(DiskError.WRITE, file)) {
             return -Errno.EIO;
+        }
+        int error = disks.faults().errorOf(growth > 0 ? SystemCall.APPEND : SystemCall.OVERWRITE, file);
+        if (error != 0) {
+            return error;
         }
         room = growth == 0 ? 0 : disks.faults().room(file, room);
         return length <= growth - room ? -Errno.ENOSPC : (int) (length - growth + room);

@@ -1,6 +1,7 @@
 package dev.detsim.net.jdk;
 
 import dev.detsim.core.driver.Reason;
+import dev.detsim.core.trace.SystemCall;
 import dev.detsim.net.model.Errno;
 import dev.detsim.net.model.ErrnoException;
 import dev.detsim.net.model.Pollable;
@@ -99,7 +100,7 @@ final class BlockingSocket {
 
     /** Waits for a connection, at most {@code millis} milliseconds if that is not 0. */
     TcpSocket accept(int millis) throws IOException {
-        sockets.point();
+        sockets.point(SystemCall.ACCEPT);
         TcpSocket listening = bound();
         long deadline = input.deadline(millis);
         try {
@@ -116,7 +117,7 @@ final class BlockingSocket {
 
     /** Connects and waits until that has succeeded or failed, at most {@code millis} milliseconds if that is not 0. */
     void connect(InetAddress host, int port, int millis) throws IOException {
-        sockets.point();
+        sockets.pointBeforeConnect(host);
         state().ensureUnconnected();
         state = SocketState.CONNECTING;
         try {

@@ -1,6 +1,7 @@
 package dev.detsim.net.jdk;
 
 import dev.detsim.core.driver.Reason;
+import dev.detsim.core.trace.SystemCall;
 import dev.detsim.net.model.Errno;
 import dev.detsim.net.model.ErrnoException;
 import java.io.IOException;
@@ -35,7 +36,7 @@ final class BlockingStream {
         if (len == 0) {
             return 0;
         }
-        sockets.point();
+        sockets.point(SystemCall.RECEIVE);
         long deadline = input.deadline(millis);
         for (;;) {
             int n = tryRead(b, off, len);
@@ -72,7 +73,7 @@ final class BlockingStream {
     void write(byte[] b, int off, int len) throws IOException {
         Objects.checkFromIndexSize(off, len, b.length);
         if (len > 0) {
-            sockets.point();
+            sockets.point(SystemCall.AUXILIARY);
             writing.take();
             try {
                 writeAll(b, off, len);

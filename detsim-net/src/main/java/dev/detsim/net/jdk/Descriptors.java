@@ -47,6 +47,12 @@ final class Descriptors {
         return Objects.requireNonNull(open.get(fd - DetsimSocketCalls.FIRST_DESCRIPTOR), "a descriptor that is open");
     }
 
+    /** Returns whether a descriptor is open, and is a TCP socket. */
+    boolean isTcp(int fd) {
+        Descriptor descriptor = open.get(fd - DetsimSocketCalls.FIRST_DESCRIPTOR);
+        return descriptor != null && descriptor.file() instanceof TcpSocket;
+    }
+
     /** Does nothing if it is closed. */
     void close(int fd) {
         Descriptor closed = open.set(fd - DetsimSocketCalls.FIRST_DESCRIPTOR, null);

@@ -7,7 +7,7 @@ import dev.detsim.core.driver.Reason;
 import dev.detsim.core.time.TimerEntry;
 import dev.detsim.core.trace.CallPart;
 import dev.detsim.core.trace.Operation;
-import dev.detsim.core.trace.Point;
+import dev.detsim.core.trace.SystemCall;
 import dev.detsim.net.model.Errno;
 import dev.detsim.net.model.ErrnoException;
 import dev.detsim.net.model.HostStack;
@@ -125,7 +125,27 @@ public final class OpenSockets {
 
     /** A scheduling point, to be passed before each effect. */
     void point() {
-        context.point(Point.NETWORK);
+        point(SystemCall.OTHER_NETWORK);
+    }
+
+    /** Does the same for a particular call. */
+    void point(SystemCall call) {
+        context.point(call, () -> "");
+    }
+
+    /** Does the same before a TCP connection is opened. Only one to another host can get the errors of the network. */
+    void pointBeforeConnect(InetAddress address) {
+        point(isOwn(address) ? SystemCall.OTHER_NETWORK : SystemCall.CONNECT);
+    }
+
+    /** Returns whether an address is one of the calling process's host. */
+    boolean isOwn(InetAddress address) {
+        return address.isLoopbackAddress() || address.isAnyLocalAddress() || address.equals(process().host().address());
+    }
+
+    /** Returns the error that a fault gives to the running thread's call. {@code peer} describes the other side. */
+    Optional<Errno> errorOf(SystemCall call, String peer) {
+        return context.calls().errorOf(call, peer).map(error -> Errno.valueOf(error.name()));
     }
 
     /** Passes the operations of both ends before a process writes to a connection. */

@@ -1,5 +1,6 @@
 package dev.detsim.net.jdk;
 
+import dev.detsim.core.trace.SystemCall;
 import dev.detsim.net.model.Errno;
 import dev.detsim.net.model.ErrnoException;
 import dev.detsim.net.model.Pollable;
@@ -118,7 +119,7 @@ public final class SocketCalls implements DetsimSocketCalls {
 
     @Override
     public int accept(int fd, InetSocketAddress[] peer) throws IOException {
-        sockets.point();
+        sockets.point(SystemCall.ACCEPT);
         try {
             TcpSocket accepted = tcp(fd).tryAccept();
             if (accepted == null) {
@@ -133,7 +134,11 @@ public final class SocketCalls implements DetsimSocketCalls {
 
     @Override
     public int connect(int fd, InetAddress address, int port) throws IOException {
-        sockets.point();
+        if (descriptors.isTcp(fd)) {
+            sockets.pointBeforeConnect(address);
+        } else {
+            sockets.point();
+        }
         try {
             inet(fd).connect(address, port);
             return at(fd).file() instanceof UdpSocket ? 1 : UNAVAILABLE;
@@ -189,7 +194,7 @@ public final class SocketCalls implements DetsimSocketCalls {
 
     @Override
     public long read(int fd, ByteBuffer[] to, int offset, int length) throws IOException {
-        sockets.point();
+        sockets.point(descriptors.isTcp(fd) ? SystemCall.RECEIVE : SystemCall.OTHER_NETWORK);
         try {
             OpenFile from = at(fd).file();
             return sockets.moved(from, buffers.read(from, to, offset, length));
@@ -203,7 +208,7 @@ public final class SocketCalls implements DetsimSocketCalls {
     /** In blocking mode a write that had begun returns what it wrote, if the descriptor is closed or the peer is gone. */
     @Override
     public long write(int fd, ByteBuffer[] from, int offset, int length) throws IOException {
-        sockets.point();
+        sockets.point(descriptors.isTcp(fd) ? SystemCall.AUXILIARY : SystemCall.OTHER_NETWORK);
         Descriptor to = at(fd);
         try {
             long written = buffers.write(to.file(), from, offset, length);
@@ -317,7 +322,7 @@ public final class SocketCalls implements DetsimSocketCalls {
 
     @Override
     public void signal(int fd) {
-        sockets.point();
+        sockets.point(SystemCall.AUXILIARY);
         ((Counter) at(fd).file()).signal();
     }
 
@@ -338,7 +343,7 @@ public final class SocketCalls implements DetsimSocketCalls {
 
     @Override
     public int select(int epoll, DetsimReadyEvents into, int most, int millis) {
-        sockets.point();
+        sockets.point(SystemCall.AUXILIARY);
         Descriptor selector = at(epoll);
         Epoll asked = (Epoll) selector.file();
         long deadline =

@@ -3,6 +3,7 @@ package dev.detsim.net.jdk;
 import dev.detsim.core.driver.Owner;
 import dev.detsim.core.driver.Reason;
 import dev.detsim.core.plan.ErrorReply;
+import dev.detsim.core.trace.SystemCall;
 import dev.detsim.net.model.Binding;
 import dev.detsim.net.model.Check;
 import dev.detsim.net.model.Errno;
@@ -88,6 +89,10 @@ final class TcpSocket implements InetSocket, StreamSocket {
             throw new ErrnoException(Errno.EINVAL);
         }
         sockets.ensureRoom();
+        if (hasCallErrors()
+                && sockets.errorOf(SystemCall.ACCEPT, "on port " + listener.address().getPort()).isPresent()) {
+            throw new ErrnoException(Errno.EMFILE);
+        }
         Endpoint next = listener.accept();
         if (next == null) {
             return null;
@@ -106,12 +111,35 @@ final class TcpSocket implements InetSocket, StreamSocket {
         sockets.meet(address);
         sockets.servers().call(address, port);
         InetSocketAddress remote = new InetSocketAddress(Addresses.reachable(address), port);
+        Errno error = hasCallErrors() && !sockets.isOwn(requested)
+                ? sockets.errorOf(SystemCall.CONNECT, "to " + sockets.name(remote)).orElse(null) : null;
+        if (error != null && error != Errno.ECONNREFUSED) {
+            throw new ErrnoException(error);
+        }
         Binding from = binding != null ? binding : host().bindFor(sockets.now(), remote);
         endpoint = Endpoint.connect(sockets.now(), from, remote, options.settings());
         binding = null;
         calls = new CallTracker(sockets, process, endpoint, false);
         endpoint.watch(watcher);
+        if (error != null) {
+            endpoint.reset(); // A refusal comes from the network, so Linux reports it only after the call.
+        }
         sockets.arm();
+    }
+
+    private boolean hasCallErrors() {
+        return sockets.context.calls().hasCallErrors();
+    }
+
+    /** Resets the connection if a fault hits this call. The caller then gets the error as it would after any reset. */
+    private void resetIfDue(SystemCall call, String direction) {
+        Endpoint end = connected();
+        if (hasCallErrors() && end.isEstablished() && sockets.errorOf(call, direction + (accepted
+                ? " a client of port " + end.local().getPort() + " at " + end.remote().getAddress().getHostAddress()
+                : " " + sockets.name(end.remote()))).isPresent()) {
+            end.resetBothEnds();
+            sockets.arm();
+        }
     }
 
     /** Its end of a connection; null before the first attempt to connect. */
@@ -140,6 +168,7 @@ final class TcpSocket implements InetSocket, StreamSocket {
 
     @Override
     public int tryRead(byte[] to, int offset, int length) throws ErrnoException {
+        resetIfDue(SystemCall.RECEIVE, "from");
         int n = gateway == null ? connected().read(sockets.now(), to, offset, length)
                 : gateway.read(to, offset, length);
         if (n > 0) {
@@ -158,6 +187,7 @@ final class TcpSocket implements InetSocket, StreamSocket {
         if (closed) {
             throw new ErrnoException(Errno.EPIPE); // Another thread has closed it while a fault was injected.
         }
+        resetIfDue(SystemCall.SEND, "to");
         byte[] bytes = calls().filtered(from, offset, length);
         int n = gateway == null ? connected().write(sockets.now(), bytes, offset, length)
                 : gateway.write(bytes, offset, length);

@@ -177,7 +177,7 @@ public final class Runs implements AutoCloseable {
         addEvidence(outcome);
         outcome.known().forEach(known -> record().add(state.check, known, 1));
         outcome.refused().values().stream().findFirst().ifPresent(reason -> refuse(outcome, reason));
-        if (state.check == Check.FAULTS || state.check == Check.SCHEDULES) {
+        if (state.check == Check.FAULTS || state.check == Check.CALL_SITES || state.check == Check.SCHEDULES) {
             run.counters().entrySet().stream().filter(counter -> counter.getValue() > 0).map(Map.Entry::getKey)
                     .forEach(context.counted()::add);
         }

@@ -2,6 +2,8 @@ package dev.detsim.runner.phase;
 
 import dev.detsim.runner.executor.RunOutcome;
 import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.search.CallSiteSearch;
+import dev.detsim.runner.search.CaseSearch;
 import dev.detsim.runner.search.FailingCases;
 import dev.detsim.runner.search.FaultResults;
 import dev.detsim.runner.search.FaultSearch;
@@ -11,8 +13,8 @@ import dev.detsim.runner.verdict.Check;
 import dev.detsim.runner.verdict.Coverage;
 import java.util.Optional;
 
-/** Enumerates faults and disk states. */
-public record FaultPhase(Source source, CaseFiles files) implements Phase {
+/** Runs a search of faults: {@link Check#FAULTS} or {@link Check#CALL_SITES}. */
+public record FaultPhase(Check check, Source source, CaseFiles files) implements Phase {
     /** Runs the cases of a search, or gets their results from elsewhere. */
     @FunctionalInterface
     public interface Source {
@@ -20,18 +22,13 @@ public record FaultPhase(Source source, CaseFiles files) implements Phase {
         Source OWN = (search, _) -> Optional.of(search.run(0, 1));
 
         /** Returns the results of all cases; empty if this job has only some of them. */
-        Optional<FaultResults> cases(FaultSearch search, Runs runs);
-    }
-
-    @Override
-    public Check check() {
-        return Check.FAULTS;
+        Optional<FaultResults> cases(CaseSearch search, Runs runs);
     }
 
     @Override
     public Coverage run(Runs runs) {
         var trial = runs.trial();
-        var search = new FaultSearch(runs);
+        CaseSearch search = check == Check.CALL_SITES ? new CallSiteSearch(runs) : new FaultSearch(runs);
         var base = search.baseResults();
         if (base.runs().count(RunOutcome.Kind.REFUSED) > 0) {
             return runs.coverage();
@@ -44,7 +41,9 @@ public record FaultPhase(Source source, CaseFiles files) implements Phase {
         if (whyEmpty.isPresent() && trial.settings().overrides().searches().isEmpty()
                 && base.runs().count(RunOutcome.Kind.KNOWN) == 0) {
             throw new IllegalArgumentException(
-                    "@Simulation asks to enumerate faults or disk states, but " + whyEmpty.get());
+                    "@Simulation asks to enumerate "
+                            + (check == Check.CALL_SITES ? "call sites" : "faults or disk states") + ", but "
+                            + whyEmpty.get());
         } else if (whyEmpty.isPresent()) {
             return runs.coverage(StopReason.NOT_RUN, "nothing was enumerated: " + whyEmpty.get());
         }
@@ -52,7 +51,7 @@ public record FaultPhase(Source source, CaseFiles files) implements Phase {
                 .orElseGet(runs::coverage);
     }
 
-    private Coverage summarize(FaultSearch search, FaultResults all, Runs runs) {
+    private Coverage summarize(CaseSearch search, FaultResults all, Runs runs) {
         runs.trial().say(String.join("\n", search.summary(all)));
         FailingCases.describe(all.inOrder(), files).forEach(runs.trial()::print);
         var own = runs.coverage();

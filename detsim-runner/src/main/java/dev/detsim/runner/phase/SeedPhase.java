@@ -116,7 +116,7 @@ public final class SeedPhase implements Phase {
     private static void printSummary(Trial trial, SweepResult sweep, boolean isLast) {
         trial.print(
                 Summary.of(trial.subject(), trial.plan().seeds(), sweep, trial.settings().output().counters(), isLast));
-        if (sweep.passed() && trial.searches().faults() == 0) {
+        if (sweep.passed() && trial.searches().faults() == 0 && !trial.searches().callSites()) {
             IneffectiveFaults.tooLate(sweep.tally()).ifPresent(trial::warn);
         }
         var early = SharedStatics.loadedTooEarly();

@@ -4,8 +4,8 @@ import dev.detsim.runner.executor.Runs;
 import dev.detsim.runner.executor.SeedRules;
 import dev.detsim.runner.report.Failure;
 import dev.detsim.runner.report.Figures;
+import dev.detsim.runner.search.CaseSearch;
 import dev.detsim.runner.search.FaultResults;
-import dev.detsim.runner.search.FaultSearch;
 import dev.detsim.runner.shard.ShardEvent;
 import dev.detsim.runner.shard.StoredSearch;
 import dev.detsim.runner.shard.Unit;
@@ -18,6 +18,8 @@ import dev.detsim.runner.verdict.Finding;
 import dev.detsim.runner.verdict.TestRecord;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -30,7 +32,7 @@ public final class ShardPhase implements Phase, FaultPhase.Source {
     private final Trial trial;
     private final Unit shard;
     private final SeedRules rules;
-    private Optional<StoredSearch> search = Optional.empty();
+    private final List<StoredSearch> searches = new ArrayList<>();
     private Deadline nextPoll;
     private boolean isNeedless;
 
@@ -53,11 +55,13 @@ public final class ShardPhase implements Phase, FaultPhase.Source {
     }
 
     @Override
-    public Optional<FaultResults> cases(FaultSearch faults, Runs runs) {
+    public Optional<FaultResults> cases(CaseSearch faults, Runs runs) {
         var own = faults.run(shard.index(), shard.count());
-        search = Optional.of(new StoredSearch(faults.name(), own, Set.copyOf(runs.context().counted()),
-                runs.record().known(Check.FAULTS)));
-        trial.say("this shard's part of the fault search: %s, %s".formatted(Figures.count(own.runs().total(), "run"),
+        searches.add(new StoredSearch(faults.check(), faults.name(), own, Set.copyOf(runs.context().counted()),
+                runs.record().known(faults.check())));
+        trial.say("this shard's part of the %s: %s, %s".formatted(
+                faults.check() == Check.FAULTS ? "fault search" : "search by call site",
+                Figures.count(own.runs().total(), "run"),
                 own.findings().isEmpty() ? own.runs().text() : "some failed"));
         return Optional.empty();
     }
@@ -65,13 +69,13 @@ public final class ShardPhase implements Phase, FaultPhase.Source {
     @Override
     public Coverage run(Runs runs) {
         var seeds = shard.of(trial.plan().seeds());
-        if (seeds.count() == 0 && search.isEmpty()) {
+        if (seeds.count() == 0 && searches.isEmpty()) {
             return runs.coverage();
         }
         var began = Instant.now();
         try (var own = runs.of(trial.with(trial.plan().with(seeds, trial.plan().failures())));
                 var writer = new UnitWriter(sweep.results(), shard, sweep.name(), sweep::dateOf)) {
-            search.ifPresent(stored -> writer.write(stored, runs.record().failures() > 0));
+            searches.forEach(stored -> writer.write(stored, runs.record().failures() > 0));
             var result = own.sweep(SeedRules.until(rules.isEnough().or(_ -> isNeedless())).observedBy(writer::write));
             var ran =
                     seeds.count() == 0 ? "no seed" : "%s of %s".formatted(Figures.count(result.tally().seeds()), seeds);
@@ -90,7 +94,7 @@ public final class ShardPhase implements Phase, FaultPhase.Source {
 
     /** Returns whether the merge step will not read this shard's file. It reads all files of a fault search or a plain test class. */
     private boolean isNeedless() {
-        if (!isNeedless && !trial.subject().isOrdinary() && search.isEmpty() && nextPoll.isOver()) {
+        if (!isNeedless && !trial.subject().isOrdinary() && searches.isEmpty() && nextPoll.isOver()) {
             nextPoll = Deadline.after(POLL, trial.around().clocks()::nanos);
             isNeedless = sweep.results().failedBefore(shard) >= trial.plan().failures();
         }

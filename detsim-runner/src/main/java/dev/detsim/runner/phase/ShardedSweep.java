@@ -7,15 +7,14 @@ import dev.detsim.runner.executor.SeedRules;
 import dev.detsim.runner.option.Knob;
 import dev.detsim.runner.option.Setting;
 import dev.detsim.runner.report.Fingerprints;
+import dev.detsim.runner.search.CaseSearch;
 import dev.detsim.runner.search.FaultResults;
-import dev.detsim.runner.search.FaultSearch;
 import dev.detsim.runner.shard.MergedUnits;
 import dev.detsim.runner.shard.Results;
 import dev.detsim.runner.shard.StoredSearch;
 import dev.detsim.runner.shard.SweepName;
 import dev.detsim.runner.sweep.SweepResult;
 import dev.detsim.runner.trial.Trial;
-import dev.detsim.runner.verdict.Check;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collections;
@@ -45,6 +44,9 @@ public record ShardedSweep(Trial trial, int count, Path directory,
         }
         if (trial.searches().hasFaults()) {
             options.add(Knob.ENUMERATE.key() + " with faults or disk states");
+        }
+        if (trial.searches().callSites()) {
+            options.add(Knob.ENUMERATE.key() + " with call sites");
         }
         return new SweepName("%s, %s in %d shards, detsim.failures=%d %s".formatted(trial.subject().qualified(),
                 trial.plan().seeds(), count, trial.plan().failures(), options).strip(),
@@ -84,14 +86,14 @@ public record ShardedSweep(Trial trial, int count, Path directory,
 
     /** If a shard has run several times, an attempt with failures counts. */
     @Override
-    public Optional<FaultResults> cases(FaultSearch search, Runs runs) {
+    public Optional<FaultResults> cases(CaseSearch search, Runs runs) {
         var all = FaultResults.NONE;
         try (var merged = read()) {
             for (int shard = 0; shard < count; shard++) {
-                var stored = Collections.max(merged.searches(shard, search.name()),
+                var stored = Collections.max(merged.searches(shard, search.check(), search.name()),
                         Comparator.comparingInt(each -> resultsOf(each).findings().size()));
                 runs.context().counted().addAll(stored.counted());
-                stored.known().forEach((known, times) -> runs.record().add(Check.FAULTS, known, times));
+                stored.known().forEach((known, times) -> runs.record().add(search.check(), known, times));
                 all = all.plus(resultsOf(stored));
             }
         }

@@ -43,8 +43,12 @@ public record Failure(Subject test, RunResult first, List<RunResult> others,
 
     /** Returns the lines that follow the {@link #headline} on a console. */
     public static List<String> firstLines(RunResult result) {
-        return Stream.concat(SymptomSection.causes(result).map("  cause in a server: "::concat),
-                new FailureMessage(result).brief().stream()).toList();
+        return Stream.concat(causes(result), new FailureMessage(result).brief().stream()).toList();
+    }
+
+    /** Returns an indented line for each reason why a server was out of service at the failure. */
+    public static Stream<String> causes(RunResult result) {
+        return SymptomSection.causes(result).map("  cause in a server: "::concat);
     }
 
     /** Returns the error for a run that has failed, and has passed when it was repeated. */

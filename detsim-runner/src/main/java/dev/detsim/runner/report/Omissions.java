@@ -1,5 +1,7 @@
 package dev.detsim.runner.report;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.Omission;
 import dev.detsim.runner.sweep.Tally;
@@ -7,6 +9,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,8 +36,26 @@ public final class Omissions {
         var coarse = Optional.ofNullable(tally.counters().get(Omission.MEMORY_POINTS.counter("")))
                 .map(seeds -> "coarse seeds: %s, which rarely find races inside a node. With detsim.memory, all seeds search for those"
                         .formatted(Figures.count(seeds.total())));
-        return Stream.of(outage.stream(), coarse.stream(), lines(counters).stream()).flatMap(part -> part)
+        var down = mostDownIn(tally.counters().keySet(), name -> requireNonNull(tally.counters().get(name)).most());
+        down.remove(1); // A single target is no cluster.
+        return Stream.of(outage.stream(), mostDown(down), coarse.stream(), lines(counters).stream())
+                .flatMap(part -> part)
                 .map("  "::concat);
+    }
+
+    /** Reads the largest number of nodes that were down at once from some counters, by the number of targets. */
+    public static Map<Integer, Long> mostDownIn(Collection<String> counters, ToLongFunction<String> value) {
+        var most = new TreeMap<Integer, Long>();
+        counters.stream().filter(name -> name.startsWith(CounterNames.MOST_DOWN))
+                .forEach(name -> most.put(Integer.valueOf(name.substring(CounterNames.MOST_DOWN.length())),
+                        value.applyAsLong(name)));
+        return most;
+    }
+
+    /** Returns the line for the largest number of targets in such a map. */
+    public static Stream<String> mostDown(Map<Integer, Long> byTargets) {
+        return byTargets.entrySet().stream().max(Map.Entry.comparingByKey()).stream()
+                .map(most -> "most nodes down at once: %d of %d".formatted(most.getValue(), most.getKey()));
     }
 
     /** Returns the lines for the names of the counters that are not zero. */

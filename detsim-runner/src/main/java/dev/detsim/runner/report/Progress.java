@@ -117,9 +117,18 @@ public final class Progress implements Listener {
     static String slowSeed(SlowRuns.Run run, long ended, long elapsed) {
         long age = run.age().toNanos();
         return ended > 0 && age <= SLOW_FACTOR * (elapsed - age) / ended ? ""
-                : "; seed %d has run for %s and reached %s of virtual time, and %d%% of its recent work was in thread %s"
-                        .formatted(run.seed(), roughly(age), Figures.seconds(run.nanos()), run.percent(),
-                                Plain.line(run.thread()));
+                : "; seed " + run.seed() + describe(run);
+    }
+
+    /** Describes the slow run of a search, after a semicolon; empty if the test has none. */
+    public static String slowCase(String test) {
+        return SlowRuns.of(test).map(run -> "; one case" + describe(run)).orElse("");
+    }
+
+    private static String describe(SlowRuns.Run run) {
+        return " has run for %s and reached %s of virtual time, and %d%% of its recent work was in thread %s"
+                .formatted(roughly(run.age().toNanos()), Figures.seconds(run.nanos()), run.percent(),
+                        Plain.line(run.thread()));
     }
 
     private String startUp(long now) {

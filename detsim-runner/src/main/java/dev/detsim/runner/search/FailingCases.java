@@ -25,7 +25,10 @@ public record FailingCases(int order, long cases, String location, FailureKey ke
     private static final int MOST_LOCATIONS = 5;
 
     static FailingCases of(int order, String location, FailureKey key, RunResult run, String plan) {
-        return new FailingCases(order, 1, location, key, Failure.headline(run), plan);
+        return new FailingCases(order, 1, location, key,
+                Stream.concat(Stream.of(Failure.headline(run)), Failure.causes(run).limit(1))
+                        .collect(Collectors.joining("\n  ")),
+                plan);
     }
 
     FailingCases plus(FailingCases other) {

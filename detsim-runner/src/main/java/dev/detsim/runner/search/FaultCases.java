@@ -3,6 +3,7 @@ package dev.detsim.runner.search;
 import static java.util.Objects.requireNonNull;
 
 import dev.detsim.FaultKind;
+import dev.detsim.core.plan.CallFault;
 import dev.detsim.core.plan.ErrorReply;
 import dev.detsim.core.plan.FaultEvent;
 import dev.detsim.core.plan.PlanText;
@@ -40,19 +41,20 @@ final class FaultCases {
 
         /** Returns the kind and the code location, by which failures are grouped. */
         String location() {
-            return noun() + (kind == FaultKind.ERROR_REPLY ? " for " : " before ") + visit().location();
+            return noun() + (kind == FaultKind.ERROR_REPLY ? " for "
+                    : CallFault.of(kind, strength).isPresent() ? " in " : " before ") + visit().location();
         }
 
         /** Returns the name of the fault in a sentence. */
         String noun() {
-            return switch (kind) {
+            return CallFault.of(kind, strength).map(CallFault::noun).orElseGet(() -> switch (kind) {
                 case POWER_OFF -> "power failure";
                 case RESET -> "connection reset";
                 case RESET_ONE_WAY -> "one-way connection reset";
                 case DISK_ERROR -> strength == FaultEvent.ONCE ? "single disk error" : "disk error";
                 case ERROR_REPLY -> "error reply " + ErrorReply.numbered(strength).code();
                 default -> PlanText.name(kind).replace('-', ' ');
-            };
+            });
         }
     }
 
@@ -88,7 +90,8 @@ final class FaultCases {
         return List.of(each.kind(), each.strength(), each.visit());
     }
 
-    private static Stream<Case> all(List<Survey.Target> targets) {
+    /** Returns every case of these targets. */
+    static Stream<Case> all(List<Survey.Target> targets) {
         return targets.stream().flatMap(target -> IntStream.range(0, target.visits().size()).boxed()
                 .flatMap(index -> target.kinds().stream().map(FaultKind::valueOf)
                         .filter(kind -> FaultEvent.suits(kind, target.visits().get(index).operation()))

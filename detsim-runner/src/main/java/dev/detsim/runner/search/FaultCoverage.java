@@ -36,7 +36,7 @@ record FaultCoverage(Survey survey, FaultCases cases, Searches searches, FaultRe
                     Figures.count(results.cases()), Figures.count(cases.chosen().size(), "case")));
         }
         var details = Stream.of(kinds(), pairs(), states(), untried(), leftOut("first", cases.leftOut()),
-                leftOut("second", results.leftOut()), skippedKinds(), unfinished(),
+                leftOut("second", results.leftOut()), skippedKinds(), unfinished(results),
                 results.findings().isEmpty() ? omissions.stream() : Stream.<String>empty());
         return Stream.concat(
                 Stream.of("%s, %s: %s, under one schedule".formatted(subject(),
@@ -136,14 +136,16 @@ record FaultCoverage(Survey survey, FaultCases cases, Searches searches, FaultRe
         return counts.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    private Stream<String> unfinished() {
+    /** Returns the lines on the faults that did not run their course. */
+    static Stream<String> unfinished(FaultResults results) {
         return Stream.concat(
-                unfinished(Omission.RESTART,
+                unfinished(results, Omission.RESTART,
                         "%s ended before %s had restarted. To test its recovery, wait for it in the test"),
-                unfinished(Omission.UNUSED_ERROR, "%s had no fault, because no call on %s could get the error"));
+                unfinished(results, Omission.UNUSED_ERROR,
+                        "%s had no fault, because no call on %s could get the error"));
     }
 
-    private Stream<String> unfinished(Omission kind, String format) {
+    private static Stream<String> unfinished(FaultResults results, Omission kind, String format) {
         return kind.subjects(results.unfinished().keySet()).stream()
                 .map(node -> format.formatted(
                         Figures.count(results.unfinished().getOrDefault(kind.counter(node), 0L), "run"), node));

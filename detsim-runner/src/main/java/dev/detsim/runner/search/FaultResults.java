@@ -17,19 +17,31 @@ import java.util.function.BinaryOperator;
  * @param leftOut  the number of second faults that were not tried, by kind and code location
  * @param unfinished the number of passing runs in which a fault did not run its course, by the counter of that {@link Omission}
  * @param findings the failures, by code location and symptom
+ * @param sites    what a search by call site has covered
  */
 public record FaultResults(RunCounts runs, long cases, long pairs, long states, long sampled,
         Map<String, Long> leftOut,
-        Map<String, Long> unfinished, Map<String, FailingCases> findings) {
+        Map<String, Long> unfinished, Map<String, FailingCases> findings, CallSiteCoverage sites) {
     /** The results of no run. */
     public static final FaultResults NONE = new FaultResults(RunCounts.NONE, 0, 0, 0, 0, Map.of(), Map.of(), Map.of());
+
+    /** Creates results without call sites. */
+    FaultResults(RunCounts runs, long cases, long pairs, long states, long sampled, Map<String, Long> leftOut,
+            Map<String, Long> unfinished, Map<String, FailingCases> findings) {
+        this(runs, cases, pairs, states, sampled, leftOut, unfinished, findings, CallSiteCoverage.NONE);
+    }
+
+    /** Returns a copy with this coverage. */
+    FaultResults covering(CallSiteCoverage covered) {
+        return new FaultResults(runs, cases, pairs, states, sampled, leftOut, unfinished, findings, covered);
+    }
 
     /** Returns the results of both. */
     public FaultResults plus(FaultResults other) {
         return new FaultResults(runs.plus(other.runs), cases + other.cases, pairs + other.pairs, states + other.states,
                 sampled + other.sampled,
                 merged(leftOut, other.leftOut, Long::sum), merged(unfinished, other.unfinished, Long::sum),
-                merged(findings, other.findings, FailingCases::plus));
+                merged(findings, other.findings, FailingCases::plus), sites.plus(other.sites));
     }
 
     /** Returns the findings in the order of their first cases. */

@@ -3,36 +3,30 @@ package dev.detsim.runner.search;
 import static java.util.Objects.requireNonNull;
 
 import dev.detsim.core.plan.DiskStates;
-import dev.detsim.core.plan.PlanText;
-import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.plan.SwitchRates;
-import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.Survey;
 import dev.detsim.runner.executor.Runs;
 import dev.detsim.runner.option.Searches;
-import dev.detsim.runner.report.Failure;
 import dev.detsim.runner.report.Figures;
 import dev.detsim.runner.report.Omissions;
 import dev.detsim.runner.report.Progress;
 import dev.detsim.runner.trial.UndisturbedRun;
 import dev.detsim.runner.verdict.Check;
-import dev.detsim.runner.verdict.Finding;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 
 /** Runs a test without faults, and then once for each of its operations and each kind of fault. */
-public final class FaultSearch {
+public final class FaultSearch implements CaseSearch {
     /** The schedule has no preemptions, so scheduling points in memory would only take time. */
-    private static final SwitchRates FEW_POINTS = new SwitchRates(32, 0, 0);
+    static final SwitchRates FEW_POINTS = new SwitchRates(32, 0, 0);
     /** The index of the run without faults, which comes before all cases. */
-    private static final int BASE = -1;
+    static final int BASE = -1;
 
     private final Runs runs;
-    private final RunOptions options;
+    private final CaseRuns caseRuns;
     private final Searches searches;
     private final RunPlan base;
     private final Survey survey;
@@ -45,30 +39,33 @@ public final class FaultSearch {
     public FaultSearch(Runs runs) {
         this.runs = runs;
         searches = runs.trial().searches();
-        options = UndisturbedRun.baseOf(runs.trial(), FEW_POINTS);
-        var plan = options.plan();
-        var tree = new FaultTree(runs, options, BASE, 0);
-        var found = tree.run(plan, List.of(), searches.faults() > 0);
-        if (searches.faults() > 0 && found.targets().isEmpty()
-                && Stream.of(CounterNames.CONTAINERS, CounterNames.CONNECTIONS).anyMatch(tree.counters()::contains)
-                && tree.results().findings().isEmpty()) {
+        caseRuns = new CaseRuns(runs, UndisturbedRun.baseOf(runs.trial(), FEW_POINTS));
+        var plan = caseRuns.base().plan();
+        var tree = new FaultTree(caseRuns, BASE, 0);
+        var ran = tree.run(plan, List.of(), searches.faults() > 0);
+        if (searches.faults() > 0 && ran.hasOnlyDependencies(!ran.survey().targets().isEmpty())) {
             plan = plan.with(plan.settings().targetingDependencies());
-            found = tree.run(plan, List.of(), true);
+            ran = tree.run(plan, List.of(), true);
         }
         base = plan;
-        survey = found;
-        omissions = Omissions.lines(tree.counters());
+        survey = ran.survey();
+        omissions = Omissions.lines(ran.counters());
         ofBase = tree.results();
         cases = new FaultCases(survey.targets(), searches.limit(), false);
         ownStates = DiskStates.alternatives(base, survey.powerFailures()).toList();
     }
 
-    /** Returns the results of the run without faults. */
+    @Override
+    public Check check() {
+        return Check.FAULTS;
+    }
+
+    @Override
     public FaultResults baseResults() {
         return ofBase;
     }
 
-    /** Returns why a test that passes without faults has nothing to enumerate, with the remedy. */
+    @Override
     public Optional<String> whyEmpty() {
         if (!ofBase.findings().isEmpty() || !cases.chosen().isEmpty()
                 || (searches.diskStates() && !survey.powerFailures().isEmpty())) {
@@ -90,9 +87,8 @@ public final class FaultSearch {
         return ofBase.findings().isEmpty() ? ownStates.size() + cases.chosen().size() : 0;
     }
 
-    /**
-     * Runs every {@code step}-th part from {@code first} on.
-     */
+    /** Runs every {@code step}-th part from {@code first} on. */
+    @Override
     public FaultResults run(int first, int step) {
         int mostFailures = runs.trial().settings().overrides().failures().orElse(Integer.MAX_VALUE);
         int count = Math.ceilDiv(Math.max(0, parts() - first), step);
@@ -116,7 +112,7 @@ public final class FaultSearch {
     }
 
     private FaultTree runPart(int part) {
-        var tree = new FaultTree(runs, options, part, searches.limit() / Math.max(1, cases.chosen().size()));
+        var tree = new FaultTree(caseRuns, part, searches.limit() / Math.max(1, cases.chosen().size()));
         if (part < ownStates.size()) {
             tree.visit(ownStates.get(part), List.of());
         } else {
@@ -125,21 +121,18 @@ public final class FaultSearch {
         return tree;
     }
 
-    /** Returns the lines that state what these results cover. */
+    @Override
     public List<String> summary(FaultResults results) {
         return new FaultCoverage(survey, cases, searches, results, omissions, runs.wasStopped()).lines();
     }
 
-    /** Returns a text that is equal for all shards that run the same search. */
+    @Override
     public String name() {
         return "%d cases, %s".formatted(parts(), searches);
     }
 
-    /** Repeats a case that has failed in a shard, which adds it to the record. The test fails even if the case passes now. */
+    @Override
     public void repeat(FailingCases failed) {
-        if (!runs.run(options.planned(PlanText.parse(failed.plan())), failed.order(),
-                _ -> new Finding.Case(failed.plan())).hasFailed()) {
-            runs.record().fail(Failure.notReplayed("a shard's case with " + failed.location(), failed.headline()));
-        }
+        caseRuns.repeat(failed);
     }
 }

@@ -23,6 +23,7 @@ import dev.detsim.runner.sweep.LostSeed;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.trial.RunFiles;
 import dev.detsim.runner.trial.Trial;
+import dev.detsim.runner.verdict.Check;
 import dev.detsim.runner.verdict.Evidence;
 import dev.detsim.runner.verdict.Finding;
 import dev.detsim.runner.verdict.TestRecord;
@@ -76,6 +77,9 @@ final class FindingReports {
 
     /** A search lists its further failures with their plans. A plain class continues after a failure without being asked to. */
     private boolean reportsEachFailure(Finding finding) {
+        if (finding.check() == Check.CALL_SITES) {
+            return setup.trial().settings().overrides().wantsSeveralFailures() && !LostSeed.is(finding.run());
+        }
         return finding.isOfSweep() && !LostSeed.is(finding.run())
                 && (finding.run().tests().isEmpty() || setup.trial().settings().overrides().wantsSeveralFailures());
     }

@@ -19,6 +19,9 @@ final class PhaseDeadlines {
     /** Race detection reserves this part of an equal share beyond its expected time, because a sweep can end late. */
     private static final int MARGIN_DIVISOR = 5;
 
+    /** The search by call site runs seeds itself, so later phases reserve only this part of their usual time. */
+    private static final int AFTER_CALL_SITES_DIVISOR = 4;
+
     private final TimeShare time;
     /** A subject with an exhaustive search keeps its weight, whatever its seeds look like. */
     private final boolean hasFixedWeight;
@@ -34,22 +37,24 @@ final class PhaseDeadlines {
     Supplier<Deadline> of(Phase phase, List<Phase> later) {
         if (phase.check() == Check.SEEDS && !hasFixedWeight) {
             return () -> ofSweep.computeIfAbsent(time.variety().level(),
-                    level -> reserving(time.deadlineAt(level), later));
+                    level -> reserving(time.deadlineAt(level), later, 1));
         }
         // When its weight drops, a sweep may have exceeded the smaller share already. Later phases therefore use the largest one.
         var latest = ofSweep.keySet().stream().map(time::deadlineAt).max(Comparator.comparing(Deadline::remaining));
-        var fixed = reserving(latest.orElse(time.deadline()), later);
+        var fixed = reserving(latest.orElse(time.deadline()), later,
+                phase.check() == Check.CALL_SITES ? AFTER_CALL_SITES_DIVISOR : 1);
         return () -> fixed;
     }
 
-    private Deadline reserving(Deadline deadline, List<Phase> later) {
+    private Deadline reserving(Deadline deadline, List<Phase> later, int divisor) {
         var left = deadline.remaining();
         if (!left.isPositive()) {
             return deadline;
         }
         var share = deadline.share(1 + later.stream().filter(phase -> !reserve(phase, left).isZero()).count());
         return deadline
-                .reserving(later.stream().map(phase -> reserve(phase, share)).reduce(Duration.ZERO, Duration::plus));
+                .reserving(later.stream().map(phase -> reserve(phase, share)).reduce(Duration.ZERO, Duration::plus)
+                        .dividedBy(divisor));
     }
 
     /** The first seeds show how much time the advisory race detection needs. */

@@ -19,6 +19,7 @@ import dev.detsim.runner.phase.ShardedSweep;
 import dev.detsim.runner.shard.Scheduler;
 import dev.detsim.runner.shard.Unit;
 import dev.detsim.runner.trial.Trial;
+import dev.detsim.runner.verdict.Check;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +71,10 @@ record Phases(Setup setup, Optional<Corpus> corpus, SeedRules rules) {
     }
 
     private Stream<Phase> faults(FaultPhase.Source source) {
-        return trial().searches().hasFaults() ? Stream.of(new FaultPhase(source, setup.cases())) : Stream.empty();
+        return Stream.of(Check.FAULTS, Check.CALL_SITES)
+                .filter(check -> check == Check.FAULTS ? trial().searches().hasFaults()
+                        : trial().searches().callSites())
+                .map(check -> new FaultPhase(check, source, setup.cases()));
     }
 
     /** Returns the phases that repeat seeds in other JVMs. A single seed skips the advisory race search, to stay fast. */

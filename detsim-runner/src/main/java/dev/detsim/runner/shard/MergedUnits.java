@@ -6,9 +6,11 @@ import dev.detsim.RunResult;
 import dev.detsim.SimBody;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.run.AssertionPlaces;
+import dev.detsim.runner.executor.Runs;
 import dev.detsim.runner.sweep.RealClocks;
 import dev.detsim.runner.sweep.SeedRunner;
 import dev.detsim.runner.sweep.Seeds;
+import dev.detsim.runner.verdict.Check;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,7 +54,7 @@ public final class MergedUnits implements SeedRunner, RealClocks, AutoCloseable 
 
     private void add(int unit, UnitFile file, SweepName name) {
         file.name().checkAgainst(files.values().stream().map(UnitFile::name).findFirst().orElse(name), file.path());
-        file.search().ifPresent(search -> searches.computeIfAbsent(unit, _ -> new ArrayList<>()).add(search));
+        file.searches().forEach(search -> searches.computeIfAbsent(unit, _ -> new ArrayList<>()).add(search));
         var before = files.put(unit, file);
         if (before != null) {
             before.difference(file).ifPresent(difference -> {
@@ -66,8 +68,9 @@ public final class MergedUnits implements SeedRunner, RealClocks, AutoCloseable 
     }
 
     /** Returns each attempt of a shard at its part of the fault search with this name. Throws if there is none. */
-    public List<StoredSearch> searches(int shard, String name) {
-        var attempts = searches.getOrDefault(shard, List.of());
+    public List<StoredSearch> searches(int shard, Check check, String name) {
+        var attempts =
+                searches.getOrDefault(shard, List.of()).stream().filter(stored -> stored.check() == check).toList();
         if (attempts.isEmpty()) {
             throw new IllegalArgumentException(
                     "detsim.results has no result of the fault search from shard [%1$d]: expected one from each of %2$d shards. Run shard %1$d again"

@@ -6,6 +6,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,9 +21,9 @@ import java.util.stream.Stream;
  * @param name   what it must have in common with others
  * @param dates  when the worlds of seeds began, where that is not what the merging JVM would assume
  * @param ending what it says at its end
- * @param search its part of the fault search
+ * @param searches its parts of the fault searches
  */
-record UnitFile(Path path, SweepName name, Map<Long, Instant> dates, Ending ending, Optional<StoredSearch> search) {
+record UnitFile(Path path, SweepName name, Map<Long, Instant> dates, Ending ending, List<StoredSearch> searches) {
     /** Reads a file. It keeps only the dates that differ from those which {@code usualDates} gives for the seeds. */
     static UnitFile read(Path path, LongFunction<Instant> usualDates) {
         var dates = new HashMap<Long, Instant>();
@@ -40,7 +41,7 @@ record UnitFile(Path path, SweepName name, Map<Long, Instant> dates, Ending endi
                 ending.read(line);
                 StoredSearch.read(line).ifPresent(searches::add);
             }
-            return new UnitFile(path, SweepName.parse(head), dates, ending.ending(), searches.stream().findFirst());
+            return new UnitFile(path, SweepName.parse(head), dates, ending.ending(), List.copyOf(searches));
         } catch (IllegalArgumentException | IndexOutOfBoundsException | DateTimeException broken) {
             throw damaged(path, broken);
         }

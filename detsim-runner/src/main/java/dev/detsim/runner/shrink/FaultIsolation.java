@@ -60,7 +60,7 @@ final class FaultIsolation {
         }
         var fault = failing.faults().getLast();
         if (fault.targets().size() > 1
-                || Stream.of(Operation.values()).noneMatch(each -> FaultEvent.suits(fault.kind(), each))) {
+                || Stream.of(Operation.values()).noneMatch(fault::suits)) {
             return Optional.empty();
         }
         return attempts.result(failing.toPlan()).flatMap(run -> {

@@ -23,7 +23,7 @@ final class OutageShortener {
 
     private static Trigger shorten(Trigger failing, int index, Attempts attempts) {
         FaultEvent outage = failing.faults().get(index);
-        if (!outage.isOutage() || outage.duration() <= SHORT) {
+        if ((!outage.isOutage() && outage.ofCall().isEmpty()) || outage.duration() <= SHORT) {
             return failing;
         }
         long all = Math.ceilDiv(outage.duration(), STEP);

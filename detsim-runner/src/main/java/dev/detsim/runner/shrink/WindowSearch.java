@@ -25,6 +25,9 @@ record WindowSearch(Trigger minimal, List<DeviceCall> calls, boolean isByNumber,
     /** Returns the window of the last fault in the recorded run of a trigger; empty if it has no limit, or there is no time. */
     static Optional<FaultWindow> of(Trigger minimal, RunResult run, Attempts attempts) {
         var fault = minimal.faults().getLast();
+        if (fault.ofCall().isPresent()) {
+            return Optional.empty(); // It belongs to one call.
+        }
         long time = timeOf(fault, run);
         var all = attempts.calls(replacing(minimal, List.of()), new DeviceCall.Query(fault.targets(), time));
 
@@ -110,7 +113,7 @@ record WindowSearch(Trigger minimal, List<DeviceCall> calls, boolean isByNumber,
     /** Returns the calls before which a fault can be injected. */
     static List<DeviceCall> suitable(List<DeviceCall> calls, FaultEvent fault) {
         return calls.stream()
-                .filter(call -> fault.targets().size() == 1 && FaultEvent.suits(fault.kind(), call.operation()))
+                .filter(call -> fault.targets().size() == 1 && fault.suits(call.operation()))
                 .toList();
     }
 

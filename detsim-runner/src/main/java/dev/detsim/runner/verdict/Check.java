@@ -10,6 +10,8 @@ public enum Check {
     EARLIER_FAILURES,
     /** The exhaustive search of faults and disk states. */
     FAULTS,
+    /** The search by call site. */
+    CALL_SITES,
     /** The sweep. */
     SEEDS,
     /** The exhaustive search of schedules. */

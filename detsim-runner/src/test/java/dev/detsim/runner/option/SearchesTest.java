@@ -16,7 +16,7 @@ class SearchesTest {
     @Test
     void readsEachWord() {
         assertThat(Searches.parse("fault-pairs, faults,disk-states,limit:7,schedules:2m"))
-                .contains(new Searches(2, true, false, 7, Optional.of(Duration.ofMinutes(2))));
+                .contains(new Searches(2, true, false, false, 7, Optional.of(Duration.ofMinutes(2))));
         assertThat(Searches.parse("off")).contains(Searches.NONE);
     }
 

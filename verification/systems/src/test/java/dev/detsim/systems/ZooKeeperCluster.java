@@ -4,6 +4,7 @@ import dev.detsim.Faults;
 import dev.detsim.Node;
 import dev.detsim.RestartPolicy;
 import dev.detsim.Sim;
+import dev.detsim.junit.Simulation;
 import dev.detsim.workload.SetWorkload;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,11 +18,37 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 
-/** Three ZooKeeper servers under the default faults, for {@code build/compare}. It is no test, because a seed can find a bug of ZooKeeper. */
+/** Three ZooKeeper servers under the default faults, for {@code build/compare} and {@code build/score}. Maven does not run it, because it finds bugs of ZooKeeper. */
 final class ZooKeeperCluster {
     private static final int PORT = 2181;
 
     void run(Sim sim) throws Exception {
+        List<Node> servers = start(sim);
+        sim.faults(Faults.swarm(), servers);
+        workload(servers).run(sim);
+    }
+
+    @Simulation
+    void eachServer(Sim sim) throws Exception {
+        checkEachServer(sim, Faults.swarm());
+    }
+
+    @Simulation
+    void withoutQuorum(Sim sim) throws Exception {
+        checkEachServer(sim, Faults.swarm().quorum(0));
+    }
+
+    private static void checkEachServer(Sim sim, Faults faults) throws Exception {
+        List<Node> servers = start(sim);
+        sim.faults(faults, servers);
+        workload(servers).servers(servers).withMinorityFailure().run(sim);
+    }
+
+    private static SetWorkload workload(List<Node> servers) {
+        return new SetWorkload(index -> new Client(servers.get(index).name() + ":" + PORT));
+    }
+
+    private static List<Node> start(Sim sim) throws InterruptedException {
         List<Node> servers = sim.nodes("zk", 3);
         for (Node server : servers) {
             server.property("zookeeper.admin.enableServer", "false").property("zookeeper.preAllocSize", "16")
@@ -32,8 +59,7 @@ final class ZooKeeperCluster {
         for (Node server : servers) {
             server.awaitPort(PORT, Duration.ofSeconds(30));
         }
-        sim.faults(Faults.swarm(), servers);
-        new SetWorkload(index -> new Client(servers.get(index).name() + ":" + PORT)).run(sim);
+        return servers;
     }
 
     private static void serve(String id) throws Exception {

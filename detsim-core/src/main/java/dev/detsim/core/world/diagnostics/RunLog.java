@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 public final class RunLog {
     /** The trouble that the run shows. */
     public final SymptomLog symptoms;
+    /** The nodes whose processes have ended. */
+    public final DownNodes downNodes = new DownNodes();
 
     private final long seed;
     private final Clock clock;

@@ -1,16 +1,21 @@
 package dev.detsim.core.world.injection;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.detsim.Fault;
 import dev.detsim.FaultKind;
 import dev.detsim.core.driver.Calls;
+import dev.detsim.core.driver.Calls.Caller;
 import dev.detsim.core.driver.Host;
 import dev.detsim.core.plan.ErrorReply;
 import dev.detsim.core.plan.FaultEvent;
 import dev.detsim.core.plan.PlanText;
+import dev.detsim.core.trace.CallError;
 import dev.detsim.core.trace.CallPart;
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.Omission;
 import dev.detsim.core.trace.Operation;
+import dev.detsim.core.trace.SystemCall;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Threads;
 import dev.detsim.core.world.diagnostics.RunLog;
@@ -22,10 +27,11 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The error replies that are in force, and what the network has told about a world's calls. */
+/** The error replies and errors of system calls that are in force, and what the network has told about a world's calls. */
 public final class CallFaults implements Calls {
     private final Threads threads;
     private final RunLog log;
+    private final CallErrors errors;
     private final List<Pending> pending = new ArrayList<>();
     private final Set<Route> routes = new LinkedHashSet<>();
     private final Set<Route> otherProtocols = new LinkedHashSet<>();
@@ -41,7 +47,8 @@ public final class CallFaults implements Calls {
     private record Pending(String node, ErrorReply error, boolean isSingle, BooleanSupplier isCaller) {
     }
 
-    CallFaults(Threads threads, RunLog log) {
+    CallFaults(Threads threads, RunLog log, CallErrors errors) {
+        this.errors = errors;
         this.threads = threads;
         this.log = log;
     }
@@ -67,6 +74,18 @@ public final class CallFaults implements Calls {
             }
         }
         return Optional.empty();
+    }
+
+    @Override
+    public boolean hasCallErrors() {
+        return !errors.isEmpty();
+    }
+
+    @Override
+    public Optional<CallError> errorOf(SystemCall call, String peer) {
+        return errors.isEmpty() ? Optional.empty()
+                : errors.take(call, peer, () -> requireNonNull(threads.running()).process.host().number() != 0
+                        || caller().map(Caller::isApplication).orElse(true));
     }
 
     /** Returns the error with which a database server must abort a transaction. */
@@ -106,6 +125,9 @@ public final class CallFaults implements Calls {
     /** Notes that a thread has become runnable. {@code waker} is null if a timer or a packet is the cause. */
     @SuppressWarnings("ReferenceEquality")
     public void wakes(@Nullable SimThread waker, SimThread woken) {
+        if (!errors.isEmpty()) {
+            errors.wakes(woken);
+        }
         if (surveysStubs && waker != null && waker == threads.running() && waker.process.host().number() == 0) {
             callers().handOver(waker, woken);
         }

@@ -36,7 +36,7 @@ public final class Operations {
         this.calls = calls;
         this.stacks = stacks;
         listsErrorReplies = options.exploration().filter(Exploration::listsErrorReplies).isPresent();
-        isListing = options.exploration().filter(Exploration::listsOperations).isPresent();
+        isListing = options.exploration().filter(own -> own.listing() == Exploration.Listing.OPERATIONS).isPresent();
     }
 
     /** Counts an operation of a node, and returns its number. */
@@ -72,7 +72,12 @@ public final class Operations {
 
     /** Returns the faults of the test, plus those that a search adds. */
     public Faults searched(Faults enabled) {
-        return isListing && listsErrorReplies ? enabled.with(FaultKind.ERROR_REPLY) : enabled;
+        return isListing ? withErrorReplies(enabled) : enabled;
+    }
+
+    /** Adds error replies if a search asks for them. */
+    public Faults withErrorReplies(Faults enabled) {
+        return listsErrorReplies ? enabled.with(FaultKind.ERROR_REPLY) : enabled;
     }
 
     /** Lists the operations of a node from now on. */

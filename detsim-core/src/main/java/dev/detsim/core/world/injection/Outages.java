@@ -145,7 +145,8 @@ public final class Outages {
         return Math.max(SHORTEST, LONGEST_ORDINARY * requireNonNull(faults).meanFault().toNanos());
     }
 
-    private boolean areAllowed() {
+    /** Returns whether the test tolerates long outages now. */
+    boolean areAllowed() {
         return workload != null || (faults != null && faults.longOutages() == LongOutages.ALWAYS);
     }
 

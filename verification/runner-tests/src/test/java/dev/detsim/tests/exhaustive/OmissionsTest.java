@@ -72,6 +72,23 @@ class OmissionsTest {
             Thread.sleep(100);
         }
 
+        @Simulation(seeds = 8)
+        void crashesAMinority(Sim sim) throws Exception {
+            var nodes = sim.nodes("n", 3);
+            nodes.forEach(node -> node.main(() -> Thread.sleep(Long.MAX_VALUE)).start());
+            sim.faults(Faults.swarm().only(FaultKind.KILL), nodes);
+            Thread.sleep(10_000);
+        }
+
+        @Simulation(seeds = 2)
+        void crashesAll(Sim sim) throws Exception {
+            var nodes = sim.nodes("n", 3);
+            nodes.forEach(node -> node.main(() -> Thread.sleep(Long.MAX_VALUE)).start());
+            sim.faults(Faults.swarm().only(FaultKind.PAUSE), nodes);
+            sim.heal();
+            nodes.forEach(Node::powerOff);
+        }
+
         private static void runs(Sim sim, Node.Main main) throws InterruptedException {
             Node node = sim.node("store").main(main);
             sim.faults(Faults.swarm().only(FaultKind.KILL), List.of(node));
@@ -133,6 +150,13 @@ class OmissionsTest {
     void aRestartThatTakesEvenLongerIsNamed() {
         assertThat(Outcome.of(Programs.class, "restartsSlowly").passed()).contains("as far as they ran",
                 "ended before store had restarted");
+    }
+
+    @Test
+    void aSweepStatesHowManyNodesWereDownAtOnce() {
+        assertThat(Outcome.of(Programs.class, "crashesAMinority").passed())
+                .contains("most nodes down at once: 1 of 3\n");
+        assertThat(Outcome.of(Programs.class, "crashesAll").passed()).contains("most nodes down at once: 3 of 3\n");
     }
 
     @Test

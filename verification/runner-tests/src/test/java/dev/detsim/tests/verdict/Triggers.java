@@ -160,6 +160,18 @@ public final class Triggers {
         return inFirstSeed(List.of("023", "103").indexOf(written) + 1);
     }
 
+    /** Creates two directories, and returns the number of the only one that is missing. Seeds cannot make that call fail. */
+    public static int failedMkdir(Sim sim) throws Exception {
+        Node node = sim.node("store").main(() -> Thread.sleep(Long.MAX_VALUE)).start();
+        sim.faults(Faults.swarm().only(FaultKind.DISK_ERROR).pace(Duration.ofHours(1), Duration.ofMillis(1)),
+                List.of(node));
+        return inFirstSeed(node.call(() -> {
+            boolean hasFirst = new File("/first").mkdir();
+            boolean hasSecond = new File("/second").mkdir();
+            return hasFirst == hasSecond ? 0 : stateIf(true, hasFirst);
+        }));
+    }
+
     private static boolean tryWrite(FileOutputStream log) {
         try {
             log.write(1);

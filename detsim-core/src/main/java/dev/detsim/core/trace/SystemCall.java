@@ -1,0 +1,73 @@
+package dev.detsim.core.trace;
+
+import static dev.detsim.core.trace.CallError.EADDRNOTAVAIL;
+import static dev.detsim.core.trace.CallError.ECONNREFUSED;
+import static dev.detsim.core.trace.CallError.ECONNRESET;
+import static dev.detsim.core.trace.CallError.EHOSTUNREACH;
+import static dev.detsim.core.trace.CallError.EIO;
+import static dev.detsim.core.trace.CallError.EMFILE;
+import static dev.detsim.core.trace.CallError.ENETUNREACH;
+import static dev.detsim.core.trace.CallError.ENOSPC;
+
+import java.util.List;
+
+/** The system call behind an {@link Operation}, with the errors that it can get although the program and its configuration are correct. */
+public enum SystemCall {
+    ACCEPT("accept", Operation.NETWORK, EMFILE),
+    /** An attempt to open a TCP connection to another host. */
+    CONNECT("connect", Operation.NETWORK, ECONNREFUSED, EHOSTUNREACH, EADDRNOTAVAIL, ENETUNREACH),
+    /** A write to a TCP connection, at either of its ends. */
+    SEND("send", Operation.SEND, ECONNRESET),
+    /** A read from a TCP connection. */
+    RECEIVE("receive", Operation.NETWORK, ECONNRESET),
+    /** A call that only waits or wakes, or the scheduling point before a {@link #SEND}. It is no call site. */
+    AUXILIARY("", Operation.NETWORK),
+    OTHER_NETWORK("", Operation.NETWORK),
+    /** The opening of a file or directory that exists. */
+    OPEN("open", Operation.DISK, EMFILE, EIO),
+    /** An opening that may create a file. */
+    CREATE("open", Operation.DISK, ENOSPC, EMFILE, EIO),
+    READ("read", Operation.TRANSFER, EIO),
+    /** A write that keeps the length of its file. */
+    OVERWRITE("write", Operation.TRANSFER, EIO),
+    /** A write that makes its file longer. */
+    APPEND("write", Operation.TRANSFER, ENOSPC, EIO),
+    /** A write to a device, such as {@code /dev/null}. */
+    DEVICE_WRITE("write", Operation.TRANSFER),
+    FSYNC("fsync", Operation.FSYNC, EIO),
+    TRUNCATE("truncate", Operation.DISK, EIO),
+    RENAME("rename", Operation.DISK, EIO, ENOSPC),
+    /** The removal of a file or directory. */
+    UNLINK("unlink", Operation.DISK, EIO),
+    MKDIR("mkdir", Operation.DISK, ENOSPC, EIO),
+    OTHER_DISK("", Operation.DISK);
+
+    private final String word;
+    private final Operation operation;
+    @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
+    private final List<CallError> errors;
+
+    SystemCall(String word, Operation operation, CallError... errors) {
+        this.word = word;
+        this.operation = operation;
+        this.errors = List.of(errors);
+    }
+
+    /** Returns its name for users; empty if it stands for several calls. */
+    public String word() {
+        return word;
+    }
+
+    public Operation operation() {
+        return operation;
+    }
+
+    public List<CallError> errors() {
+        return errors;
+    }
+
+    /** Returns whether it is a call on a file or directory. */
+    public boolean isOfDisk() {
+        return operation != Operation.NETWORK && operation != Operation.SEND;
+    }
+}

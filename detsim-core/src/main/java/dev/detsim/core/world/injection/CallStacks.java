@@ -1,0 +1,57 @@
+package dev.detsim.core.world.injection;
+
+import dev.detsim.core.random.Draws;
+import dev.detsim.core.trace.Location;
+import dev.detsim.core.trace.ProgramFrames;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Names the call stacks of a world's threads. Each distinct stack is decoded only once. */
+final class CallStacks {
+    /** Number of frames that a location shows. Of consecutive frames in one class, it shows the innermost. */
+    private static final int SHOWN = 4;
+    /** The names of generated classes differ between JVMs. Kafka's node belongs to detsim's own module. */
+    private static final Pattern IGNORED = Pattern.compile(
+            ".*(\\$\\$|\\$Proxy|\\$Mockito|\\$ByteBuddy).*|(com\\.)?sun\\..*|javax\\..*|dev\\.detsim\\.(kafka|testcontainers)\\..*");
+
+    private final Map<Long, Stack> decoded = new HashMap<>(); // never iterated
+    private final Map<String, Boolean> ignored = new HashMap<>(); // never iterated
+
+    /**
+     * The frames of the program on a stack. A recursion counts once, whatever its depth.
+     *
+     * @param id      their hash, which is the same in every JVM
+     * @param frames  the innermost ones as text; empty if there are none
+     * @param jdkCall the method of the JDK that the program calls
+     */
+    record Stack(long id, String frames, String jdkCall) {
+    }
+
+    /** Returns the stack of the running thread. Call it in real mode. */
+    Stack current() {
+        var here = new Throwable();
+        return decoded.computeIfAbsent(DetsimBacktraces.hash(here), _ -> decode(List.of(here.getStackTrace())));
+    }
+
+    private Stack decode(List<StackTraceElement> all) {
+        var frames = all.stream().filter(this::isOfProgram).distinct().toList();
+        long id = 0;
+        for (StackTraceElement frame : frames) {
+            id = Draws.key(Draws.key(id + frame.getLineNumber(), frame.getClassName()), frame.getMethodName());
+        }
+        return new Stack(id, IntStream.range(0, frames.size())
+                .filter(i -> i == 0 || !frames.get(i).getClassName().equals(frames.get(i - 1).getClassName()))
+                .limit(SHOWN).mapToObj(frames::get).map(Location::brief).collect(Collectors.joining(" < ")),
+                frames.isEmpty() ? ""
+                        : Location.brief(all.get(all.indexOf(frames.getFirst()) - 1)).replaceFirst("\\(.*", ""));
+    }
+
+    private boolean isOfProgram(StackTraceElement frame) {
+        return !ignored.computeIfAbsent(frame.getClassName(), name -> !ProgramFrames.isOfProgram(name)
+                || IGNORED.matcher(Location.original(frame).getClassName()).matches()) && Location.isShown(frame);
+    }
+}

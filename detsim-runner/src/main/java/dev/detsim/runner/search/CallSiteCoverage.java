@@ -1,0 +1,56 @@
+package dev.detsim.runner.search;
+
+import dev.detsim.runner.report.Figures;
+import dev.detsim.runner.report.Omissions;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What a search by call site has covered.
+ *
+ * @param seen    the IDs of the call stacks that its runs have reached
+ * @param tried   those at which it has injected a fault
+ * @param seeds   the number of its runs with random faults
+ * @param left    the number of cases that it knew and did not run
+ * @param deepest the largest number of faults that it has placed in one run
+ * @param down    the largest number of nodes that were down at once, by the number of targets
+ */
+public record CallSiteCoverage(Set<Long> seen, Set<Long> tried, long seeds, long left, int deepest,
+        Map<Integer, Long> down) {
+    static final CallSiteCoverage NONE = new CallSiteCoverage(Set.of(), Set.of(), 0, 0, 0, Map.of());
+
+    CallSiteCoverage plus(CallSiteCoverage other) {
+        var most = new TreeMap<>(down);
+        other.down.forEach((targets, nodes) -> most.merge(targets, nodes, Math::max));
+        return new CallSiteCoverage(union(seen, other.seen), union(tried, other.tried), seeds + other.seeds,
+                left + other.left,
+                Math.max(deepest, other.deepest), most);
+    }
+
+    private static Set<Long> union(Set<Long> one, Set<Long> other) {
+        return other.isEmpty() ? one
+                : Stream.concat(one.stream(), other.stream()).collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Returns the result, followed by indented details. */
+    List<String> lines(FaultResults results, boolean isOutOfTime, int limit) {
+        String end = left == 0 ? "no case is left"
+                : Figures.count(left, "case") + (left == 1 ? " is" : " are") + " left, because "
+                        + (isOutOfTime ? "the time ran out"
+                                : results.cases() >= limit ? "of limit:" + limit : "the search has ended early");
+        var details = Stream.of(
+                "call stacks: %s seen, %s tried".formatted(Figures.count(seen.size()), Figures.count(tried.size())),
+                "%s, with up to %s at call sites; %s".formatted(Figures.count(results.cases(), "case"),
+                        Figures.count(deepest, "fault"), end));
+        return Stream.concat(
+                Stream.of("search by call site, %s%s: %s".formatted(Figures.count(results.runs().total(), "run"),
+                        seeds == 0 ? "" : " including " + Figures.count(seeds, "seed"), results.runs().text())),
+                Stream.of(details, Omissions.mostDown(down), FaultCoverage.unfinished(results)).flatMap(lines -> lines)
+                        .map("  "::concat))
+                .toList();
+    }
+}

@@ -1,0 +1,116 @@
+package dev.detsim.runner.search;
+
+import dev.detsim.FaultKind;
+import dev.detsim.core.plan.CallFault;
+import dev.detsim.core.plan.FaultEvent;
+import dev.detsim.core.random.Draws;
+import dev.detsim.core.trace.CallError;
+import dev.detsim.core.trace.CallPart;
+import dev.detsim.core.trace.CallSurvey;
+import dev.detsim.core.trace.Operation;
+import dev.detsim.core.trace.Survey;
+import dev.detsim.core.trace.SystemCall;
+import dev.detsim.core.world.injection.Outages;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The faults that one call can suffer, as far as the test's fault kinds and its quorum allow them. */
+final class CallSiteFaults {
+    /** The kinds that are placed before a message as in the search of all operations. */
+    private static final Set<FaultKind> ON_MESSAGES = EnumSet.of(FaultKind.SILENT_CONNECTION, FaultKind.RESET_ONE_WAY,
+            FaultKind.ERROR_REPLY, FaultKind.SLOW_STATEMENT);
+
+    private final SystemCall call;
+    private final CallSurvey.Sample sample;
+    private final Survey.Target target;
+    private final Survey.Visit visit;
+
+    /** One fault before a call, or a stall and then an error. */
+    record Action(List<FaultCases.Case> parts) {
+        /** Returns its name, which is the same at all calls. */
+        String noun() {
+            return parts.stream().map(FaultCases.Case::noun).collect(Collectors.joining(" and "));
+        }
+
+        /** Returns its name with the code location. */
+        String location() {
+            return (parts.size() > 1 ? parts.getFirst().noun() + " and " : "") + parts.getLast().location();
+        }
+    }
+
+    CallSiteFaults(SystemCall call, CallSurvey.Sample sample) {
+        this.call = call;
+        this.sample = sample;
+        target = sample.target();
+        visit = target.visits().getFirst();
+    }
+
+    /** Returns all actions. An error comes first, because the code that handles it belongs to this call alone. Seeds reset connections anyway. */
+    List<Action> actions() {
+        var errors = errors();
+        int early = errors.isEmpty() || (call.errors().contains(CallError.ECONNRESET) && stall().findAny().isPresent())
+                ? 0 : 2;
+        var first = errors.stream().limit(early).map(List::of);
+        var slowError = stall()
+                .flatMap(stall -> errors.stream().limit(call.isOfDisk() ? 1 : 0).map(error -> List.of(stall, error)));
+        var others = Stream
+                .of(stall(), crashes(),
+                        FaultCases.all(List.of(target)).filter(each -> ON_MESSAGES.contains(each.kind())))
+                .flatMap(cases -> cases).map(List::of);
+        return Stream.of(first, others, slowError, errors.stream().skip(early).map(List::of)).flatMap(parts -> parts)
+                .filter(parts -> sample.mayDisable() || parts.stream().noneMatch(part -> part.fault().disables()))
+                .map(Action::new).toList();
+    }
+
+    /** A lasting error on the replies of a dependency would hit the test's own calls too. */
+    private List<FaultCases.Case> errors() {
+        boolean isReply = visit.part() == CallPart.STUB_REPLY || visit.location().startsWith(CallSurvey.REPLY);
+        return CallFault.errorsOf(call).stream().filter(fault -> allows(fault.kind()) && (fault.isOnce() || !isReply))
+                .map(this::of).toList();
+    }
+
+    private Stream<FaultCases.Case> stall() {
+        boolean isAllowed = allows(FaultKind.PAUSE) || (call.isOfDisk() && allows(FaultKind.DISK_STALL));
+        return Stream.of(of(CallFault.STALL))
+                .filter(_ -> isAllowed && target.role() == Survey.Role.PROGRAM && visit.operation() != Operation.REPLY);
+    }
+
+    private Stream<FaultCases.Case> crashes() {
+        return Stream.of(FaultKind.KILL, FaultKind.POWER_OFF)
+                .filter(kind -> allows(kind) && target.role() != Survey.Role.STUBS)
+                .map(kind -> new FaultCases.Case(target, 0, kind, 0));
+    }
+
+    private boolean allows(FaultKind kind) {
+        return target.kinds().contains(kind.name());
+    }
+
+    private FaultCases.Case of(CallFault fault) {
+        return new FaultCases.Case(target, 0, fault.kind(), fault.strength());
+    }
+
+    /** Returns the faults of an action. Its first try has the usual durations, and later ones have random durations. */
+    static List<FaultEvent> faults(Action action, CallSurvey.Sample sample, Optional<Draws> random) {
+        long ordinary = Outages.LONGEST_ORDINARY * sample.target().duration();
+        return action.parts().stream().map(FaultCases.Case::fault).map(fault -> {
+            if (fault.ofCall().flatMap(CallFault::error).isPresent()) {
+                return fault.lasting(fault.ofCall().get().isOnce() ? fault.duration() : ordinary);
+            }
+            long usual = fault.ofCall().isPresent() ? ordinary : fault.duration();
+            long longest = fault.ofCall().isPresent() ? sample.longest() : ordinary;
+            return fault.lasting(
+                    random.map(draws -> between(usual / Outages.LONGEST_ORDINARY, longest, draws)).orElse(usual));
+        }).toList();
+    }
+
+    /** Returns whole milliseconds, in nanoseconds. Each order of magnitude is equally likely. */
+    private static long between(long least, long most, Draws draws) {
+        double nanos = least * StrictMath.pow((double) most / Math.max(1, least), draws.unit());
+        return TimeUnit.MILLISECONDS.toNanos((long) Math.ceil(nanos / TimeUnit.MILLISECONDS.toNanos(1)));
+    }
+}

@@ -1,0 +1,245 @@
+package dev.detsim.runner.search;
+
+import dev.detsim.core.plan.Exploration;
+import dev.detsim.core.plan.RunPlan;
+import dev.detsim.runner.executor.RunOutcome;
+import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.report.Figures;
+import dev.detsim.runner.report.Omissions;
+import dev.detsim.runner.report.Progress;
+import dev.detsim.runner.trial.UndisturbedRun;
+import dev.detsim.runner.verdict.Check;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
+
+/**
+ * Searches a long test with one fault at each distinct call stack. The stacks come from the run without faults, from seeds with random faults,
+ * and from the cases themselves. A case keeps the faults before its call, and has none after it.
+ */
+public final class CallSiteSearch implements CaseSearch {
+    /** The first runs are seeds, because those find many bugs at once. */
+    private static final int FIRST_SEEDS = 8;
+    /** Those first seeds end sooner if they have taken this many steps. */
+    private static final long FIRST_STEPS = 500_000;
+    /** After them, the cases get this many steps for each step of a seed. Steps stand for CPU time, but are the same on every machine. */
+    private static final int CASE_SHARE = 3;
+    /** The size of the first batches, which show what a run costs. */
+    private static final int FIRST_BATCH = 4;
+    /** The number of runs that are chosen together, unless there are more workers. Their results count in that order, whichever ends first. */
+    private static final int BATCH = 16;
+
+    private final Runs runs;
+    private final CaseRuns caseRuns;
+    private final Exploration exploration;
+    private final RunPlan base;
+    private final CaseRuns.Ran first;
+    private final FaultResults ofBase;
+
+    /** Runs the test without faults. If it names no targets, its containers and stubs are the targets. */
+    public CallSiteSearch(Runs runs) {
+        this.runs = runs;
+        caseRuns =
+                new CaseRuns(runs, UndisturbedRun.baseOf(runs.trial(), FaultSearch.FEW_POINTS.underFaults(true, true)));
+        exploration = new Exploration(Exploration.Listing.CALL_SITES, 0, false, runs.trial().searches().errorReplies(),
+                Optional.empty());
+        var plan = caseRuns.base().plan();
+        var own = caseRuns.run(plan, exploration, FaultSearch.BASE, List.of());
+        boolean hasOnlyDependencies = own.hasOnlyDependencies(own.survey().callSites().hasTargets());
+        base = hasOnlyDependencies ? plan.with(plan.settings().targetingDependencies()) : plan;
+        first = hasOnlyDependencies ? caseRuns.run(base, exploration, FaultSearch.BASE, List.of()) : own;
+        ofBase = hasOnlyDependencies ? own.results().plus(first.results()) : own.results();
+    }
+
+    @Override
+    public Check check() {
+        return Check.CALL_SITES;
+    }
+
+    @Override
+    public FaultResults baseResults() {
+        return ofBase;
+    }
+
+    /** Only a test that calls {@code sim.faults} has random faults, which may lead to other calls. */
+    private boolean hasRandomFaults() {
+        return first.survey().callSites().hasTargets() && !base.settings().targetsStubs();
+    }
+
+    @Override
+    public Optional<String> whyEmpty() {
+        return !ofBase.findings().isEmpty() || hasRandomFaults() || !first.survey().callSites().sites().isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "the test does not call sim.faults, and its application calls no container or stub. Call sim.faults to name the nodes and the fault kinds");
+    }
+
+    @Override
+    public FaultResults run(int shard, int shards) {
+        return ofBase.findings().isEmpty() ? new Part(shard, shards).run() : FaultResults.NONE;
+    }
+
+    /** A run that has been chosen: a case, or else a seed. */
+    private record Job(RunPlan plan, Optional<CallSiteAgenda.Case> chosen, int order) {
+    }
+
+    /** The search of one shard. */
+    private final class Part {
+        private final int shard;
+        private final int shards;
+        private final CallSiteAgenda agenda;
+        private final int seeds;
+        private final Set<Long> seen = new HashSet<>();
+        private final Set<Long> tried = new HashSet<>();
+        private final Map<Integer, Long> down = new TreeMap<>();
+        private FaultResults results = FaultResults.NONE;
+        private int chosenSeeds;
+        private int chosenCases;
+        private int ranSeeds;
+        private int ranCases;
+        private long seedSteps;
+        private long caseSteps;
+        private int deepest;
+        private boolean isFatal;
+
+        Part(int shard, int shards) {
+            this.shard = shard;
+            this.shards = shards;
+            seeds = hasRandomFaults() ? Math.ceilDiv(Math.max(0, runs.trial().plan().seeds().count() - shard), shards)
+                    : 0;
+            agenda = new CallSiteAgenda(base.key(), shard, shards);
+            agenda.addBase(new CallSiteAgenda.Origin(base, 0, hasFailed(first)), first.outcome().run());
+            cover(first);
+        }
+
+        FaultResults run() {
+            for (var batch = nextBatch(); !batch.isEmpty() && !isFatal && !hasEnoughFailures(0)
+                    && !runs.isOver(); batch = nextBatch()) {
+                run(batch);
+            }
+            runs.record().addProgress(check(), Math.max(1.0, ranCases) / Math.max(1, chosenCases + agenda.size()));
+            return results.plus(new FaultResults(RunCounts.NONE, ranCases, 0, 0, 0, Map.of(), Map.of(), Map.of()))
+                    .covering(
+                            new CallSiteCoverage(Set.copyOf(seen), Set.copyOf(tried), ranSeeds,
+                                    chosenCases - ranCases + agenda.size(), deepest, down));
+        }
+
+        private boolean hasEnoughFailures(int more) {
+            return results.runs().count(RunOutcome.Kind.FAILED) + more >= runs.trial().settings().overrides().failures()
+                    .orElse(Integer.MAX_VALUE);
+        }
+
+        private List<Job> nextBatch() {
+            int size = chosenSeeds + chosenCases < FIRST_SEEDS ? FIRST_BATCH
+                    : Math.max(BATCH, runs.trial().plan().parallel());
+            return Stream.generate(this::nextJob).limit(size)
+                    .flatMap(Optional::stream).toList();
+        }
+
+        /** The runs of the current batch count with the mean cost of their kind. */
+        private boolean isSeedDue() {
+            double perSeed = ranSeeds == 0 ? 0 : (double) seedSteps / ranSeeds;
+            double perCase = ranCases == 0 ? perSeed : (double) caseSteps / ranCases;
+            return chosenSeeds < seeds && ((chosenSeeds < FIRST_SEEDS && perSeed * chosenSeeds < FIRST_STEPS)
+                    || CASE_SHARE * perSeed * chosenSeeds < perCase * chosenCases);
+        }
+
+        private Optional<Job> nextJob() {
+            int order = shard + (chosenSeeds + chosenCases) * shards;
+            boolean isSeedDue = isSeedDue();
+            boolean isAtLimit = chosenCases >= Math.ceilDiv(runs.trial().searches().limit(), shards);
+            var chosen = isSeedDue || isAtLimit ? Optional.<CallSiteAgenda.Case>empty() : agenda.next();
+            if (chosen.isPresent()) {
+                chosenCases++;
+                return Optional.of(new Job(chosen.get().plan(), chosen, order));
+            }
+            if (chosenSeeds == seeds || (isAtLimit && !isSeedDue)) {
+                return Optional.empty();
+            }
+            var plan = runs.trial().plan();
+            return Optional
+                    .of(new Job(plan.options(plan.seeds().at(shard + chosenSeeds++ * shards)).plan(), chosen, order));
+        }
+
+        private void run(List<Job> batch) {
+            var done = new ConcurrentSkipListMap<Integer, CaseRuns.Ran>();
+            runs.forEach(batch.size(), index -> {
+                Job job = batch.get(index);
+                var ran = caseRuns.run(job.plan, exploration, job.order,
+                        job.chosen.map(CallSiteAgenda.Case::steps).orElse(List.of("random faults")));
+                done.put(index, ran);
+                return !ran.isFatal() && !hasEnoughFailures(
+                        (int) done.values().stream().filter(each -> !each.results().findings().isEmpty()).count());
+            }, _ -> "%s, %s of %s tried, %s failed%s".formatted(Figures.count(runs.count(), "run"),
+                    Figures.count(tried.size()),
+                    Figures.count(seen.size(), "call stack"),
+                    Figures.count(results.runs().count(RunOutcome.Kind.FAILED)),
+                    runs.deadline().isSet()
+                            ? ", about " + Progress.roughly(runs.deadline().remaining().toNanos()) + " left"
+                            : ", " + Figures.count(agenda.size(), "case") + " left. detsim.budget limits the time")
+                    + Progress.slowCase(base.test()));
+            done.forEach((index, ran) -> add(batch.get(index), ran));
+        }
+
+        private void add(Job job, CaseRuns.Ran ran) {
+            results = results.plus(ran.results());
+            isFatal |= ran.isFatal();
+            cover(ran);
+            if (job.chosen.isEmpty()) {
+                ranSeeds++;
+                seedSteps += ran.outcome().run().steps();
+                agenda.addSeed(new CallSiteAgenda.Origin(job.plan, 0, hasFailed(ran)), ran.outcome().run());
+                return;
+            }
+            ranCases++;
+            caseSteps += ran.outcome().run().steps();
+            var survey = ran.survey().callSites();
+            if (survey.struck() == job.chosen.get().site()) {
+                tried.add(survey.struck());
+                deepest = Math.max(deepest, job.chosen.get().depth());
+            }
+            agenda.addCase(job.chosen.get(), ran.outcome().run(), hasFailed(ran));
+        }
+
+        private void cover(CaseRuns.Ran ran) {
+            ran.survey().callSites().sites().forEach(site -> seen.add(site.id()));
+            var counters = ran.outcome().run().counters();
+            Omissions.mostDownIn(counters.keySet(), name -> counters.getOrDefault(name, 0L))
+                    .forEach((targets, most) -> down.merge(targets, most, Math::max));
+        }
+    }
+
+    private static boolean hasFailed(CaseRuns.Ran ran) {
+        return ran.results().runs().count(RunOutcome.Kind.FAILED)
+                + ran.results().runs().count(RunOutcome.Kind.KNOWN) > 0;
+    }
+
+    @Override
+    public List<String> summary(FaultResults results) {
+        if (!ofBase.findings().isEmpty()) {
+            return List.of("the test fails without an injected fault, so its call sites were not searched");
+        }
+        var omissions = results.findings().isEmpty() ? Omissions.lines(first.counters()) : List.<String>of();
+        return Stream.concat(
+                results.sites()
+                        .lines(results, runs.wasStopped() && runs.deadline().isOver(), runs.trial().searches().limit())
+                        .stream(),
+                omissions.stream().map("  "::concat)).toList();
+    }
+
+    @Override
+    public String name() {
+        return "%d call stacks without faults, %s".formatted(first.survey().callSites().sites().size(),
+                runs.trial().searches());
+    }
+
+    @Override
+    public void repeat(FailingCases failed) {
+        caseRuns.repeat(failed);
+    }
+}

@@ -1,0 +1,107 @@
+package dev.detsim.runner.search;
+
+import dev.detsim.RunResult;
+import dev.detsim.core.plan.DiskStates;
+import dev.detsim.core.plan.Exploration;
+import dev.detsim.core.plan.FaultEvent;
+import dev.detsim.core.plan.MissedPlace;
+import dev.detsim.core.plan.PlanSettings;
+import dev.detsim.core.plan.PlanText;
+import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.plan.RunPlan;
+import dev.detsim.core.trace.CounterNames;
+import dev.detsim.core.trace.Omission;
+import dev.detsim.core.trace.Survey;
+import dev.detsim.runner.executor.RunOutcome;
+import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.report.Failure;
+import dev.detsim.runner.sweep.Sweep;
+import dev.detsim.runner.verdict.Finding;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Makes the runs of a {@link CaseSearch}, and turns each into {@link FaultResults}. */
+record CaseRuns(Runs runs, RunOptions base) {
+    /** A run, and what it adds to the results of its search. */
+    record Ran(RunOutcome outcome, FaultResults results) {
+        Survey survey() {
+            return outcome.run().recording().evidence().survey();
+        }
+
+        /** Returns the counters that are not zero. */
+        List<String> counters() {
+            return outcome.run().counters().entrySet().stream().filter(counter -> counter.getValue() > 0)
+                    .map(Map.Entry::getKey).toList();
+        }
+
+        /** Returns whether it has hung or left a thread behind, so that the search must stop. */
+        boolean isFatal() {
+            return outcome.run().tainted() || Sweep.isStuck(outcome.run());
+        }
+
+        /** Returns whether it has passed without calling {@code sim.faults}, but has used containers or stubs. */
+        boolean hasOnlyDependencies(boolean hasTargets) {
+            return !hasTargets && !outcome.hasFailed()
+                    && Stream.of(CounterNames.CONTAINERS, CounterNames.CONNECTIONS).anyMatch(counters()::contains);
+        }
+    }
+
+    /** Returns a copy of a plan with these faults. Unless a dependency has crashed, the test waits for the restart. */
+    static RunPlan withFaults(RunPlan plan, List<FaultEvent> faults) {
+        // A container's recovery checks nothing of the application, so the test need not wait for it.
+        boolean awaitsRestart = (faults.getLast().isCrash() || faults.getLast().ofCall().isPresent())
+                && plan.settings().get(PlanSettings.Option.TARGETS).isEmpty();
+        return plan.with(plan.settings().with(PlanSettings.Option.RESTARTS, awaitsRestart ? "awaited" : ""))
+                .struck(faults);
+    }
+
+    /**
+     * Runs a plan and records the run.
+     *
+     * @param order the position of the run in its search
+     * @param steps its faults and their code locations, in words
+     */
+    Ran run(RunPlan plan, Exploration exploration, int order, List<String> steps) {
+        var outcome = runs.tryOut(base.planned(plan).exploring(exploration));
+        var run = outcome.run();
+        if (exploration.listing() == Exploration.Listing.CALL_SITES && outcome.hasFailed()
+                && outcome.failures().values().stream().allMatch(MissedPlace.class::isInstance)) {
+            // Without the later faults of its seed, a run can differ shortly before the first of them. It has found nothing else.
+            return new Ran(outcome, FaultResults.NONE);
+        }
+        var survey = run.recording().evidence().survey();
+        Supplier<String> text = () -> PlanText
+                .of(exploration.diskStates() == 0 ? plan : DiskStates.named(plan, survey.powerFailures()), run);
+        runs.add(outcome, order, _ -> new Finding.Case(text.get()));
+        long sampled = survey.powerFailures().stream().filter(failure -> !failure.isComplete()).count();
+        return new Ran(outcome,
+                new FaultResults(RunCounts.of(outcome), 0, 0, survey.powerFailures().isEmpty() ? 0 : 1, sampled,
+                        Map.of(), outcome.hasFailed() ? Map.of() : unfinished(run),
+                        outcome.hasFailed() ? finding(order, steps, run, text.get()) : Map.of()));
+    }
+
+    private static Map<String, Long> unfinished(RunResult run) {
+        return Stream.of(Omission.RESTART, Omission.UNUSED_ERROR)
+                .flatMap(kind -> kind.subjects(run.counters().keySet()).stream().map(kind::counter))
+                .filter(name -> run.counters().getOrDefault(name, 0L) > 0)
+                .collect(Collectors.toMap(name -> name, _ -> 1L));
+    }
+
+    private Map<String, FailingCases> finding(int order, List<String> steps, RunResult run, String plan) {
+        var key = runs.identity().key(run);
+        return Map.of((steps.isEmpty() ? "" : steps.getLast()) + "\n" + key,
+                FailingCases.of(order, steps.isEmpty() ? "no injected fault" : String.join(", then ", steps), key, run,
+                        plan));
+    }
+
+    /** Implements {@link CaseSearch#repeat}. */
+    void repeat(FailingCases failed) {
+        if (!runs.run(base.planned(PlanText.parse(failed.plan())), failed.order(), _ -> new Finding.Case(failed.plan()))
+                .hasFailed()) {
+            runs.record().fail(Failure.notReplayed("a shard's case with " + failed.location(), failed.headline()));
+        }
+    }
+}

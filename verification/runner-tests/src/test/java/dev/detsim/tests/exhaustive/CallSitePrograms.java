@@ -1,0 +1,184 @@
+package dev.detsim.tests.exhaustive;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.detsim.FaultKind;
+import dev.detsim.Faults;
+import dev.detsim.Node;
+import dev.detsim.Sim;
+import dev.detsim.junit.Simulation;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Small servers whose bugs need a fault at one call. */
+class CallSitePrograms {
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Path DATA = Path.of("/file-data");
+    private static final Path BACKUP = Path.of("/file-backup");
+
+    private volatile boolean isReady;
+
+    @Simulation(seeds = 2, enumerate = "call-sites")
+    void keepsAccepting(Sim sim) throws Exception {
+        serves(sim, true);
+    }
+
+    @Simulation(seeds = 2, enumerate = "call-sites")
+    void stopsAccepting(Sim sim) throws Exception {
+        serves(sim, false);
+    }
+
+    /** A restart would repair the server, so its bug needs the quiet after the fault. */
+    private static void serves(Sim sim, boolean retries) throws Exception {
+        Node server = sim.node("server").main(() -> {
+            try (var listener = new ServerSocket(80)) {
+                while (greets(listener) || retries) {
+                    Thread.sleep(10);
+                }
+                Thread.sleep(Long.MAX_VALUE);
+            }
+        });
+        sim.faults(Faults.swarm().only(FaultKind.KILL, FaultKind.RESET, FaultKind.PAUSE), List.of(server));
+        server.start();
+        Thread.sleep(5000);
+        sim.heal();
+        Thread.sleep(1000);
+        try (var client = new Socket(server.address(), 80)) {
+            client.setSoTimeout(1000);
+            assertThat(client.getInputStream().read()).isOne();
+        }
+    }
+
+    private static boolean greets(ServerSocket listener) {
+        try (var socket = listener.accept()) {
+            socket.getOutputStream().write(1);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    @Simulation(seeds = 1, enumerate = "call-sites")
+    void recovers(Sim sim) throws Exception {
+        updates(sim, true);
+    }
+
+    @Simulation(seeds = 1, enumerate = "call-sites")
+    void losesTheBackupInRecovery(Sim sim) throws Exception {
+        updates(sim, false);
+    }
+
+    /** The recovery runs only after a crash during the update. The unsafe one loses the data if it crashes too. */
+    private void updates(Sim sim, boolean isSafe) throws Exception {
+        Node store = sim.node("store").main(() -> Files.writeString(DATA, "data")).start();
+        store.awaitExit(TIMEOUT);
+        var kinds = isSafe ? Faults.swarm().only(FaultKind.KILL, FaultKind.DISK_ERROR)
+                : Faults.swarm().only(FaultKind.KILL);
+        sim.faults(kinds.pace(Duration.ofHours(1), Duration.ofMillis(100)), List.of(store));
+        store.main(() -> {
+            if (Files.exists(BACKUP)) {
+                String saved = Files.readString(BACKUP);
+                if (!isSafe) {
+                    Files.delete(BACKUP);
+                }
+                Files.writeString(DATA, saved);
+                Files.deleteIfExists(BACKUP);
+            }
+            assertThat(Files.readString(DATA)).isEqualTo("data");
+            Files.move(DATA, BACKUP, StandardCopyOption.ATOMIC_MOVE);
+            Files.writeString(DATA, "data");
+            Files.delete(BACKUP);
+            isReady = true;
+            Thread.sleep(Long.MAX_VALUE);
+        }).start();
+        sim.eventually("the store is ready", TIMEOUT, () -> isReady);
+    }
+
+    /** A pause of the whole process stops both threads, so only a stall lets one overtake the other. */
+    @Simulation(seeds = 2, enumerate = "call-sites")
+    void assumesThatItsWriterIsFaster(Sim sim) throws Exception {
+        Node node = sim.node("node").main(() -> {
+            var writer = new FutureTask<>(() -> Files.writeString(DATA, "x"));
+            new Thread(writer).start();
+            for (int tick = 0; tick < 100; tick++) {
+                Thread.sleep(10);
+            }
+            assertThat(writer).isDone();
+        });
+        sim.faults(Faults.swarm().only(FaultKind.PAUSE), List.of(node));
+        node.start().awaitExit(Duration.ofMinutes(1));
+    }
+
+    /** A kill inside the loop leaves the number of its round. Both bugs have the same call stack and the same fault. */
+    @Simulation(seeds = 2, enumerate = "call-sites")
+    void hasTwoBugsWithOneTrigger(Sim sim) throws Exception {
+        var round = new AtomicInteger();
+        Node node = sim.node("node").main(() -> {
+            assertThat(round.get()).as("the first bug").isNotEqualTo(1);
+            assertThat(round.get()).as("the second bug").isNotEqualTo(2);
+            while (round.incrementAndGet() <= 2) {
+                Files.createDirectory(Path.of("/file-" + round));
+            }
+            Thread.sleep(Long.MAX_VALUE);
+        });
+        sim.faults(Faults.swarm().only(FaultKind.KILL).pace(Duration.ofHours(1), Duration.ofMillis(100)),
+                List.of(node));
+        node.start();
+        Thread.sleep(1000);
+    }
+
+    @Simulation(seeds = 1, enumerate = "call-sites")
+    void keepsAMessage() throws Exception {
+        sends(Checkout.Flaw.NONE);
+    }
+
+    @Simulation(seeds = 1, enumerate = "call-sites")
+    void dropsAMessage() throws Exception {
+        sends(Checkout.Flaw.NO_RETRY);
+    }
+
+    /** The JDK's client sends a GET request again if its connection fails. The test's own call comes while a lasting error is in force. */
+    private static void sends(Checkout.Flaw flaw) throws Exception {
+        var received = new ConcurrentSkipListSet<String>();
+        var stub = HttpServer.create(new InetSocketAddress(0), 0, "/", exchange -> {
+            try (exchange) {
+                received.add(exchange.getRequestURI().getPath());
+                exchange.sendResponseHeaders(204, -1);
+            }
+        });
+        stub.start();
+        URI address = URI.create("http://localhost:" + stub.getAddress().getPort());
+        Checkout.Transport client = (target, timeout) -> {
+            var connection = (HttpURLConnection) target.toURL().openConnection();
+            connection.setReadTimeout((int) timeout.toMillis());
+            return connection.getResponseCode();
+        };
+        var sending = new FutureTask<>(() -> {
+            new Checkout(address, client, flaw).charge("message");
+            return true;
+        });
+        new Thread(sending).start();
+        Thread.sleep(500);
+        assertThat(client.post(address.resolve("/own"), TIMEOUT)).isEqualTo(204);
+        Thread.sleep(TIMEOUT);
+        assertThat(received).contains("/message");
+    }
+
+    @Simulation(seeds = 1, enumerate = "call-sites")
+    void hasNoTargets() {
+        assertThat(isReady).isFalse();
+    }
+}

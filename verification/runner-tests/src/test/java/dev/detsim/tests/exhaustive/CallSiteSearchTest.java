@@ -1,0 +1,108 @@
+package dev.detsim.tests.exhaustive;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+import org.assertj.core.api.InstanceOfAssertFactories;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The search by call site finds the bugs that need a fault at one call, and a pass says what it has covered. */
+class CallSiteSearchTest {
+    private static Outcome search(String program, String... options) {
+        return Outcome.of(CallSitePrograms.class, program, options);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            stopsAccepting | single EMFILE in accept at CallSitePrograms.greets(
+            losesTheBackupInRecovery | , then
+            assumesThatItsWriterIsFaster | thread stall in open at CallSitePrograms.
+            dropsAMessage | lasting ECONNRESET in a request to a stub from Checkout.charge(
+            """)
+    void findsEachBugAndItsPlanReplays(String program, String location) {
+        var found = search(program);
+
+        assertThat(found.failed()).contains(location);
+        assertThat(search(program, "plan", found.plan()).failed()).doesNotContain("diverged", "never reached");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stopsAccepting", "losesTheBackupInRecovery", "assumesThatItsWriterIsFaster"})
+    void aFaultBeforeEachOperationMissesThem(String program) {
+        assertThat(search(program, "enumerate", "faults").passed()).doesNotContain("call stacks");
+    }
+
+    @Test
+    void theClientsRetryAbsorbsASingleError() {
+        assertThat(search("dropsAMessage").failed()).doesNotContain("single ECONNRESET");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"keepsAccepting", "recovers", "keepsAMessage"})
+    void theFixedProgramsPassWithEveryStackTried(String program) {
+        assertThat(search(program).passed()).containsPattern("call stacks: ([1-9]\\d*) seen, \\1 tried")
+                .contains(": all pass", "no case is left");
+    }
+
+    @Test
+    void eachStackIsTriedOnceBeforeAnyIsTriedTwice() {
+        assertThat(search("recovers", "enumerate", "call-sites,limit:6").passed())
+                .containsSubsequence(" seen, 6 tried", "6 cases", "left, because of limit:6",
+                        "most nodes down at once: 1 of 1");
+    }
+
+    @Test
+    void aKnownFailureHidesNoSecondBugWithItsTrigger() {
+        assertThat(search("hasTwoBugsWithOneTrigger").failed()).contains("[the first bug]", "[the second bug]",
+                "no case is left");
+    }
+
+    @Test
+    void theResultDoesNotDependOnTheNumberOfWorkers() {
+        Function<String, List<String>> cases =
+                workers -> search("losesTheBackupInRecovery", "parallel", workers, "date", "2027-01-01").printed()
+                        .lines()
+                        .filter(line -> line.matches(" +\\d+ (with|cases).*")).toList();
+
+        assertThat(cases.apply("4")).isNotEmpty().isEqualTo(cases.apply("1"));
+    }
+
+    @Test
+    void shardsShareTheStacksOfBothSearches(@TempDir Path results) {
+        Function<String, Outcome> shard = which -> search("losesTheBackupInRecovery", "enumerate", "faults,call-sites",
+                "shards", "2", "shard", which, "results", results.toString());
+
+        assertThat(shard.apply("0").passed()).contains("part of the fault search", "part of the search by call site");
+        shard.apply("1").passed();
+        assertThat(shard.apply("merge").failed()).contains("a fault before each operation", "search by call site",
+                ", then ");
+    }
+
+    @Test
+    void aTestWithoutTargetsSaysSo() {
+        assertThat(search("hasNoTargets").failed())
+                .contains("asks to enumerate call sites, but the test does not call sim.faults");
+    }
+
+    @Test
+    @Tag("slow")
+    void aCaseRunsInAForkAndIsShrunkAndSavedInTheCorpus(@TempDir Path corpus) throws IOException {
+        assertThat(search("stopsAccepting", "explain", "1m", "forks", "1", "corpus", corpus.toString()).failed())
+                .containsSubsequence(
+                        "Minimal trigger: 1 fault", "fails with EMFILE (Too many open files)",
+                        "CallSitePrograms.greets(", "Replay: verified in a fresh JVM");
+        try (var files = Files.list(corpus)) {
+            assertThat(files).singleElement(InstanceOfAssertFactories.PATH).content()
+                    .contains("fault socket-error server before ");
+        }
+    }
+}
