@@ -2,7 +2,6 @@ package dev.detsim;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.detsim.core.plan.DefaultKinds;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;
@@ -85,6 +84,14 @@ public record Faults(Set<FaultKind> kinds, Duration meanQuiet, Duration meanFaul
         fewer.retainAll(kinds);
         boolean isDefault = kinds instanceof DefaultKinds && !removed.contains(FaultKind.DISK_ERROR);
         return new Faults(isDefault ? new DefaultKinds(fewer) : fewer, meanQuiet, meanFault, quorum, longOutages);
+    }
+
+    /**
+     * Returns whether a search by call site may inject disk errors. It may if they are among the kinds, or if these faults derive from
+     * {@link #swarm} without a call of {@link #only} and without the removal of {@link FaultKind#DISK_ERROR}.
+     */
+    public boolean allowsDiskErrors() {
+        return kinds instanceof DefaultKinds || kinds.contains(FaultKind.DISK_ERROR);
     }
 
     /** The same with another quorum: so many of the targets stay up, from 0 to all. */

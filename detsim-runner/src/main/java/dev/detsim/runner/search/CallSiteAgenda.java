@@ -220,7 +220,9 @@ final class CallSiteAgenda {
         triesByCall.merge(choice.site.call, 1, Integer::sum);
         boolean isRepeat = choice.site.triesByAction.merge(choice.noun, 1, Integer::sum) > 1;
         var faults = Stream.concat(start.faults.stream().map(FaultEvent.class::cast),
-                CallSiteFaults.faults(choice.action, start.sample, Optional.of(draws).filter(_ -> isRepeat)).stream())
+                CallSiteFaults
+                        .faults(choice.action, start.sample, isRepeat ? Optional.of(draws.unit()) : Optional.empty())
+                        .stream())
                 .toList();
         var before = start.faults.isEmpty() ? List.<String>of()
                 : List.of(Figures.count(start.faults.size(), "earlier fault"));

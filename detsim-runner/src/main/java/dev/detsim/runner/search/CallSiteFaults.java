@@ -3,7 +3,6 @@ package dev.detsim.runner.search;
 import dev.detsim.FaultKind;
 import dev.detsim.core.plan.CallFault;
 import dev.detsim.core.plan.FaultEvent;
-import dev.detsim.core.random.Draws;
 import dev.detsim.core.trace.CallError;
 import dev.detsim.core.trace.CallPart;
 import dev.detsim.core.trace.CallSurvey;
@@ -94,8 +93,8 @@ final class CallSiteFaults {
         return new FaultCases.Case(target, 0, fault.kind(), fault.strength());
     }
 
-    /** Returns the faults of an action. Its first try has the usual durations, and later ones have random durations. */
-    static List<FaultEvent> faults(Action action, CallSurvey.Sample sample, Optional<Draws> random) {
+    /** Returns the faults of an action. {@code random}, from 0 to 1, chooses their durations; without it, they have the usual ones. */
+    static List<FaultEvent> faults(Action action, CallSurvey.Sample sample, Optional<Double> random) {
         long ordinary = Outages.LONGEST_ORDINARY * sample.target().duration();
         return action.parts().stream().map(FaultCases.Case::fault).map(fault -> {
             if (fault.ofCall().flatMap(CallFault::error).isPresent()) {
@@ -104,13 +103,13 @@ final class CallSiteFaults {
             long usual = fault.ofCall().isPresent() ? ordinary : fault.duration();
             long longest = fault.ofCall().isPresent() ? sample.longest() : ordinary;
             return fault.lasting(
-                    random.map(draws -> between(usual / Outages.LONGEST_ORDINARY, longest, draws)).orElse(usual));
+                    random.map(unit -> between(usual / Outages.LONGEST_ORDINARY, longest, unit)).orElse(usual));
         }).toList();
     }
 
     /** Returns whole milliseconds, in nanoseconds. Each order of magnitude is equally likely. */
-    private static long between(long least, long most, Draws draws) {
-        double nanos = least * StrictMath.pow((double) most / Math.max(1, least), draws.unit());
+    private static long between(long least, long most, double unit) {
+        double nanos = least * StrictMath.pow((double) most / Math.max(1, least), unit);
         return TimeUnit.MILLISECONDS.toNanos((long) Math.ceil(nanos / TimeUnit.MILLISECONDS.toNanos(1)));
     }
 }
