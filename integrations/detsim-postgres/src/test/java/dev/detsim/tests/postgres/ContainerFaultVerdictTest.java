@@ -21,6 +21,12 @@ class ContainerFaultVerdictTest {
     }
 
     @Test
+    void theSearchByCallSiteLosesTheReplyToEachRequest() throws Exception {
+        assertThat(run("-Ddetsim.enumerate=call-sites", "-Ddetsim.failures=1", "-Ddetsim.explain=0"))
+                .contains("FAILED takesOneItem()", "single ECONNRESET in the reply to a request from");
+    }
+
+    @Test
     void proveFailsOnUnchangedCode() throws Exception {
         assertThat(run("-Ddetsim.enumerate=faults", "-Ddetsim.failures=1", "-Ddetsim.explain=0",
                 "-Ddetsim.report=before.json")).contains("FAILED takesOneItem()");
