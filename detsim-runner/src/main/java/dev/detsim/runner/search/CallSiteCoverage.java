@@ -44,8 +44,8 @@ public record CallSiteCoverage(Set<Long> seen, Set<Long> tried, long seeds, long
                                 : results.cases() >= limit ? "of limit:" + limit : "the search has ended early");
         var details = Stream.of(
                 "call stacks: %s seen, %s tried".formatted(Figures.count(seen.size()), Figures.count(tried.size())),
-                "%s, with up to %s at call sites; %s".formatted(Figures.count(results.cases(), "case"),
-                        Figures.count(deepest, "fault"), end));
+                Figures.count(results.cases(), "case")
+                        + (deepest > 1 ? ", with up to " + deepest + " faults at call sites; " : "; ") + end);
         return Stream.concat(
                 Stream.of("search by call site, %s%s: %s".formatted(Figures.count(results.runs().total(), "run"),
                         seeds == 0 ? "" : " including " + Figures.count(seeds, "seed"), results.runs().text())),

@@ -1,0 +1,95 @@
+package dev.detsim.runner.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.detsim.RunResult;
+import dev.detsim.core.plan.RunPlan;
+import dev.detsim.core.trace.CallPart;
+import dev.detsim.core.trace.CallSurvey;
+import dev.detsim.core.trace.CutResult;
+import dev.detsim.core.trace.Evidence;
+import dev.detsim.core.trace.Operation;
+import dev.detsim.core.trace.Recording;
+import dev.detsim.core.trace.Survey;
+import dev.detsim.core.trace.SystemCall;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+
+/** The order of the cases, with scripted runs. Each call site has three calls, and the only fault is a kill. */
+@NullMarked
+class CallSiteAgendaTest {
+    private static final CallSiteAgenda.Origin BASE =
+            new CallSiteAgenda.Origin(RunPlan.of(0).struck(List.of()), 0, false);
+
+    private final CallSiteAgenda agenda = new CallSiteAgenda(0, 0, 1);
+
+    private static RunResult reaching(int... ids) {
+        var sites = IntStream.of(ids)
+                .mapToObj(id -> new CallSurvey.CallSite(id, SystemCall.FSYNC, id, IntStream.range(0, 3)
+                        .mapToObj(call -> new CallSurvey.Sample(
+                                new Survey.Target("n", Survey.Role.PROGRAM, List.of("KILL"), 1_000_000, 10 * id + call,
+                                        List.of(new Survey.Visit(Operation.FSYNC, CallPart.OTHER, "site " + id))),
+                                0, true, 1_000_000))
+                        .toList()))
+                .toList();
+        var survey = new Survey(List.of(), List.of(), List.of(), false, List.of(), 0,
+                new CallSurvey(sites, List.of(), 0, true));
+        var recording =
+                Recording.NONE.with(new Evidence(List.of(), CutResult.NONE, survey, List.of(), List.of(), List.of()));
+        return new RunResult(0, Optional.empty(), 1, 1, 0, recording, new TreeMap<>(), List.of(), Map.of());
+    }
+
+    private static List<Long> rest(CallSiteAgenda agenda) {
+        return Stream.generate(agenda::next).takeWhile(Optional::isPresent).map(next -> next.orElseThrow().site())
+                .toList();
+    }
+
+    @Test
+    void eachSiteGetsOneCaseBeforeAnyGetsASecondAndTheRarestIsFirst() {
+        agenda.addBase(BASE, reaching(3, 1, 2));
+
+        assertThat(rest(agenda)).containsExactly(1L, 2L, 3L, 1L, 2L, 3L, 1L, 2L, 3L);
+    }
+
+    @Test
+    void casesLikeAFailingOneGoLastButAreNotDropped() {
+        agenda.addBase(BASE, reaching(1, 2));
+        agenda.addCase(agenda.next().orElseThrow(), reaching(), true);
+
+        assertThat(rest(agenda)).containsExactly(2L, 2L, 2L, 1L, 1L);
+    }
+
+    @Test
+    void theCallsOfAFailingSeedGoLast() {
+        agenda.addSeed(new CallSiteAgenda.Origin(RunPlan.of(1), 0, true), reaching(1));
+        agenda.addBase(BASE, reaching(2));
+
+        assertThat(rest(agenda)).containsExactly(2L, 2L, 2L, 1L, 1L, 1L);
+    }
+
+    @Test
+    void onlyACaseThatReachesSomethingNewIsAStartingPoint() {
+        agenda.addBase(BASE, reaching(1));
+        agenda.addCase(agenda.next().orElseThrow(), reaching(1), false);
+        assertThat(agenda.size()).isEqualTo(2);
+
+        agenda.addCase(agenda.next().orElseThrow(), reaching(1, 2), false);
+        assertThat(agenda.size()).isEqualTo(7);
+        assertThat(agenda.next()).get().extracting(CallSiteAgenda.Case::site, CallSiteAgenda.Case::depth)
+                .containsExactly(2L, 2);
+    }
+
+    @Test
+    void shardsDivideTheSitesOfTheRunWithoutFaults() {
+        var shards = List.of(new CallSiteAgenda(0, 0, 2), new CallSiteAgenda(0, 1, 2));
+        shards.forEach(shard -> shard.addBase(BASE, reaching(1, 2)));
+
+        assertThat(shards).map(CallSiteAgendaTest::rest).containsExactly(List.of(2L, 2L, 2L), List.of(1L, 1L, 1L));
+    }
+}
