@@ -3,7 +3,7 @@ package java.lang;
 import dev.detsim.hooks.Nullable;
 import jdk.internal.misc.Unsafe;
 
-/** Tells stack traces apart without decoding them, which would take ten times as long. */
+/** Tells stack traces apart without decoding them, which is slow. */
 public final class DetsimBacktraces {
     private static final Unsafe U = Unsafe.getUnsafe();
     private static final long BACKTRACE = U.objectFieldOffset(Throwable.class, "backtrace");

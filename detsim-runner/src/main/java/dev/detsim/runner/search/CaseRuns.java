@@ -67,7 +67,7 @@ record CaseRuns(Runs runs, RunOptions base) {
     Ran run(RunPlan plan, Exploration exploration, int order, List<String> steps) {
         var outcome = runs.tryOut(base.planned(plan).exploring(exploration));
         var run = outcome.run();
-        if (exploration.listing() == Exploration.Listing.CALL_SITES && outcome.hasFailed()
+        if (exploration.listing() == Exploration.Listing.CALL_SITES && outcome.hasFailed() && !Sweep.isHarmful(run)
                 && outcome.failures().values().stream().allMatch(MissedPlace.class::isInstance)) {
             // Without the later faults of its seed, a run can differ shortly before the first of them. It has found nothing else.
             return new Ran(outcome, FaultResults.NONE);
