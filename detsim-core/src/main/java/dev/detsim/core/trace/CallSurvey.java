@@ -34,7 +34,9 @@ public record CallSurvey(List<CallSite> sites, List<Disturbance> faults, long st
      * @param mayDisable   whether the quorum still holds if the node stops working now
      * @param longest      the nanoseconds of the longest fault that the test has to tolerate now
      * @param isReply      whether a dependency replies to the program under test
+     * @param progress     the number of call sites that its thread has passed before it
      */
-    public record Sample(Survey.Target target, int faultsBefore, boolean mayDisable, long longest, boolean isReply) {
+    public record Sample(Survey.Target target, int faultsBefore, boolean mayDisable, long longest, boolean isReply,
+            int progress) {
     }
 }

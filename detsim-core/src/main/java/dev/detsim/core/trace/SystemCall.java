@@ -40,9 +40,11 @@ public enum SystemCall {
     /** The removal of a file or directory. */
     UNLINK("unlink", Operation.DISK, EIO),
     MKDIR("mkdir", Operation.DISK, ENOSPC, EIO),
-    /** A call such as {@code stat}, which changes nothing and gets no error. It is no call site. */
+    /** A call such as {@code stat}, which changes nothing and gets no error. */
     LOOKUP("", Operation.DISK),
-    OTHER_DISK("", Operation.DISK);
+    OTHER_DISK("", Operation.DISK),
+    /** The end of a node's faults, before which a search can restart the node. */
+    END("", Operation.END);
 
     private final String word;
     private final Operation operation;
@@ -70,6 +72,6 @@ public enum SystemCall {
 
     /** Returns whether it is a call on a file or directory. */
     public boolean isOfDisk() {
-        return operation != Operation.NETWORK && operation != Operation.SEND;
+        return operation != Operation.NETWORK && operation != Operation.SEND && operation != Operation.END;
     }
 }

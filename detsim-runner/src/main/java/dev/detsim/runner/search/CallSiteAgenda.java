@@ -1,5 +1,7 @@
 package dev.detsim.runner.search;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.FaultEvent;
 import dev.detsim.core.plan.RunPlan;
@@ -10,17 +12,16 @@ import dev.detsim.core.trace.Disturbance;
 import dev.detsim.core.trace.SystemCall;
 import dev.detsim.runner.report.Figures;
 import dev.detsim.runner.search.CallSiteFaults.Action;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
  * that has failed goes last. The choices depend only on the runs that were added, and on their order.
  */
 final class CallSiteAgenda {
-    /** Maximum number of calls that are kept for one call stack from passing runs, and again from failing runs. */
+    /** Maximum number of calls that are kept in each of the three samples of a call stack. */
     private static final int MOST_STARTS = 24;
 
     private final int shard;
@@ -40,15 +41,25 @@ final class CallSiteAgenda {
     private final Map<Long, Tries> lines = new HashMap<>();
     private final Map<Group, Integer> firstTries = new EnumMap<>(Group.class);
     private final Map<Group, Integer> laterTries = new EnumMap<>(Group.class);
+    /** The number of cases that start from each origin. */
+    private final Map<Origin, Integer> followUps = new IdentityHashMap<>();
     private final Set<String> symptoms = new HashSet<>();
     /** The outcomes of each action at each kind of system call. */
     private final Map<List<Object>, Outcomes> outcomes = new HashMap<>();
-    /** The cases that restart a process which has survived a fault of a call on a file. Its files may lack what it has in memory. */
-    private final Queue<Case> restarts = new ArrayDeque<>();
+    /** The parts of the agenda, in order. */
+    private enum Stage {
+        /** The first case of a call that changes something. */
+        FIRST_CHANGE,
+        /** The first case of any other call, except a lookup. */
+        FIRST_READ,
+        /** The restart of a process that has survived a fault of a call on a file. Its files may lack what it has in memory. */
+        RESTART,
+        LATER
+    }
 
     /** The groups of system calls that take turns. */
     private enum Group {
-        CONNECTIONS, SENDS, NAMES, WRITES, FSYNCS, READS;
+        CONNECTIONS, SENDS, NAMES, WRITES, FSYNCS, READS, RESTARTS;
 
         static Group of(SystemCall call) {
             return switch (call) {
@@ -57,8 +68,13 @@ final class CallSiteAgenda {
                 case CREATE, RENAME, UNLINK, MKDIR -> NAMES;
                 case OVERWRITE, APPEND, TRUNCATE -> WRITES;
                 case FSYNC -> FSYNCS;
+                case END -> RESTARTS;
                 case RECEIVE, AUXILIARY, OTHER_NETWORK, OPEN, READ, DEVICE_WRITE, LOOKUP, OTHER_DISK -> READS;
             };
+        }
+
+        boolean changesFiles() {
+            return this == NAMES || this == WRITES || this == FSYNCS;
         }
     }
 
@@ -79,12 +95,12 @@ final class CallSiteAgenda {
      * A plan with one more fault than its origin.
      *
      * @param steps  its faults, in words
-     * @param site   the ID of the call stack, or 0 for a restart at the end of the faults
+     * @param site   the ID of the call stack
      * @param action the name of the fault
      */
-    record Case(RunPlan plan, List<String> steps, int depth, long site, String action) {
+    record Case(RunPlan plan, List<String> steps, int depth, long site, SystemCall call, String action) {
         boolean isRestart() {
-            return site == 0;
+            return call == SystemCall.END;
         }
     }
 
@@ -94,8 +110,7 @@ final class CallSiteAgenda {
         final List<Disturbance> faults;
         final CallSurvey.Sample sample;
         final List<Action> untried;
-        /** Breaks ties at random, but a node's first call comes after the others, because it has no state to break. */
-        final double rank;
+        final double tieBreak = draws.unit();
         int tries;
 
         Start(Origin origin, CallSurvey survey, CallSurvey.CallSite site, CallSurvey.Sample sample) {
@@ -103,9 +118,6 @@ final class CallSiteAgenda {
             this.sample = sample;
             faults = survey.faults().subList(0, sample.faultsBefore());
             untried = new ArrayList<>(new CallSiteFaults(site.call(), sample).actions());
-            boolean isFirst = site.samples().stream().map(CallSurvey.Sample::target).noneMatch(
-                    other -> other.node().equals(sample.target().node()) && other.first() < sample.target().first());
-            rank = draws.unit() + (isFirst ? 1 : 0);
         }
     }
 
@@ -147,6 +159,8 @@ final class CallSiteAgenda {
         final Group group;
         final Tries line;
         final Tries own = new Tries();
+        /** The calls without an earlier fault, which the many other calls would displace. */
+        final Reservoir undisturbed = new Reservoir();
         final Reservoir passing = new Reservoir();
         final Reservoir failing = new Reservoir();
         /** The actions that have caused a failure here. */
@@ -160,9 +174,19 @@ final class CallSiteAgenda {
             line = lines.computeIfAbsent(found.line(), _ -> new Tries());
         }
 
-        /** Another shard gives the first case to a site that this one does not own. */
-        boolean awaitsFirstCase() {
-            return own.all == 0 && owns(id);
+        /** Another shard gives the first case to a site that this one does not own. A lookup can only be delayed, so it can wait. */
+        Stage stage() {
+            return group == Group.RESTARTS ? Stage.RESTART
+                    : own.all > 0 || !owns(id) || call == SystemCall.LOOKUP ? Stage.LATER
+                            : group == Group.READS ? Stage.FIRST_READ : Stage.FIRST_CHANGE;
+        }
+
+        /**
+         * Returns whether the next case of an action should have no earlier fault. Seeds already disturb sends and receives in a healthy system,
+         * so the cases of those calls add a fault to others.
+         */
+        boolean wantsUndisturbed(Action action) {
+            return group != Group.SENDS && group != Group.READS && own.of(action) % 2 == 0;
         }
 
         /** A rename completes an update that has several steps, so the first case is a crash before it. */
@@ -171,7 +195,13 @@ final class CallSiteAgenda {
         }
 
         Stream<Start> starts() {
-            return Stream.concat(passing.starts.stream(), failing.starts.stream());
+            return Stream.of(undisturbed, passing, failing).flatMap(calls -> calls.starts.stream());
+        }
+
+        void offer(Origin origin, CallSurvey survey, CallSurvey.CallSite found) {
+            found.samples()
+                    .forEach(sample -> (origin.hasFailed ? failing : sample.faultsBefore() == 0 ? undisturbed : passing)
+                            .offer(() -> new Start(origin, survey, found, sample)));
         }
     }
 
@@ -209,28 +239,24 @@ final class CallSiteAgenda {
     void addCase(Case tried, RunResult run, boolean hasFailed) {
 
         var survey = surveyOf(run);
-        Site site = sites.get(tried.site);
-        if (site != null) {
-            var record = outcomesOf(site, tried.action);
-            record.tries++;
-            if (hasFailed) {
-                record.failures++;
-                site.triggers.add(tried.action);
-            } else if (site.group != Group.READS && survey.struck() == site.id) {
-                survey.survivor().ifPresent(end -> addRestart(tried, survey.faults(), end));
-            }
+        var origin = new Origin(tried.plan, tried.steps, tried.depth, hasFailed);
+        Site site = requireNonNull(sites.get(tried.site));
+        var record = outcomesOf(site, tried.action);
+        record.tries++;
+        if (hasFailed) {
+            record.failures++;
+            site.triggers.add(tried.action);
+        } else if (site.group.changesFiles() && survey.struck() == site.id) {
+            // The restarts after one fault at one call stack form a site of their own.
+            long id = Draws.key(site.id, tried.action);
+            survey.survivor().map(end -> new CallSurvey.CallSite(id, id, SystemCall.END, 1, List.of(end)))
+                    .ifPresent(end -> siteOf(end).offer(origin, survey, end));
         }
-        add(new Origin(tried.plan, tried.steps, tried.depth, hasFailed), run, survey.sites(), false);
+        add(origin, run, survey.sites(), false);
     }
 
-    /** Both faults form one step, so that reports tell such cases apart by the first. */
-    private void addRestart(Case tried, List<Disturbance> earlier, CallSurvey.Sample end) {
-        CallSiteFaults.restart(end).ifPresent(crash -> {
-            var steps = new ArrayList<>(tried.steps);
-            steps.add(steps.removeLast() + ", then " + crash.location());
-            restarts.add(new Case(planOf(tried.plan, earlier, CallSiteFaults.faults(crash, end, Optional.empty())),
-                    steps, tried.depth + 1, 0, crash.noun()));
-        });
+    private Site siteOf(CallSurvey.CallSite found) {
+        return sites.computeIfAbsent(found.id(), _ -> new Site(found));
     }
 
     private static CallSurvey surveyOf(RunResult run) {
@@ -245,45 +271,54 @@ final class CallSiteAgenda {
         boolean isNew = symptoms.addAll(run.recording().symptoms().all().stream().map(Symptom::form).toList());
         isNew |= reached.stream().anyMatch(site -> !sites.containsKey(site.id()));
         for (var found : reached) {
-            Site site = sites.computeIfAbsent(found.id(), _ -> new Site(found));
+            Site site = siteOf(found);
             site.visits += found.visits();
             if (isNew || isAlwaysOrigin) {
-                found.samples().forEach(sample -> (origin.hasFailed ? site.failing : site.passing)
-                        .offer(() -> new Start(origin, surveyOf(run), found, sample)));
+                site.offer(origin, surveyOf(run), found);
             }
         }
     }
 
     /** Removes the next case from the agenda. */
     Optional<Case> next() {
-        var untried = sites.values().stream().filter(Site::awaitsFirstCase)
-                .sorted(Comparator.<Site, Boolean>comparing(site -> site.group == Group.READS)
-                        .thenComparing(inTurns(firstTries)).thenComparingLong(site -> site.visits));
-        Supplier<Stream<Site>> all = () -> sites.values().stream()
-                .sorted(inTurns(laterTries).thenComparingLong(site -> -site.visits));
-        return first(untried, false).or(() -> Optional.ofNullable(restarts.poll())).or(() -> first(all.get(), false))
-                .or(() -> first(all.get(), true));
+        var inOrder = sites.values().stream().sorted(inTurns()).toList();
+        return first(inOrder, false).or(() -> first(inOrder, true));
     }
 
-    /** The groups take turns, and so do the lines of a group. A helper method with many callers therefore gets no more cases than another line. */
-    private static Comparator<Site> inTurns(Map<Group, Integer> tries) {
-        return Comparator.<Site>comparingInt(site -> tries.getOrDefault(site.group, 0))
-                .thenComparingInt(site -> site.line.all).thenComparingInt(site -> site.own.all);
+    /**
+     * The groups take turns, and so do the lines of a group. A helper method with many callers therefore gets no more cases than another line. A
+     * rare site gets its first case early, and a frequent one its later cases.
+     */
+    private Comparator<Site> inTurns() {
+        return Comparator.comparing(Site::stage).thenComparingInt(site -> turnsAt(site).getOrDefault(site.group, 0))
+                .thenComparingInt(site -> site.line.all).thenComparingInt(site -> site.own.all)
+                .thenComparingLong(site -> site.stage() == Stage.LATER ? -site.visits : site.visits);
     }
 
-    private Optional<Case> first(Stream<Site> inOrder, boolean allowsKnown) {
-        return inOrder.flatMap(site -> best(site, allowsKnown).stream()).findFirst().map(this::take);
+    private Map<Group, Integer> turnsAt(Site site) {
+        return site.stage() == Stage.LATER ? laterTries : firstTries;
     }
 
-    /** Takes turns among the actions, and among the calls. Fewer earlier faults give a simpler plan. */
+    private Optional<Case> first(List<Site> inOrder, boolean allowsKnown) {
+        return inOrder.stream().flatMap(site -> best(site, allowsKnown).stream()).findFirst().map(this::take);
+    }
+
+    /**
+     * Takes turns among the actions, the calls and their origins. Fewer earlier faults give a simpler plan. A thread that has passed more call
+     * sites has more state to break.
+     */
     private Optional<Choice> best(Site site, boolean allowsKnown) {
         return site.starts().flatMap(start -> start.untried.stream().map(action -> new Choice(site, start, action)))
                 .filter(choice -> allowsKnown || !resemblesFailure(choice))
                 .min(Comparator.<Choice>comparingInt(choice -> site.own.of(choice.action))
                         .thenComparingInt(choice -> site.prefers(choice.action) ? -1 : site.line.of(choice.action))
+                        .thenComparing(choice -> choice.start.faults.isEmpty() != site.wantsUndisturbed(choice.action))
                         .thenComparingInt(choice -> choice.start.tries)
                         .thenComparingInt(choice -> choice.start.faults.size())
-                        .thenComparingDouble(choice -> choice.start.rank));
+                        .thenComparingInt(choice -> choice.start.faults.isEmpty() ? 0
+                                : followUps.getOrDefault(choice.start.origin, 0))
+                        .thenComparingInt(choice -> -choice.start.sample.progress())
+                        .thenComparingDouble(choice -> choice.start.tieBreak));
     }
 
     /** An action that has failed in more than half of its cases at a kind of call probably hits one bug everywhere. */
@@ -297,27 +332,40 @@ final class CallSiteAgenda {
         Start start = choice.start;
         Site site = choice.site;
         var duration = site.own.of(choice.action) > 0 ? Optional.of(draws.unit()) : Optional.<Double>empty();
-        (site.awaitsFirstCase() ? firstTries : laterTries).merge(site.group, 1, Integer::sum);
+        turnsAt(site).merge(site.group, 1, Integer::sum);
+        followUps.merge(start.origin, 1, Integer::sum);
         start.untried.remove(choice.action);
         start.tries++;
         site.own.add(choice.action);
         site.line.add(choice.action);
-        var before = start.origin.depth > 0 || start.faults.isEmpty() ? start.origin.steps
-                : List.of(Figures.count(start.faults.size(), "random fault"));
-        return new Case(
-                planOf(start.origin.plan, start.faults, CallSiteFaults.faults(choice.action, start.sample, duration)),
-                Stream.concat(before.stream(), Stream.of(choice.action.location())).toList(), start.origin.depth + 1,
-                site.id, choice.action.noun());
+        var faults = Stream.concat(start.faults.stream().map(FaultEvent.class::cast),
+                CallSiteFaults.faults(choice.action, start.sample, duration).stream());
+        return new Case(CaseRuns.withFaults(start.origin.plan, faults.toList()), stepsOf(choice),
+                start.origin.depth + 1,
+                site.id, site.call, choice.action.noun());
     }
 
-    private static RunPlan planOf(RunPlan origin, List<Disturbance> earlier, List<FaultEvent> added) {
-        return CaseRuns.withFaults(origin,
-                Stream.concat(earlier.stream().map(FaultEvent.class::cast), added.stream()).toList());
+    /** A restart forms one step with the fault before it, so that reports tell restarts apart by that fault. */
+    private static List<String> stepsOf(Choice choice) {
+        Start start = choice.start;
+        var steps = new ArrayList<>(start.origin.depth > 0 || start.faults.isEmpty() ? start.origin.steps
+                : List.of(Figures.count(start.faults.size(), "random fault")));
+        String before = choice.site.group == Group.RESTARTS ? steps.removeLast() + ", then " : "";
+        steps.add(before + choice.action.location());
+        return steps;
     }
 
     /** Returns the number of cases that are left. */
     long size() {
-        return restarts.size()
-                + sites.values().stream().flatMap(Site::starts).mapToLong(start -> start.untried.size()).sum();
+        return sizeOf(sites.values().stream());
+    }
+
+    /** Returns how many of those cases are restarts. */
+    long restarts() {
+        return sizeOf(sites.values().stream().filter(site -> site.group == Group.RESTARTS));
+    }
+
+    private static long sizeOf(Stream<Site> sites) {
+        return sites.flatMap(Site::starts).mapToLong(start -> start.untried.size()).sum();
     }
 }

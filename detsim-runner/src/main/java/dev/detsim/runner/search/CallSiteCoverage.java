@@ -16,25 +16,33 @@ import java.util.stream.Stream;
  * @param tried   those at which it has injected a fault
  * @param seeds   the number of its runs with random faults
  * @param left    the number of cases that it knew and did not run
+ * @param restarts the number of those that restart a process which has survived a disk fault
  * @param missed  the number of cases whose run did not repeat the call that was to get the fault
  * @param deepest the largest number of faults that it has placed in one run
  * @param down    the largest number of nodes that were down at once, by the number of targets
  */
-public record CallSiteCoverage(Set<Long> seen, Set<Long> tried, long seeds, long left, long missed, int deepest,
+public record CallSiteCoverage(Set<Long> seen, Set<Long> tried, long seeds, long left, long restarts, long missed,
+        int deepest,
         Map<Integer, Long> down) {
-    static final CallSiteCoverage NONE = new CallSiteCoverage(Set.of(), Set.of(), 0, 0, 0, 0, Map.of());
+    static final CallSiteCoverage NONE = new CallSiteCoverage(Set.of(), Set.of(), 0, 0, 0, 0, 0, Map.of());
 
     CallSiteCoverage plus(CallSiteCoverage other) {
         var most = new TreeMap<>(down);
         other.down.forEach((targets, nodes) -> most.merge(targets, nodes, Math::max));
         return new CallSiteCoverage(union(seen, other.seen), union(tried, other.tried), seeds + other.seeds,
-                left + other.left, missed + other.missed,
+                left + other.left, restarts + other.restarts, missed + other.missed,
                 Math.max(deepest, other.deepest), most);
     }
 
     private static Set<Long> union(Set<Long> one, Set<Long> other) {
         return other.isEmpty() ? one
                 : Stream.concat(one.stream(), other.stream()).collect(Collectors.toUnmodifiableSet());
+    }
+
+    private Stream<String> restartsLeft() {
+        return restarts == 0 ? Stream.empty()
+                : Stream.of("not restarted yet: " + Figures.count(restarts, "case")
+                        + " in which a process survived a disk fault");
     }
 
     private Stream<String> missedCalls() {
@@ -56,7 +64,8 @@ public record CallSiteCoverage(Set<Long> seen, Set<Long> tried, long seeds, long
         return Stream.concat(
                 Stream.of("search by call site, %s%s: %s".formatted(Figures.count(results.runs().total(), "run"),
                         seeds == 0 ? "" : " including " + Figures.count(seeds, "seed"), results.runs().text())),
-                Stream.of(details, missedCalls(), Omissions.mostDown(down), FaultCoverage.unfinished(results))
+                Stream.of(details, restartsLeft(), missedCalls(), Omissions.mostDown(down),
+                        FaultCoverage.unfinished(results))
                         .flatMap(lines -> lines)
                         .map("  "::concat))
                 .toList();

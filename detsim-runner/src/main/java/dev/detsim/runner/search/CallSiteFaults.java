@@ -50,6 +50,9 @@ final class CallSiteFaults {
 
     /** Returns all actions. An error comes first, because the code that handles it belongs to this call alone. Seeds reset connections anyway. */
     List<Action> actions() {
+        if (call == SystemCall.END) {
+            return crashes().filter(_ -> sample.mayDisable()).limit(1).map(List::of).map(Action::new).toList();
+        }
         var errors = errors();
         int early = errors.isEmpty() || (call.errors().contains(CallError.ECONNRESET) && stall().findAny().isPresent())
                 ? 0 : 1;
@@ -63,12 +66,6 @@ final class CallSiteFaults {
                 .flatMap(parts -> parts)
                 .filter(parts -> sample.mayDisable() || parts.stream().noneMatch(part -> part.fault().disables()))
                 .map(Action::new).toList();
-    }
-
-    /** Returns the crash that makes a process read its files again, if the test allows one at the end of its faults. */
-    static Optional<Action> restart(CallSurvey.Sample end) {
-        return new CallSiteFaults(SystemCall.AUXILIARY, end).crashes().filter(_ -> end.mayDisable()).findFirst()
-                .map(List::of).map(Action::new);
     }
 
     /** A lasting error on the replies of a dependency would hit the test's own calls too. */

@@ -28,7 +28,7 @@ public final class CallSiteSearch implements CaseSearch {
     private static final int FIRST_SEEDS = 8;
     /** Those first seeds end sooner if they have taken this many steps. */
     private static final long FIRST_STEPS = 500_000;
-    /** After them, the cases get at least this many runs for each seed, and this many steps for each of its steps. Both stand for CPU time, but are the same on every machine. */
+    /** The least ratio of cases to later seeds, both in runs and in steps. Unlike CPU time, those are the same on every machine. */
     private static final int CASE_SHARE = 3;
     /** The size of the first batches, which show what a run costs. */
     private static final int FIRST_BATCH = 4;
@@ -128,7 +128,7 @@ public final class CallSiteSearch implements CaseSearch {
             return results.plus(new FaultResults(RunCounts.NONE, ranCases, 0, 0, 0, Map.of(), Map.of(), Map.of()))
                     .covering(
                             new CallSiteCoverage(Set.copyOf(seen), Set.copyOf(tried), ranSeeds,
-                                    chosenCases - ranCases + agenda.size(), missed, deepest, down));
+                                    chosenCases - ranCases + agenda.size(), agenda.restarts(), missed, deepest, down));
         }
 
         private boolean hasEnoughFailures(int more) {

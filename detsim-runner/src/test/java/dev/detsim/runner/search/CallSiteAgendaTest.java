@@ -2,6 +2,7 @@ package dev.detsim.runner.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.FaultKind;
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.trace.CallPart;
@@ -27,11 +28,15 @@ class CallSiteAgendaTest {
     private static final CallSiteAgenda.Origin BASE =
             new CallSiteAgenda.Origin(RunPlan.of(0).struck(List.of()), false);
 
+    /** Stands for the site of a restart. */
+    private static final long RESTART = 0;
+
     private final CallSiteAgenda agenda = new CallSiteAgenda(0, 0, 1);
 
     private static CallSurvey.Sample sample(Operation operation, int number) {
         return new CallSurvey.Sample(new Survey.Target("n", Survey.Role.PROGRAM, List.of("KILL"), 1_000_000, number,
-                List.of(new Survey.Visit(operation, CallPart.OTHER, "call " + number))), 0, true, 1_000_000, false);
+                List.of(new Survey.Visit(operation, CallPart.OTHER, "call " + number))), 0, true, 1_000_000, false,
+                number);
     }
 
     private static RunResult reaching(int... ids) {
@@ -42,15 +47,19 @@ class CallSiteAgendaTest {
     private static RunResult run(Optional<CallSurvey.Sample> survivor, int... ids) {
         var sites = IntStream.of(ids).mapToObj(id -> new CallSurvey.CallSite(id, id % 10, SystemCall.FSYNC, id,
                 IntStream.range(0, 3).mapToObj(call -> sample(Operation.FSYNC, 10 * id + call)).toList())).toList();
-        var survey = new Survey(List.of(), List.of(), List.of(), false, List.of(), 0,
-                new CallSurvey(sites, List.of(), 1, true, survivor));
+        return run(new CallSurvey(sites, List.of(), 1, true, survivor));
+    }
+
+    private static RunResult run(CallSurvey calls) {
+        var survey = new Survey(List.of(), List.of(), List.of(), false, List.of(), 0, calls);
         var recording =
                 Recording.NONE.with(new Evidence(List.of(), CutResult.NONE, survey, List.of(), List.of(), List.of()));
         return new RunResult(0, Optional.empty(), 1, 1, 0, recording, new TreeMap<>(), List.of(), Map.of());
     }
 
     private static List<Long> rest(CallSiteAgenda agenda) {
-        return Stream.generate(agenda::next).takeWhile(Optional::isPresent).map(next -> next.orElseThrow().site())
+        return Stream.generate(agenda::next).takeWhile(Optional::isPresent).map(Optional::orElseThrow)
+                .map(next -> next.isRestart() ? RESTART : next.site())
                 .toList();
     }
 
@@ -70,7 +79,31 @@ class CallSiteAgendaTest {
     void aSurvivingProcessIsRestartedOnceEachSiteHasHadACase() {
         agenda.addBase(BASE, reaching(1, 2));
         agenda.addCase(agenda.next().orElseThrow(), run(Optional.of(sample(Operation.END, 99))), false);
-        assertThat(rest(agenda)).containsExactly(2L, 0L, 2L, 1L, 2L, 1L);
+        assertThat(agenda.restarts()).isOne();
+        assertThat(rest(agenda)).containsExactly(2L, RESTART, 2L, 1L, 2L, 1L);
+    }
+
+    @Test
+    void aRestartLikeAFailingOneGoesLast() {
+        agenda.addBase(BASE, reaching(1));
+        var survives = run(Optional.of(sample(Operation.END, 99)));
+        agenda.addCase(agenda.next().orElseThrow(), survives, false);
+        agenda.addCase(agenda.next().orElseThrow(), reaching(), true);
+        agenda.addCase(agenda.next().orElseThrow(), survives, false);
+        assertThat(rest(agenda)).containsExactly(1L, RESTART);
+    }
+
+    @Test
+    void theFirstCaseHasNoEarlierFaultAndTakesTheThreadThatHasComeFurthest() {
+        agenda.addBase(BASE, reaching(1));
+        var kill = new Survey.Target("n", Survey.Role.PROGRAM, List.of("KILL"), 1, 1,
+                List.of(new Survey.Visit(Operation.FSYNC, CallPart.OTHER, "")));
+        var later = new CallSurvey.Sample(kill, 1, true, 1, false, 99);
+        var seed = run(new CallSurvey(List.of(new CallSurvey.CallSite(1, 1, SystemCall.FSYNC, 1, List.of(later))),
+                List.of(new FaultCases.Case(kill, 0, FaultKind.KILL, 0).fault()), 0, true, Optional.empty()));
+        IntStream.range(0, 1000).forEach(_ -> agenda.addSeed(BASE, seed));
+        assertThat(agenda.next().orElseThrow().steps()).containsExactly("kill before call 12");
+        assertThat(agenda.next().orElseThrow().steps()).startsWith("1 random fault");
     }
 
     @Test

@@ -16,6 +16,8 @@ import dev.detsim.core.trace.SystemCall;
 import dev.detsim.core.vm.SimThread;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +54,8 @@ public final class CallSites {
     private final Map<String, Name> requests = new HashMap<>(); // never iterated
     /** The nodes that have made a call from code of the program. */
     private final Set<String> programs = new TreeSet<>();
+    /** The IDs of the sites that each thread has passed. */
+    private final Map<SimThread, Set<Long>> passed = new IdentityHashMap<>(); // never iterated
     private @Nullable Limits limits;
     private long struck;
     /** The process whose call on a file has got the last fault. */
@@ -114,7 +118,7 @@ public final class CallSites {
     /** Lists the operation of a node that has just been counted. If a fault {@code isDue} there, only its site is noted. */
     void add(SimThread thread, String node, SystemCall call, Supplier<String> what, boolean isDue) {
         Survey.Target target = targets.get(node);
-        if (target == null || call == SystemCall.AUXILIARY || call == SystemCall.LOOKUP) {
+        if (target == null || call == SystemCall.AUXILIARY) {
             return;
         }
         Operation operation = thread.process.host().name().equals(node) ? call.operation() : Operation.REPLY;
@@ -125,7 +129,9 @@ public final class CallSites {
                 struck = name == null ? 0 : name.id;
                 struckOnDisk = call.isOfDisk() ? thread.process : null;
             } else if (name != null) {
-                visit(name, target, call, operation);
+                var earlier = passed.computeIfAbsent(thread, _ -> new HashSet<>());
+                visit(name, target, call, operation, earlier.size());
+                earlier.add(name.id);
             }
         } finally {
             DetsimMode.exitReal();
@@ -137,7 +143,7 @@ public final class CallSites {
         Survey.Target target = targets.get(node);
         if (target != null && struckOnDisk != null && struckOnDisk.alive() && struckOnDisk.host().name().equals(node)
                 && Objects.requireNonNull(limits).isSettled()) {
-            survivor = Optional.of(sample(target, Operation.END, Operations.END, false));
+            survivor = Optional.of(sample(target, Operation.END, Operations.END, false, 0));
         }
     }
 
@@ -193,7 +199,7 @@ public final class CallSites {
     }
 
     /** Keeps the first call of each node, and one of its later calls, each with the same probability. */
-    private void visit(Name name, Survey.Target target, SystemCall call, Operation operation) {
+    private void visit(Name name, Survey.Target target, SystemCall call, Operation operation, int progress) {
         Site site =
                 sites.computeIfAbsent(name.id, _ -> new Site(name.line, call, name.location.get(), new TreeMap<>()));
         Visits visits = site.byNode.computeIfAbsent(target.node(), _ -> new Visits());
@@ -205,18 +211,20 @@ public final class CallSites {
             if (visits.samples.size() == 2) {
                 visits.samples.removeLast();
             }
-            visits.samples.add(sample(target, operation, site.location, name.isReply));
+            visits.samples.add(sample(target, operation, site.location, name.isReply, progress));
         }
     }
 
     /** Describes the operation of a node that has just been counted. */
-    private CallSurvey.Sample sample(Survey.Target target, Operation operation, String location, boolean isReply) {
+    private CallSurvey.Sample sample(Survey.Target target, Operation operation, String location, boolean isReply,
+            int progress) {
         return new CallSurvey.Sample(
                 new Survey.Target(target.node(), target.role(), target.kinds(), target.duration(),
                         operations.reached(target.node()),
                         List.of(new Survey.Visit(operation, calls.part(operation), location))),
                 faults.size(), Objects.requireNonNull(limits).mayDisable(target.node()),
-                target.duration() * (outages.areAllowed() ? LONGEST_STALL : Outages.LONGEST_ORDINARY), isReply);
+                target.duration() * (outages.areAllowed() ? LONGEST_STALL : Outages.LONGEST_ORDINARY), isReply,
+                progress);
     }
 
     CallSurvey surveyed() {

@@ -20,10 +20,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 
 /** Small servers whose bugs need a fault at one call. */
 class CallSitePrograms {
@@ -72,7 +76,7 @@ class CallSitePrograms {
             socket.getOutputStream().write(1);
             return true;
         } catch (IOException e) {
-            System.out.println("no greeting");
+
             return false;
         }
     }
@@ -115,22 +119,32 @@ class CallSitePrograms {
 
     @Simulation(seeds = 1, enumerate = "call-sites")
     void retriesAFailedWrite(Sim sim) throws Exception {
-        saves(sim, true);
+        saves(sim, true, value -> write(value, DATA));
+    }
+
+    @Simulation(seeds = 1, enumerate = "call-sites")
+    void ignoresAFailedRename(Sim sim) throws Exception {
+        saves(sim, false, value -> {
+            while (!write(value, BACKUP)) {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+            }
+            return BACKUP.toFile().renameTo(DATA.toFile());
+        });
     }
 
     @Simulation(seeds = 1, enumerate = "call-sites")
     void ignoresAFailedWrite(Sim sim) throws Exception {
-        saves(sim, false);
+        saves(sim, false, value -> write(value, DATA));
     }
 
     /** The error leads to no new call and no symptom, and the store answers from memory. Only a restart shows the loss. */
-    private void saves(Sim sim, boolean retries) throws Exception {
+    private void saves(Sim sim, boolean retries, Predicate<String> save) throws Exception {
         var value = new AtomicReference<>("");
         Node store = sim.node("store").main(() -> {
             boolean isSaved = isReady;
             value.set(isSaved ? Files.readString(DATA) : "data");
             while (!isSaved) {
-                isSaved = tryToSave("data") || !retries;
+                isSaved = save.test("data") || !retries;
                 Thread.sleep(10);
             }
             isReady = true;
@@ -144,9 +158,9 @@ class CallSitePrograms {
         assertThat(value).hasValue("data");
     }
 
-    private static boolean tryToSave(String value) {
+    private static boolean write(String value, Path file) {
         try {
-            Files.writeString(DATA, value);
+            Files.writeString(file, value);
             return true;
         } catch (IOException e) {
             return false;
@@ -177,16 +191,26 @@ class CallSitePrograms {
         return isFirst;
     }
 
-    /** A pause of the whole process stops both threads, so only a stall lets one overtake the other. */
     @Simulation(seeds = 2, enumerate = "call-sites")
     void assumesThatItsWriterIsFaster(Sim sim) throws Exception {
+        expectsInTime(sim, () -> Files.writeString(DATA, "x"));
+    }
+
+    @Simulation(seeds = 2, enumerate = "call-sites")
+    void assumesThatALookupIsFast(Sim sim) throws Exception {
+        expectsInTime(sim, () -> Files.exists(DATA));
+    }
+
+    /** A pause of the whole process stops both threads, so only a stall lets one overtake the other. */
+    private static void expectsInTime(Sim sim, Callable<Object> call) throws Exception {
         Node node = sim.node("node").main(() -> {
-            var writer = new FutureTask<>(() -> Files.writeString(DATA, "x"));
-            new Thread(writer).start();
+            Files.writeString(DATA, "");
+            var task = new FutureTask<>(call);
+            new Thread(task).start();
             for (int tick = 0; tick < 100; tick++) {
                 Thread.sleep(10);
             }
-            assertThat(writer).isDone();
+            assertThat(task).isDone();
         });
         sim.faults(Faults.swarm().only(FaultKind.PAUSE), List.of(node));
         node.start().awaitExit(Duration.ofMinutes(1));
@@ -197,6 +221,7 @@ class CallSitePrograms {
     void hasTwoBugsWithOneTrigger(Sim sim) throws Exception {
         var round = new AtomicInteger();
         Node node = sim.node("node").main(() -> {
+            System.out.println("the node starts");
             assertThat(round.get()).as("the first bug").isNotEqualTo(1);
             assertThat(round.get()).as("the second bug").isNotEqualTo(2);
             while (round.incrementAndGet() <= 2) {

@@ -26,6 +26,8 @@ class CallSiteSearchTest {
             stopsAccepting | single EMFILE in accept at CallSitePrograms.greets(
             losesTheBackupInRecovery | , then
             ignoresAFailedWrite | , then kill before the end of the faults
+            ignoresAFailedRename | single EIO in rename at CallSitePrograms.
+            assumesThatALookupIsFast | thread stall in lookup at CallSitePrograms.
             assumesThatItsWriterIsFaster | thread stall in open at CallSitePrograms.
             dropsAMessage | lasting ECONNRESET in a request to a stub from Checkout.charge(
             """)
@@ -42,11 +44,13 @@ class CallSiteSearchTest {
         assertThat(search(program, "enumerate", "faults").passed()).doesNotContain("call stacks");
     }
 
-    @Test
-    void theOutputOfAFailingCaseGoesToAFile() {
-        String line = search("stopsAccepting").failed().lines().filter(each -> each.startsWith("Node output:"))
+    @ParameterizedTest
+    @ValueSource(strings = {"call-sites", "faults"})
+    void theOutputOfAFailingCaseGoesToAFile(String search) {
+        String line = search("hasTwoBugsWithOneTrigger", "enumerate", search).failed().lines()
+                .filter(each -> each.startsWith("Node output:"))
                 .findFirst().orElseThrow();
-        assertThat(Path.of(line.substring("Node output: ".length()))).content().contains("no greeting");
+        assertThat(Path.of(line.substring("Node output: ".length()))).content().contains("the node starts");
     }
 
     @Test
@@ -66,6 +70,12 @@ class CallSiteSearchTest {
         assertThat(search("recovers", "enumerate", "call-sites,limit:6").passed())
                 .containsSubsequence(" seen, 6 tried", "6 cases", "left, because of limit:6",
                         "most nodes down at once: 1 of 1");
+    }
+
+    @Test
+    void aPassStatesTheRestartsThatAreLeft() {
+        assertThat(search("ignoresAFailedWrite", "enumerate", "call-sites,limit:2").passed())
+                .containsPattern("not restarted yet: [12] cases? in which a process survived a disk fault");
     }
 
     @Test

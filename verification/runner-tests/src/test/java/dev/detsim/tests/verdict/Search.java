@@ -16,6 +16,7 @@ enum Search {
     STUB_CALLS(Suite.SIMULATIONS, "faults", "faults", "Triggers.lostStubCall(Application::call)"),
     SINGLE_DISK_ERRORS(Suite.SIMULATIONS, "faults", "faults", "Triggers.skippedRecord(sim)"),
     CALL_SITES(Suite.SIMULATIONS, "call sites", "call-sites", "Triggers.failedMkdir(sim)"),
+    RESTARTS(Suite.SIMULATIONS, "call sites", "call-sites", "Triggers.missingAfterRestart(sim)"),
     LONG_OUTAGE(Suite.SIMULATIONS, "seeds", "off", "Triggers.expiredLease(sim, hasSecondBug)"),
     DISK_STATES(Suite.SIMULATIONS, "faults", "disk-states", "Triggers.lostPages(sim)"),
     SCHEDULES(Suite.SIMULATIONS, "schedules", "schedules:1h", "Triggers.preemptedWriter()"),

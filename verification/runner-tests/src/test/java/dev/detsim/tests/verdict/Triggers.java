@@ -172,6 +172,31 @@ public final class Triggers {
         }));
     }
 
+    /** Does the same, but only a restart at the end of the faults notices the missing directory. */
+    public static int missingAfterRestart(Sim sim) throws Exception {
+        var isCreated = new AtomicBoolean();
+        var state = new AtomicInteger();
+        Node node = sim.node("store").main(() -> {
+            if (isCreated.get()) {
+                boolean hasFirst = new File("/first").exists();
+                state.set(hasFirst == new File("/second").exists() ? 0 : stateIf(true, hasFirst));
+            } else {
+                var _ = new File("/first").mkdir();
+                var _ = new File("/second").mkdir();
+                isCreated.set(true);
+            }
+            Thread.sleep(Long.MAX_VALUE);
+        });
+        sim.faults(
+                Faults.swarm().only(FaultKind.DISK_ERROR, FaultKind.KILL).pace(Duration.ofHours(1),
+                        Duration.ofMillis(1)),
+                List.of(node));
+        node.start();
+        Thread.sleep(100);
+        sim.heal();
+        return inFirstSeed(state.get());
+    }
+
     private static boolean tryWrite(FileOutputStream log) {
         try {
             log.write(1);
