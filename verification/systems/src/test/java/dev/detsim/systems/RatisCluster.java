@@ -50,12 +50,12 @@ final class RatisCluster {
 
     @Simulation
     void eachServerWithGrpc(Sim sim) throws Exception {
-        checkEachServer(sim, SupportedRpcType.GRPC, _ -> new Elements());
+        checkEachServer(sim, SupportedRpcType.GRPC, _ -> new ExitingElements());
     }
 
     @Simulation
     void eachServerWithNetty(Sim sim) throws Exception {
-        checkEachServer(sim, SupportedRpcType.NETTY, _ -> new Elements());
+        checkEachServer(sim, SupportedRpcType.NETTY, _ -> new ExitingElements());
     }
 
     static void checkEachServer(Sim sim, SupportedRpcType transport, Application application) throws Exception {
@@ -147,6 +147,14 @@ final class RatisCluster {
         @Override
         public synchronized CompletableFuture<Message> query(Message request) {
             return CompletableFuture.completedFuture(Message.valueOf(String.join("\n", elements)));
+        }
+    }
+
+    /** Ratis closes a server after a long pause or a failed read of its log, and leaves the process running. */
+    private static final class ExitingElements extends Elements {
+        @Override
+        public void close() {
+            exit(new IOException("Ratis has closed the server"));
         }
     }
 
