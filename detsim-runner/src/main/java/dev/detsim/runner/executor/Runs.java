@@ -191,7 +191,8 @@ public final class Runs implements AutoCloseable {
                     () -> new Finding(state.check, trial.subject(), order, origin.apply(run), Sweep.withoutEvents(run),
                             Map.of())));
         }
-        if (state.check == Check.SEEDS && outcome.kind() == RunOutcome.Kind.PASSED) {
+        if ((state.check == Check.SEEDS || state.check == Check.CALL_SITES)
+                && outcome.kind() == RunOutcome.Kind.PASSED) {
             record().passingSeeds().add(run);
         }
         return outcome;

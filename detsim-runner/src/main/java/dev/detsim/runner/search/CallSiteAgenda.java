@@ -8,10 +8,10 @@ import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.random.Draws;
 import dev.detsim.core.symptom.Symptom;
 import dev.detsim.core.trace.CallSurvey;
-import dev.detsim.core.trace.Disturbance;
 import dev.detsim.core.trace.SystemCall;
 import dev.detsim.runner.report.Figures;
 import dev.detsim.runner.search.CallSiteFaults.Action;
+import dev.detsim.runner.search.SampledCalls.Start;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -31,9 +30,6 @@ import java.util.stream.Stream;
  * that has failed goes last. The choices depend only on the runs that were added, and on their order.
  */
 final class CallSiteAgenda {
-    /** Maximum number of calls that are kept in each of the three samples of a call stack. */
-    private static final int MOST_STARTS = 24;
-
     private final int shard;
     private final int shards;
     private final Draws draws;
@@ -46,6 +42,7 @@ final class CallSiteAgenda {
     private final Set<String> symptoms = new HashSet<>();
     /** The outcomes of each action at each kind of system call. */
     private final Map<List<Object>, Outcomes> outcomes = new HashMap<>();
+
     /** The parts of the agenda, in order. */
     private enum Stage {
         /** The first case of a call that changes something. */
@@ -104,40 +101,6 @@ final class CallSiteAgenda {
         }
     }
 
-    /** A call in the run of an origin, with the faults before it. */
-    private final class Start {
-        final Origin origin;
-        final List<Disturbance> faults;
-        final CallSurvey.Sample sample;
-        final List<Action> untried;
-        final double tieBreak = draws.unit();
-        int tries;
-
-        Start(Origin origin, CallSurvey survey, CallSurvey.CallSite site, CallSurvey.Sample sample) {
-            this.origin = origin;
-            this.sample = sample;
-            faults = survey.faults().subList(0, sample.faultsBefore());
-            untried = new ArrayList<>(new CallSiteFaults(site.call(), sample).actions());
-        }
-    }
-
-    /** A uniform sample of the calls at one site. */
-    private final class Reservoir {
-        final List<Start> starts = new ArrayList<>();
-        int offers;
-
-        void offer(Supplier<Start> start) {
-            if (++offers <= MOST_STARTS) {
-                starts.add(start.get());
-                return;
-            }
-            int index = draws.below(offers);
-            if (index < MOST_STARTS) {
-                starts.set(index, start.get());
-            }
-        }
-    }
-
     /** The cases of a call stack, or of all stacks with the same innermost line. */
     private static final class Tries {
         final Map<String, Integer> byAction = new HashMap<>();
@@ -159,10 +122,7 @@ final class CallSiteAgenda {
         final Group group;
         final Tries line;
         final Tries own = new Tries();
-        /** The calls without an earlier fault, which the many other calls would displace. */
-        final Reservoir undisturbed = new Reservoir();
-        final Reservoir passing = new Reservoir();
-        final Reservoir failing = new Reservoir();
+        final SampledCalls calls = new SampledCalls(draws);
         /** The actions that have caused a failure here. */
         final Set<String> triggers = new HashSet<>();
         long visits;
@@ -192,16 +152,6 @@ final class CallSiteAgenda {
         /** A rename completes an update that has several steps, so the first case is a crash before it. */
         boolean prefers(Action action) {
             return call == SystemCall.RENAME && own.all == 0 && action.parts().getFirst().fault().isCrash();
-        }
-
-        Stream<Start> starts() {
-            return Stream.of(undisturbed, passing, failing).flatMap(calls -> calls.starts.stream());
-        }
-
-        void offer(Origin origin, CallSurvey survey, CallSurvey.CallSite found) {
-            found.samples()
-                    .forEach(sample -> (origin.hasFailed ? failing : sample.faultsBefore() == 0 ? undisturbed : passing)
-                            .offer(() -> new Start(origin, survey, found, sample)));
         }
     }
 
@@ -237,7 +187,6 @@ final class CallSiteAgenda {
 
     /** Adds the run of a case. Its calls become starting points if it has reached a new call stack or a new symptom. */
     void addCase(Case tried, RunResult run, boolean hasFailed) {
-
         var survey = surveyOf(run);
         var origin = new Origin(tried.plan, tried.steps, tried.depth, hasFailed);
         Site site = requireNonNull(sites.get(tried.site));
@@ -250,7 +199,7 @@ final class CallSiteAgenda {
             // The restarts after one fault at one call stack form a site of their own.
             long id = Draws.key(site.id, tried.action);
             survey.survivor().map(end -> new CallSurvey.CallSite(id, id, SystemCall.END, 1, List.of(end)))
-                    .ifPresent(end -> siteOf(end).offer(origin, survey, end));
+                    .ifPresent(end -> siteOf(end).calls.offer(origin, survey, end));
         }
         add(origin, run, survey.sites(), false);
     }
@@ -274,7 +223,7 @@ final class CallSiteAgenda {
             Site site = siteOf(found);
             site.visits += found.visits();
             if (isNew || isAlwaysOrigin) {
-                site.offer(origin, surveyOf(run), found);
+                site.calls.offer(origin, surveyOf(run), found);
             }
         }
     }
@@ -308,7 +257,8 @@ final class CallSiteAgenda {
      * sites has more state to break.
      */
     private Optional<Choice> best(Site site, boolean allowsKnown) {
-        return site.starts().flatMap(start -> start.untried.stream().map(action -> new Choice(site, start, action)))
+        return site.calls.starts()
+                .flatMap(start -> start.untried.stream().map(action -> new Choice(site, start, action)))
                 .filter(choice -> allowsKnown || !resemblesFailure(choice))
                 .min(Comparator.<Choice>comparingInt(choice -> site.own.of(choice.action))
                         .thenComparingInt(choice -> site.prefers(choice.action) ? -1 : site.line.of(choice.action))
@@ -341,8 +291,7 @@ final class CallSiteAgenda {
         var faults = Stream.concat(start.faults.stream().map(FaultEvent.class::cast),
                 CallSiteFaults.faults(choice.action, start.sample, duration).stream());
         return new Case(CaseRuns.withFaults(start.origin.plan, faults.toList()), stepsOf(choice),
-                start.origin.depth + 1,
-                site.id, site.call, choice.action.noun());
+                start.origin.depth + 1, site.id, site.call, choice.action.noun());
     }
 
     /** A restart forms one step with the fault before it, so that reports tell restarts apart by that fault. */
@@ -366,6 +315,6 @@ final class CallSiteAgenda {
     }
 
     private static long sizeOf(Stream<Site> sites) {
-        return sites.flatMap(Site::starts).mapToLong(start -> start.untried.size()).sum();
+        return sites.flatMap(site -> site.calls.starts()).mapToLong(start -> start.untried.size()).sum();
     }
 }

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -44,10 +45,10 @@ public record FailingCases(int order, long cases, String location, FailureKey ke
         return inOrder.stream()
                 .collect(Collectors.groupingBy(FailingCases::key, LinkedHashMap::new, Collectors.toList())).values()
                 .stream()
-                .map(group -> paragraph(group, mostLocations, files.of(group.getFirst().plan)));
+                .map(group -> paragraph(group, mostLocations, files));
     }
 
-    private static String paragraph(List<FailingCases> group, int mostLocations, Path plan) {
+    private static String paragraph(List<FailingCases> group, int mostLocations, CaseFiles files) {
         var text = new StringJoiner("\n    ", "  ", "");
         text.add(Figures.count(group.stream().mapToLong(FailingCases::cases).sum(), "failing case") + ": "
                 + group.getFirst().headline);
@@ -56,6 +57,14 @@ public record FailingCases(int order, long cases, String location, FailureKey ke
         if (group.size() > mostLocations) {
             text.add("and others at " + Figures.count(group.size() - mostLocations, "more location"));
         }
-        return Plain.text(text.add("plan: " + plan).toString());
+        Path first = files.of(group.getFirst().plan);
+        text.add("plan: " + first);
+        var others = IntStream.range(1, Math.min(group.size(), mostLocations))
+                .mapToObj(index -> files.beside(first, index + 1, group.get(index).plan).getFileName()).toList();
+        if (!others.isEmpty()) {
+            text.add("for the other locations, in the same directory: " + others.getFirst()
+                    + (others.size() > 1 ? " to " + others.getLast() : ""));
+        }
+        return Plain.text(text.toString());
     }
 }

@@ -24,4 +24,11 @@ public final class CaseFiles {
             return Path.of(file);
         });
     }
+
+    /** Writes a plan beside the file of another one, with a number added to that file's name. */
+    public Path beside(Path file, int number, String plan) {
+        String name = file.toString().replaceFirst("(\\.plan)?$", "-" + number + ".plan");
+        PlanFile.write(name, plan);
+        return Path.of(name);
+    }
 }

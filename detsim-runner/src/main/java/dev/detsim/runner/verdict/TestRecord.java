@@ -143,7 +143,7 @@ public final class TestRecord {
         return notices.values().stream().filter(notice -> rules.counts(notice.bug())).limit(MOST_NOTICES).toList();
     }
 
-    /** Returns the symptoms of the passing seeds. */
+    /** Returns the symptoms of the passing seeds, and of the passing runs of a search by call site. */
     public PassingRuns passingSeeds() {
         return passing;
     }

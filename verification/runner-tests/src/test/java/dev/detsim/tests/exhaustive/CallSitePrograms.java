@@ -76,7 +76,7 @@ class CallSitePrograms {
             socket.getOutputStream().write(1);
             return true;
         } catch (IOException e) {
-
+            System.err.println("ERROR no greeting");
             return false;
         }
     }

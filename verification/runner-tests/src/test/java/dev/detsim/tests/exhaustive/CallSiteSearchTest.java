@@ -54,6 +54,22 @@ class CallSiteSearchTest {
     }
 
     @Test
+    void eachLocationOfAFailureHasItsOwnPlan() throws IOException {
+        var found = search("ignoresAFailedWrite");
+        Path first = Path.of(found.plan());
+        String second = first.getFileName().toString().replace(".plan", "-2.plan");
+        assertThat(found.failed()).contains("for the other locations, in the same directory: " + second);
+        assertThat(first.resolveSibling(second)).content().isNotEqualTo(Files.readString(first));
+        assertThat(search("ignoresAFailedWrite", "plan", first.resolveSibling(second).toString()).failed())
+                .doesNotContain("diverged", "never reached");
+    }
+
+    @Test
+    void aReportComparesSymptomsWithThePassingRunsOfTheSearch() {
+        assertThat(search("stopsAccepting").failed()).containsPattern("no greeting.* of \\d+ passing runs");
+    }
+
+    @Test
     void theClientsRetryAbsorbsASingleError() {
         assertThat(search("dropsAMessage").failed()).doesNotContain("single ECONNRESET");
     }
