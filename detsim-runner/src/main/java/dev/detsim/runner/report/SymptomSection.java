@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The section of a failure report with the symptoms that passing runs rarely have. */
@@ -58,8 +59,8 @@ public final class SymptomSection {
         }
         var heading = rarity.runs() == 0 ? "Symptoms (no passing run to compare with)"
                 : "Symptoms that passing runs rarely have";
-        var exceptions = new HashSet<String>();
-        return Optional.of(shown.stream().map(symptom -> row(symptom, exceptions.add(trouble(symptom))))
+        return Optional.of(IntStream.range(0, shown.size())
+                .mapToObj(i -> row(shown.get(i), i == 0 || !trouble(shown.get(i)).equals(trouble(shown.get(i - 1)))))
                 .collect(Collectors.joining("",
                         heading + (ranked.size() > most ? " (" + most + " of " + ranked.size() + ")" : "") + ":", "")));
     }

@@ -44,6 +44,13 @@ class SymptomReportsTest {
     }
 
     @Test
+    void anExitShowsItsExceptionAlthoughAnEarlierSymptomHadIt() throws Exception {
+        assertThat(reportOf(build("exitsWithAnEarlierException").run()))
+                .containsPattern(
+                        "(?s)the log is empty.*the disk is full.*exits with status 1[^\n]*\n +java.io.IOException: the log is empty");
+    }
+
+    @Test
     void crashLoopsAreGroupedByTheirExceptions() throws Exception {
         assertThat(build("crashLoops").with("failures=all").run().expectStatus(1).console())
                 .containsPattern(

@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.MethodOrderer;
@@ -53,6 +55,25 @@ class SymptomSamples {
         }).start();
         Thread.sleep(5500);
         assertFalse(isDamaged || Triggers.isEdited(), "no answer");
+    }
+
+    /** The server survives an exception once. After another error, the same exception keeps it from starting. */
+    @Simulation(seeds = 2, delays = Delays.NONE)
+    void exitsWithAnEarlierException(Sim sim) throws Exception {
+        var starts = new AtomicInteger();
+        sim.node("server").restarts(RestartPolicy.ALWAYS, Duration.ofSeconds(1)).main(() -> {
+            var empty = new IOException("the log is empty");
+            if (starts.incrementAndGet() == 1) {
+                Logger.getLogger("server").log(Level.SEVERE, "cannot reload", empty);
+                Thread.sleep(1000);
+                System.out.println("ERROR the disk is full");
+                Thread.sleep(2000);
+            }
+            empty.printStackTrace();
+            System.exit(1);
+        }).start();
+        Thread.sleep(10_000);
+        assertFalse(starts.get() > 1, "no answer");
     }
 
     /** A node logs a programming error in two seeds, but only after the second operation. */
