@@ -2,6 +2,7 @@ package dev.detsim.runner.failure;
 
 import dev.detsim.RunResult;
 import dev.detsim.runner.executor.RunContext;
+import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.report.DetailedRun;
 import dev.detsim.runner.report.Explanation;
 import dev.detsim.runner.report.Rarity;
@@ -135,8 +136,14 @@ public final class Explainer implements AutoCloseable {
                     replay.remark().filter(_ -> replay.run().stream().allMatch(test.run()::isSameAs))
                             .orElse("no fresh JVM reproduced the run"));
         }
-        return Replayer.isUnsafe(test.run()) ? skipped(Reason.SKIPPED, "the run hangs or ends its JVM")
-                : test.trial().isShrunk() ? Optional.empty() : skipped(Reason.SINGLE_SEED, "only one seed was to run");
+        if (Replayer.isUnsafe(test.run())) {
+            return skipped(Reason.SKIPPED, "the run hangs or ends its JVM");
+        }
+        // The advice for a single seed does not suit a plan, whose seed may pass without it.
+        return test.trial().isShrunk() ? Optional.empty()
+                : test.trial().settings().mode() instanceof Mode.PlanReplay
+                        ? skipped(Reason.SKIPPED, "the run repeats a saved plan")
+                        : skipped(Reason.SINGLE_SEED, "only one seed was to run");
     }
 
     private static Optional<StageGap> skipped(Reason reason, String text) {

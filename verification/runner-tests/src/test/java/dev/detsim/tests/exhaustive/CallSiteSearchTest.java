@@ -139,6 +139,13 @@ class CallSiteSearchTest {
 
     @Test
     @Tag("slow")
+    void theReplayOfACaseDoesNotAdviseToShrinkItsSeed() {
+        assertThat(search("stopsAccepting", "plan", search("stopsAccepting").plan(), "explain", "1m").failed())
+                .contains("Minimal trigger: not computed, because the run repeats a saved plan");
+    }
+
+    @Test
+    @Tag("slow")
     void aCaseRunsInAForkAndIsShrunkAndSavedInTheCorpus(@TempDir Path corpus) throws IOException {
         assertThat(search("stopsAccepting", "explain", "1m", "forks", "1", "corpus", corpus.toString()).failed())
                 .containsSubsequence(
