@@ -214,7 +214,7 @@ final class Supervisor {
         SimProcess ending = current();
         boolean isPolicy = policy == RestartPolicy.ALWAYS || policy == RestartPolicy.ON_FAILURE && status != 0;
         // To stop after an injected error is correct. A program that is no server, and reports success, has finished its work.
-        boolean again = isPolicy || (ending.hasFailedCallSince(clock.now() - LONGEST_SHUTDOWN)
+        boolean again = isPolicy || (ending.errorClock().hasFailedCallWithin(LONGEST_SHUTDOWN, clock.now())
                 && (status != 0 || ending.startUp().untilListening().isPresent()));
         if (ending != stopped) {
             log.symptoms.nodes.exited(host.name(), status, again, () -> ending.lastWords().toString());

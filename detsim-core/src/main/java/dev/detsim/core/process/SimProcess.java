@@ -10,7 +10,6 @@ import dev.detsim.core.time.StartDate;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -42,7 +41,7 @@ public final class SimProcess extends DetsimProcess implements Owner {
     private final FileTable files;
     private final LastWords lastWords = new LastWords();
     private final DiskChanges diskChanges = new DiskChanges();
-    private OptionalLong failedCallAt = OptionalLong.empty();
+    private final ErrorClock errorClock = new ErrorClock();
     private final Answers commands;
     private final List<Object> referents = new ArrayList<>();
     private final List<Object> ownReferences = new ArrayList<>();
@@ -260,14 +259,9 @@ public final class SimProcess extends DetsimProcess implements Owner {
         return startUp;
     }
 
-    /** Notes that one of its calls has got an injected error after which a correct process may stop. */
-    public void failedCall(long now) {
-        failedCallAt = OptionalLong.of(now);
-    }
-
-    /** Returns whether the latest {@link #failedCall} was at this virtual time or later. */
-    public boolean hasFailedCallSince(long time) {
-        return failedCallAt.isPresent() && failedCallAt.getAsLong() >= time;
+    /** Returns the clock of its reaction to injected errors. */
+    public ErrorClock errorClock() {
+        return errorClock;
     }
 
     /** Returns the checksum of its changes on the disk. */

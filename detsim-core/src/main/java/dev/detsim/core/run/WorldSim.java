@@ -133,7 +133,10 @@ final class WorldSim implements Sim {
     void end() {
         finishFaults();
         world.effects.awaitRestart();
-        world.effects.pauseUntil(world.uncaught.settledAt());
+        for (long until = 0; until < world.uncaught.settledAt();) {
+            until = world.uncaught.settledAt();
+            world.effects.pauseUntil(until);
+        }
         world.effects.outages.count();
         reach.count();
         if (hasMissedFaults && !hasHadFaults) {

@@ -100,7 +100,7 @@ final class CallErrors {
                             && error.fault.suits(call) && isOfApplication.getAsBoolean()) {
                 log.count(CounterNames.EFFECTIVE + error.fault.name(), 1);
                 if (error.fault.error().orElseThrow().isLocal()) {
-                    thread.process.failedCall(clock.now());
+                    thread.process.errorClock().failedCall(clock.now());
                 }
                 return error.fault.error();
             }

@@ -21,12 +21,14 @@ import java.util.Optional;
 final class ThreadStalls {
     private static final Reason REASON = new Reason("a stalled system call", false);
 
+    private final Clock clock;
     private final RunLog log;
     private final EventLog events;
     private final WaitQueue queue;
     private final List<SimThread> stalled = new ArrayList<>();
 
     ThreadStalls(Clock clock, Threads threads, RunLog log, EventLog events) {
+        this.clock = clock;
         this.log = log;
         this.events = events;
         queue = new ThreadQueue(threads, clock, () -> REASON, true);
@@ -36,10 +38,13 @@ final class ThreadStalls {
     Fault inject(SimThread thread) {
         String text = "stall of the thread " + thread.name();
         stalled.add(thread);
+        thread.process.errorClock().stall(clock.now());
         log.count(CounterNames.EFFECTIVE + CallFault.STALL.name(), 1);
         note(thread, text, true);
         return () -> {
-            stalled.remove(thread);
+            if (stalled.remove(thread)) {
+                thread.process.errorClock().resume(clock.now());
+            }
             note(thread, text, false);
             queue.signalAll();
         };

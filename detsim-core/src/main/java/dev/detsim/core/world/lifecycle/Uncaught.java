@@ -53,7 +53,7 @@ public final class Uncaught {
         } else {
             var failure = new UncaughtError(by.process.host().name(), by.name(), exception);
             if (followsInjectedError(by.process, exception)) {
-                failUnlessStopped(by.process, failure);
+                failUnlessStopped(by.process, failure, by.process.errorClock().at(clock.now()) + GRACE);
             } else {
                 outcome.fail(failure);
             }
@@ -61,17 +61,19 @@ public final class Uncaught {
     }
 
     private boolean followsInjectedError(SimProcess process, Throwable exception) {
-        return process.hasFailedCallSince(clock.now() - GRACE)
+        return process.errorClock().hasFailedCallWithin(GRACE, clock.now())
                 && ProgramFrames.chain(exception, ProgramFrames.MOST_CAUSES).noneMatch(
                         cause -> cause instanceof AssertionError
                                 || ExceptionSummary.isProgrammingError(cause.getClass().getName()));
     }
 
-    /** A process may stop on a disk error. It must not keep running without the thread. */
-    private void failUnlessStopped(SimProcess process, UncaughtError failure) {
+    /** A process may stop on a disk error. It must not keep running without the thread beyond a deadline on its error clock. */
+    private void failUnlessStopped(SimProcess process, UncaughtError failure, long deadline) {
         settledAt = clock.now() + GRACE + 1;
         var _ = clock.after(GRACE, () -> {
-            if (process.alive()) {
+            if (process.alive() && process.errorClock().at(clock.now()) < deadline) {
+                failUnlessStopped(process, failure, deadline);
+            } else if (process.alive()) {
                 outcome.fail(failure);
             }
         });

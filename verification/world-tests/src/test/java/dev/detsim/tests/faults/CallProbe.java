@@ -38,9 +38,23 @@ record CallProbe(SimBody body) {
 
     /** Runs with a fault before the first call of a kind. {@code line} is that of a plan, with %s in place of the node and the operation. */
     RunResult run(SystemCall call, String line) {
-        var target = sites().stream().filter(site -> site.call() == call).findFirst().orElseThrow().samples().getFirst()
+        return run(PlanText.of(QUIET) + faultAt(sites(), call, line));
+    }
+
+    /** Adds a second fault, before a call that follows the first one. */
+    RunResult run(SystemCall call, String line, SystemCall nextCall, String nextLine) {
+        String text = PlanText.of(QUIET) + faultAt(sites(), call, line) + "\n";
+        return run(
+                text + faultAt(surveyOf(Worlds.run(listing(PlanText.parse(text)), body)).sites(), nextCall, nextLine));
+    }
+
+    private static String faultAt(List<CallSurvey.CallSite> sites, SystemCall call, String line) {
+        var target = sites.stream().filter(site -> site.call() == call).findFirst().orElseThrow().samples().getFirst()
                 .target();
-        String text = PlanText.of(QUIET) + line.formatted(target.node() + " before operation " + target.first());
+        return line.formatted(target.node() + " before operation " + target.first());
+    }
+
+    private RunResult run(String text) {
         var first = Worlds.run(RunOptions.of(PlanText.parse(text)), body);
         assertThat(Worlds.run(listing(PlanText.parse(text)), body).hash()).as("the hash while calls are listed")
                 .isEqualTo(first.hash());

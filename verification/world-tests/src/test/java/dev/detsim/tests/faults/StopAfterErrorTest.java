@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 @NullMarked
 class StopAfterErrorTest {
     private static final Path FILE = Path.of("/file-a");
+    private static final Path DIRECTORY = Path.of("/file-b");
 
     private final List<String> seen = new CopyOnWriteArrayList<>();
 
@@ -33,6 +34,10 @@ class StopAfterErrorTest {
     }
 
     private RunResult afterAFailedWrite(Duration test, String fault, Node.Main main) {
+        return probe(test, main).run(SystemCall.APPEND, "fault file-error %s " + fault);
+    }
+
+    private CallProbe probe(Duration test, Node.Main main) {
         return new CallProbe(sim -> {
             seen.clear();
             Node node = sim.node("n").main(() -> {
@@ -43,7 +48,7 @@ class StopAfterErrorTest {
             sim.faults(Faults.swarm(), List.of(node));
             node.start();
             Thread.sleep(test);
-        }).run(SystemCall.APPEND, "fault file-error %s " + fault);
+        });
     }
 
     @Test
@@ -90,6 +95,50 @@ class StopAfterErrorTest {
         assertThat(seen).hasSize(2);
         assertThat(stopsAfter(70, () -> System.exit(3)).recording().symptoms().likelyBugs()).hasSize(1);
         assertThat(seen).hasSize(1);
+    }
+
+    /** Injects an error into the write, and then a stall of 20 s into the next mkdir. */
+    private RunResult withAStall(Duration test, Node.Main main) {
+        return probe(test, main).run(SystemCall.APPEND, "fault file-error %s for 0s with EIO once", SystemCall.MKDIR,
+                "fault thread-stall %s for 20s");
+    }
+
+    private static Node.Main throwsAfterItsCleanUp(int seconds) {
+        return () -> {
+            if (!outcome(() -> Files.writeString(FILE, "x")).equals("ok")) {
+                Files.createDirectory(DIRECTORY);
+                Thread.sleep(Duration.ofSeconds(seconds));
+                throw new IOException("the write has failed");
+            }
+        };
+    }
+
+    @Test
+    void aStallBeforeTheExceptionDoesNotUseUpTheTimeToStop() {
+        assertThat(withAStall(Duration.ofMinutes(1), throwsAfterItsCleanUp(4)).failure()).isEmpty();
+        assertThat(seen).hasSize(2);
+        assertThat(withAStall(Duration.ofMinutes(1), throwsAfterItsCleanUp(6)).failure()).get()
+                .isInstanceOf(UncaughtError.class);
+    }
+
+    private static Node.Main leavesAThreadFor(int seconds) {
+        return () -> {
+            if (!outcome(() -> Files.writeString(FILE, "x")).equals("ok")) {
+                Thread.ofPlatform().start(new FutureTask<>(() -> {
+                    Files.createDirectory(DIRECTORY);
+                    return new CountDownLatch(1).await(seconds, TimeUnit.SECONDS);
+                }));
+                throw new IOException("the write has failed");
+            }
+        };
+    }
+
+    /** The test's body ends during the stall. */
+    @Test
+    void aStallAfterTheExceptionOnlyPostponesTheVerdict() {
+        assertThat(withAStall(Duration.ofSeconds(1), leavesAThreadFor(4)).failure()).isEmpty();
+        assertThat(withAStall(Duration.ofSeconds(1), leavesAThreadFor(600)).failure()).get()
+                .isInstanceOf(UncaughtError.class);
     }
 
     @Test
