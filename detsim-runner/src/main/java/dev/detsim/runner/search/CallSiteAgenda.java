@@ -38,7 +38,7 @@ final class CallSiteAgenda {
     private final Map<Group, Integer> firstTries = new EnumMap<>(Group.class);
     private final Map<Group, Integer> laterTries = new EnumMap<>(Group.class);
     /** The number of cases that start from each origin. */
-    private final Map<Origin, Integer> followUps = new IdentityHashMap<>();
+    private final IdentityHashMap<Origin, Integer> followUps = new IdentityHashMap<>();
     private final Set<String> symptoms = new HashSet<>();
     /** The outcomes of each action at each kind of system call. */
     private final Map<List<Object>, Outcomes> outcomes = new HashMap<>();

@@ -55,7 +55,7 @@ public final class CallSites {
     /** The nodes that have made a call from code of the program. */
     private final Set<String> programs = new TreeSet<>();
     /** The IDs of the sites that each thread has passed. */
-    private final Map<SimThread, Set<Long>> passed = new IdentityHashMap<>(); // never iterated
+    private final IdentityHashMap<SimThread, Set<Long>> passed = new IdentityHashMap<>(); // never iterated
     private @Nullable Limits limits;
     private long struck;
     /** The process whose call on a file has got the last fault. */
