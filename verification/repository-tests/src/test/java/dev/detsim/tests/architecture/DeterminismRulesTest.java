@@ -85,6 +85,7 @@ class DeterminismRulesTest {
                 "dev.detsim.net.model.rule", "dev.detsim.fs.fault")
                 .or(named("dev.detsim.fs.jdk.HostDisks")).or(named("dev.detsim.fs.jdk.DiskTimes"))
                 .or(named("dev.detsim.core.world.ContainerTimes")).or(named("dev.detsim.runner.search.CallSiteAgenda"))
+                .or(named("dev.detsim.runner.search.SampledCalls"))
                 .or(named("dev.detsim.net.jdk.KernelTimers")).or(named("dev.detsim.runner.sweep.StartDates"))))
                 .should().callMethodWhere(drawing()).check(Product.CLASSES);
     }
