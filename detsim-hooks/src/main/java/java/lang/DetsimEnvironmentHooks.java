@@ -59,7 +59,7 @@ public final class DetsimEnvironmentHooks {
     /** Before the return of {@code Reference}'s constructor. */
     public static void retain(Object reference, Object referent, Object queue) {
         DetsimWorld w = DetsimWorld.current();
-        if (w != null && referent != null) {
+        if (w != null && referent != null && !(reference instanceof DetsimShadow)) {
             w.runtime.retain(reference, referent);
         }
     }

@@ -155,6 +155,12 @@ public final class DetsimHashes {
         }
     }
 
+    /** Gives an object without a hash the one that it has in all worlds. Returns false if it is not such an object. */
+    static boolean seedIfShared(Object o) {
+        seed(null, o);
+        return stored(o) != 0 || DetsimOldObjects.isNamedBy(o.getClass(), o);
+    }
+
     /** Gives an object that worlds share the hash of its name, unless it has one or is a constant. */
     static void named(Object o, long name) {
         if (!(o instanceof Class<?>) && stored(o) == 0) {

@@ -32,7 +32,7 @@ final class DetsimLastWrite {
     private DetsimLastWrite(DetsimRaceClock by, String place, boolean isInConstructor, int[] previousClock) {
         this.isInConstructor = isInConstructor;
         this.previousClock = previousClock;
-        access = new DetsimRace.Access(by.thread, place, true);
+        access = new DetsimRace.Access(by.thread, 0, place, true);
         writer = by;
         time = by.time;
         old = by.overwrites;
@@ -72,7 +72,7 @@ final class DetsimLastWrite {
     /** A race that the test ignores causes no stale reads. */
     private boolean becomesStale(String memory, DetsimRaceClock by, String place) {
         return by.thread.world.races.isStale() && !wasSeen(by) && DetsimRaceAccesses.report(by,
-                new DetsimRace(memory, access, new DetsimRace.Access(by.thread, place, false)));
+                new DetsimRace(memory, access, new DetsimRace.Access(by.thread, 0, place, false)));
     }
 
     /** Returns whether a read of the new value happens before the current step of this thread. */

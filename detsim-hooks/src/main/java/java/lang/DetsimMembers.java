@@ -100,4 +100,13 @@ public final class DetsimMembers {
     private static InternalError missing(String member, ReflectiveOperationException e) {
         return new InternalError("this JDK has no [" + member + "]: detsim does not support this JDK build", e);
     }
+
+    /** Returns the offset of a field of any class, or 0 if the class does not declare it. Unlike reflection, this loads no class. */
+    static long offsetIfPresent(Class<?> type, String name) {
+        try {
+            return Unsafe.getUnsafe().objectFieldOffset(type, name);
+        } catch (InternalError absent) {
+            return 0;
+        }
+    }
 }

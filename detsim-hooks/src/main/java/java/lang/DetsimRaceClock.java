@@ -1,14 +1,12 @@
 package java.lang;
 
 /**
- * What a thread of a world knows of the others, for {@link DetsimRaceTable}: up to which time it has seen what each of them did. Its own
- * time moves on whenever others may learn of it. Threads that come after many others share the time of an earlier one, which
+ * The vector clock of a thread, or of a task that a pool runs on that thread: up to which time it has seen what each of the others did. Its own
+ * time moves on whenever others may learn of it. Clocks that come after many others share the time of an earlier one, which
  * loses races and accuses nobody.
  */
 final class DetsimRaceClock {
     static final int[] NOTHING = {};
-    /** How many times there are. */
-    private static final int SLOTS = 1 << 10;
     final DetsimContinuation thread;
     /** The process: what two processes share belongs to the test, and is no race of the code under test. */
     final Object process;
@@ -30,17 +28,28 @@ final class DetsimRaceClock {
     Object waitsOn;
     /** The method handle through which it is about to access a volatile field, or null. */
     java.lang.invoke.MethodHandle volatileHandle;
-    /** The standard stream whose monitor it holds in order to print, or null. */
-    Object printsOn;
-    /** How many times it has entered that monitor. */
-    int printDepth;
-    /** Whether the program's code has accessed memory under that monitor. */
-    boolean accessedInPrint;
+    /** The innermost call of {@link DetsimUnorderedCalls} that it is in, or null. */
+    DetsimUnorderedCalls.Frame frame;
+    /** Whether only the JDK's code has run in such a call so far. */
+    boolean isUnordered;
+    /** The times that it has learned during such a call, from others of that kind. */
+    int[] unpromised = NOTHING;
+    /** The optimistic read that it has begun last, or null. */
+    DetsimOptimisticRead optimistic;
+    /** For a task, the clock that its thread had before; otherwise null. */
+    DetsimRaceClock outer;
+    /** For a task, its object, and its position among the tasks of the world, from 1. */
+    Object task;
+    int taskNumber;
+    /** For a task of a pool with one thread, that pool; otherwise null. */
+    Object serialPool;
+    /** Whether this task has used a thread-local variable, or the identity of its thread. */
+    boolean usesThread;
 
-    DetsimRaceClock(DetsimContinuation thread) {
+    DetsimRaceClock(DetsimContinuation thread, int slot) {
         this.thread = thread;
         process = thread.view.statics;
-        slot = thread.number & SLOTS - 1;
+        this.slot = slot;
     }
 
     /** Until when it knows what another one did. */
@@ -55,7 +64,7 @@ final class DetsimRaceClock {
     }
 
     boolean knows(int[] others) {
-        for (int i = 0; i < others.length; i++) {
+        for (int i = 0; others != times && i < others.length; i++) {
             if (known(i) < others[i]) {
                 return false;
             }
@@ -64,11 +73,28 @@ final class DetsimRaceClock {
     }
 
     void learn(int[] others) {
-        times = join(times, others);
+        if (!knows(others)) {
+
+            times = join(times, others);
+        }
+    }
+
+    /** Learns all that another clock knows, and what that one has done. */
+    void learn(DetsimRaceClock other) {
+        learn(other.times);
+        learn(other.slot, other.time);
+    }
+
+    /** Like {@link #learn}, but for {@link #unpromised}. */
+    void overhear(int[] others, int other, int until) {
+        unpromised = with(join(unpromised, others), other, until);
     }
 
     void learn(int other, int until) {
-        times = with(times, other, until);
+        if (known(other) < until) {
+
+            times = with(times, other, until);
+        }
     }
 
     private static int at(int[] times, int slot) {
@@ -79,7 +105,7 @@ final class DetsimRaceClock {
     static int[] join(int[] one, int[] other) {
         for (int i = 0; i < other.length; i++) {
             if (other[i] > at(one, i)) {
-                int[] both = java.util.Arrays.copyOf(one, Math.max(one.length, other.length));
+                int[] both = copy(one, Math.max(one.length, other.length));
                 for (; i < other.length; i++) {
                     both[i] = Math.max(both[i], other[i]);
                 }
@@ -94,8 +120,15 @@ final class DetsimRaceClock {
         if (at(times, slot) >= time) {
             return times;
         }
-        int[] more = java.util.Arrays.copyOf(times, Math.max(times.length, slot + 1));
+        int[] more = copy(times, Math.max(times.length, slot + 1));
         more[slot] = time;
         return more;
+    }
+
+    /** Unlike {@code Arrays.copyOf}, this calls no hook. */
+    static int[] copy(int[] times, int length) {
+        int[] copy = new int[length];
+        System.arraycopy(times, 0, copy, 0, times.length);
+        return copy;
     }
 }

@@ -8,21 +8,39 @@ import java.util.function.LongSupplier;
  * races, and accuses nobody.
  */
 final class DetsimRaceTable {
-    /** The cell of an object for all its volatile fields and elements. */
+    /** The variable that stands for all volatile fields and elements of an object. A single field has its offset, which is positive. */
     static final int VOLATILES = 0;
-    /** The cell of an object for its monitor. */
-    static final int MONITOR = 1;
+    /** The variable for an object's monitor. */
+    static final int MONITOR = -1;
+    /** The variable for the submission of a task. */
+    static final int SUBMISSION = -2;
+    /** The variable through which the tasks of a pool with one thread follow each other. */
+    static final int SERIES = -3;
+
     private static final int MOST = 1 << 18;
-    private static final int FIRST = 1 << 10;
+    /** The number of times in a vector clock, and how many of them the tasks take in turn. */
+    private static final int SLOTS = 1 << 10;
+    private static final int TASK_SLOTS = 64;
     private static final int STALE_READS = 4;
+    private static final int SHARING_BITS = 1 << 14;
+
     /** Who is told of what is found. */
     final DetsimRace.Witness witness;
     /** Random numbers for stale reads, or null if there are none. */
     final LongSupplier draws;
-    private DetsimRaceCell[] cells = new DetsimRaceCell[FIRST];
-    private int size;
+    final DetsimShadowMemory memory = new DetsimShadowMemory();
+    final DetsimFieldOffsets offsets = new DetsimFieldOffsets();
+    final DetsimRaceCall.Quotas quotas = new DetsimRaceCall.Quotas();
+    /** One bit for each pair of lines that have accessed the same memory from different threads or tasks, by its hash code. */
+    final long[] sharing = new long[SHARING_BITS / Long.SIZE];
+    /** The optimistic reads that have had a race, the latest first. */
+    DetsimOptimisticRead doubtful;
+    private DetsimShadowTable synchronizers = new DetsimShadowTable();
     /** The time of each thread. */
     private int[] newest = DetsimRaceClock.NOTHING;
+    private int slots;
+    private final int[] taskSlots = new int[TASK_SLOTS];
+    private int tasks;
     /** What the network and the disks hand on. */
     private final DetsimRaceNews devices = new DetsimRaceNews();
     /** What came before all that is remembered. */
@@ -39,15 +57,17 @@ final class DetsimRaceTable {
         return Math.floorMod(draws.getAsLong(), STALE_READS) == 0;
     }
 
-    /** The clock of a thread, which knows all that is forgotten. */
+    /** Returns whether a second thread has started. What the first one does until then happens before everything else. */
+    boolean isConcurrent() {
+        return slots > 1;
+    }
+
+    /** The clock of a thread, or of the task that it runs, which knows all that is forgotten. */
     DetsimRaceClock clockOf(DetsimContinuation thread) {
         DetsimRaceClock clock = thread.clock;
         if (clock == null) {
-            clock = new DetsimRaceClock(thread);
+            clock = new DetsimRaceClock(thread, newSlot());
             thread.clock = clock;
-            if (clock.slot >= newest.length) {
-                newest = java.util.Arrays.copyOf(newest, Math.max(16, clock.slot * 2));
-            }
             tick(clock);
         }
         if (clock.floors != floors) {
@@ -58,6 +78,28 @@ final class DetsimRaceTable {
         return clock;
     }
 
+    /** Gives a thread the clock of a new task, which knows nothing yet. */
+    DetsimRaceClock beginTask(DetsimRaceClock outer, Object task) {
+        if (tasks < TASK_SLOTS) {
+            taskSlots[tasks] = newSlot();
+        }
+        DetsimRaceClock clock = new DetsimRaceClock(outer.thread, taskSlots[tasks & TASK_SLOTS - 1]);
+        clock.outer = outer;
+        clock.task = task;
+        clock.taskNumber = ++tasks;
+        outer.thread.clock = clock;
+        tick(clock);
+        return clockOf(outer.thread);
+    }
+
+    private int newSlot() {
+        int slot = slots++ & SLOTS - 1;
+        if (slot >= newest.length) {
+            newest = DetsimRaceClock.copy(newest, Math.max(16, slot * 2));
+        }
+        return slot;
+    }
+
     void tick(DetsimRaceClock clock) {
         clock.time = ++newest[clock.slot];
     }
@@ -66,26 +108,19 @@ final class DetsimRaceTable {
     private void orderAll() {
         floor = newest.clone();
         floors++;
-        cells = new DetsimRaceCell[FIRST];
-        size = 0;
+        synchronizers = new DetsimShadowTable();
     }
 
     /** The caller learns what others did before they released the object. */
-    void acquire(DetsimRaceClock by, Object o, int part) {
-        // An object without a hash has never been released, and is not given one for nothing.
-        DetsimRaceCell cell = DetsimHashes.stored(o) == 0 ? null : find(o, null, part, hash(o, null, part));
-        if (cell != null) {
-            cell.news.hear(by);
+    void acquire(DetsimRaceClock by, Object o, int variable) {
+        if (findSynchronizer(o) instanceof DetsimShadow shadow) {
+            shadow.acquire(by, variable);
         }
     }
 
     /** Those who acquire the object learn what the caller has done. */
-    void release(DetsimRaceClock by, Object o, int part) {
-        DetsimRaceCell cell = cell(o, null, part);
-        if (cell.news == null) {
-            cell.news = new DetsimRaceNews();
-        }
-        tell(by, cell.news);
+    void release(DetsimRaceClock by, Object o, int variable) {
+        tell(by, synchronizer(o).news(variable, by.isUnordered));
     }
 
     void tell(DetsimRaceClock by, DetsimRaceNews news) {
@@ -108,16 +143,13 @@ final class DetsimRaceTable {
         if (by == null) {
             devices.hear(clock);
         } else if (by != clock) {
-            clock.learn(by.times);
-            clock.learn(by.slot, by.time);
+            if (clock.isUnordered) {
+                clock.overhear(by.times, by.slot, by.time);
+            } else {
+                clock.learn(by);
+            }
             tick(by);
         }
-    }
-
-    /** The caller sees that a thread has ended. */
-    void seen(DetsimRaceClock by, DetsimRaceClock ended) {
-        by.learn(ended.times);
-        by.learn(ended.slot, ended.time);
     }
 
     /** The caller learns all that anybody has handed on. */
@@ -126,54 +158,35 @@ final class DetsimRaceTable {
         for (int i = 0; i < told.length; i++) {
             told[i]--;
         }
-        by.learn(told);
+        if (by.isUnordered) {
+            by.overhear(told, by.slot, 0);
+        } else {
+            by.learn(told);
+        }
     }
 
-    /** The cell of a place, made if it is new. */
-    DetsimRaceCell cell(Object o, String memory, int index) {
-        int hash = hash(o, memory, index);
-        DetsimRaceCell cell = find(o, memory, index, hash);
-        return cell != null ? cell : put(o, memory, index, hash);
+    /** Notes that two lines have accessed the same memory in this order, from different threads or tasks. */
+    void noteSharing(String first, String second) {
+        int bit = DetsimHashes.positive(first.hashCode() * 31L + second.hashCode()) & SHARING_BITS - 1;
+        sharing[bit / Long.SIZE] |= 1L << bit;
+    }
+
+    /** Returns null for an object that has never been released. One without a hash is not given one for nothing. */
+    DetsimShadow findSynchronizer(Object o) {
+        return DetsimHashes.stored(o) == 0 ? null : synchronizers.find(o, DetsimHashHooks.identityHash(o));
     }
 
     /** The VM is asked for the hash of the object, since only it knows where that is while threads wait for the monitor. */
-    private static int hash(Object o, String memory, int index) {
-        int hash =
-                (DetsimHashHooks.identityHash(o) + (memory == null ? 0 : memory.hashCode()) + index * 31) * 0x9E3779B9;
-        return hash ^ hash >>> 15;
-    }
-
-    private DetsimRaceCell find(Object o, String memory, int index, int hash) {
-        DetsimRaceCell cell = cells[hash & cells.length - 1];
-        while (cell != null && !(cell.hash == hash && cell.is(o, memory, index))) {
-            cell = cell.next;
-        }
-        return cell;
-    }
-
-    private DetsimRaceCell put(Object o, String memory, int index, int hash) {
-        if (size >= MOST) {
-            orderAll();
-        } else if (size > cells.length) {
-            grow();
-        }
-        size++;
-        int slot = hash & cells.length - 1;
-        cells[slot] = new DetsimRaceCell(o, memory, index, hash, cells[slot]);
-        return cells[slot];
-    }
-
-    private void grow() {
-        DetsimRaceCell[] more = new DetsimRaceCell[cells.length * 4];
-        for (DetsimRaceCell first : cells) {
-            for (DetsimRaceCell cell = first; cell != null;) {
-                DetsimRaceCell next = cell.next;
-                int slot = cell.hash & more.length - 1;
-                cell.next = more[slot];
-                more[slot] = cell;
-                cell = next;
+    DetsimShadow synchronizer(Object o) {
+        int hash = DetsimHashHooks.identityHash(o);
+        DetsimShadow shadow = synchronizers.find(o, hash);
+        if (shadow == null) {
+            if (synchronizers.size() >= MOST) {
+                orderAll();
             }
+            shadow = new DetsimShadow(o, hash);
+            synchronizers.add(shadow);
         }
-        cells = more;
+        return shadow;
     }
 }

@@ -1,7 +1,5 @@
 package java.lang;
 
-import java.io.ByteArrayOutputStream;
-import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.lang.invoke.MethodHandle;
 import java.lang.reflect.Member;
@@ -26,6 +24,18 @@ public final class DetsimRaces {
         world.races = new DetsimRaceTable(witness, draws);
         DetsimStaleReads.worlds += draws == null ? 0 : 1;
         looking++;
+    }
+
+    /**
+     * Reports the races that were still undecided when a world ended. Returns a bit set of the pairs of lines that have shared memory, which is
+     * empty unless the world has looked for races.
+     */
+    public static long[] finish(DetsimWorld world) {
+        if (world.races == null) {
+            return new long[0];
+        }
+        DetsimOptimisticRead.abandonAll(world.races);
+        return world.races.sharing;
     }
 
     /** Such a world is over. */
@@ -58,7 +68,7 @@ public final class DetsimRaces {
     @ForceInline
     public static void acquire(Object o) {
         if (looking != 0) {
-            hand(o, true, false);
+            hand(o, DetsimRaceTable.VOLATILES, true, false);
         }
     }
 
@@ -66,7 +76,7 @@ public final class DetsimRaces {
     @ForceInline
     public static void release(Object o) {
         if (looking != 0) {
-            hand(o, false, true);
+            hand(o, DetsimRaceTable.VOLATILES, false, true);
         }
     }
 
@@ -74,17 +84,44 @@ public final class DetsimRaces {
     @ForceInline
     public static void sync(Object o) {
         if (looking != 0) {
-            hand(o, true, true);
+            hand(o, DetsimRaceTable.VOLATILES, true, true);
         }
     }
 
-    private static void hand(Object o, boolean acquires, boolean releases) {
+    /** A world with stale reads takes all volatile fields of an object for one variable, which allows fewer of them. */
+    private static void hand(Object o, int offset, boolean acquires, boolean releases) {
         DetsimRaceClock me = o == null ? null : me();
-        if (me != null && acquires) {
-            me.thread.world.races.acquire(me, o, DetsimRaceTable.VOLATILES);
+        if (me != null) {
+            DetsimRaceTable races = me.thread.world.races;
+            int variable = races.draws == null ? offset : DetsimRaceTable.VOLATILES;
+            if (acquires) {
+                races.acquire(me, o, variable);
+            }
+            if (releases) {
+                races.release(me, o, variable);
+            }
         }
-        if (me != null && releases) {
-            me.thread.world.races.release(me, o, DetsimRaceTable.VOLATILES);
+    }
+
+    /** The caller reads a volatile field, which has this qualified name and this hash code of it. */
+    @ForceInline
+    public static void acquireField(Object o, String field, int hash) {
+        if (looking != 0) {
+            field(o, field, hash, false);
+        }
+    }
+
+    /** The caller writes a volatile field. */
+    @ForceInline
+    public static void releaseField(Object o, String field, int hash) {
+        if (looking != 0) {
+            field(o, field, hash, true);
+        }
+    }
+
+    private static void field(Object o, String field, int hash, boolean writes) {
+        if (o != null && (writes || DetsimHashes.stored(o) != 0) && me() instanceof DetsimRaceClock me) {
+            hand(o, me.thread.world.races.offsets.of(o.getClass(), field, hash), !writes, writes);
         }
     }
 
@@ -106,9 +143,7 @@ public final class DetsimRaces {
 
     private static void monitor(Object o, boolean enters) {
         DetsimRaceClock me = o == null ? null : me();
-        // At each print, a standard stream locks its own writer, and the buffer with the last output of its process.
-        if (me == null
-                || me.printsOn != null && (o instanceof OutputStreamWriter || o instanceof ByteArrayOutputStream)) {
+        if (me == null) {
             return;
         }
         if (enters) {
@@ -118,22 +153,35 @@ public final class DetsimRaces {
         }
     }
 
-    /** {@link #acquire} for the base object of an access through {@code Unsafe}, which is null for native memory. */
+    /** {@link #acquire} for an access through {@code Unsafe}. The base is null for native memory. */
     @ForceInline
-    public static void acquireBase(Object base) {
-        acquire(base == null ? DetsimRaces.class : base);
+    public static void acquireAt(Object base, long offset) {
+        if (looking != 0) {
+            at(base, offset, true, false);
+        }
     }
 
     /** The same for {@link #release}. */
     @ForceInline
-    public static void releaseBase(Object base) {
-        release(base == null ? DetsimRaces.class : base);
+    public static void releaseAt(Object base, long offset) {
+        if (looking != 0) {
+            at(base, offset, false, true);
+        }
     }
 
     /** The same for {@link #sync}. */
     @ForceInline
-    public static void syncBase(Object base) {
-        sync(base == null ? DetsimRaces.class : base);
+    public static void syncAt(Object base, long offset) {
+        if (looking != 0) {
+            at(base, offset, true, true);
+        }
+    }
+
+    /** All elements of an array are one variable, and so are the static fields of a class and all native memory. */
+    private static void at(Object base, long offset, boolean acquires, boolean releases) {
+        boolean isField = base != null && !(base instanceof Class<?>) && !base.getClass().isArray();
+        hand(base == null ? DetsimRaces.class : base, isField ? (int) offset : DetsimRaceTable.VOLATILES, acquires,
+                releases);
     }
 
     /** Looked up when a field is first accessed through a method handle. */
@@ -155,7 +203,7 @@ public final class DetsimRaces {
         if (me != null && me.volatileHandle != null) {
             boolean writes = me.volatileHandle.type().returnType() == void.class;
             me.volatileHandle = null;
-            hand(base, !writes, writes);
+            hand(base, DetsimRaceTable.VOLATILES, !writes, writes);
         }
     }
 
@@ -165,28 +213,18 @@ public final class DetsimRaces {
      */
     public static void lockStream(Object monitor) {
         DetsimRaceClock me = looking == 0 ? null : me();
-        if (me != null && me.printsOn == monitor) {
-            me.printDepth++;
-        } else if (me != null && me.printsOn == null && monitor instanceof PrintStream stream
-                && me.thread.world.streams.isStandard(stream)) {
-            me.printsOn = stream;
-            me.printDepth = 1;
-            me.accessedInPrint = false;
-        } else {
-            lock(monitor);
+        if (me != null && monitor instanceof PrintStream stream && me.thread.world.streams.isStandard(stream)) {
+            DetsimUnorderedCalls.enter(me, true).stream = stream;
         }
+        lock(monitor);
     }
 
     /** A {@code PrintStream} leaves a monitor. */
     public static void unlockStream(Object monitor) {
         DetsimRaceClock me = looking == 0 ? null : me();
-        if (me == null || me.printsOn != monitor) {
-            unlock(monitor);
-        } else if (--me.printDepth == 0) {
-            me.printsOn = null;
-            if (me.accessedInPrint) {
-                unlock(monitor);
-            }
+        unlock(monitor);
+        if (me != null && me.frame != null && me.frame.stream == monitor) {
+            DetsimUnorderedCalls.exit();
         }
     }
 
@@ -227,7 +265,7 @@ public final class DetsimRaces {
     static void joined(DetsimContinuation ended) {
         DetsimRaceClock me = looking == 0 || ended == null || ended.clock == null ? null : me();
         if (me != null && ended.world == me.thread.world) {
-            me.thread.world.races.seen(me, ended.clock);
+            me.learn(ended.clock);
         }
     }
 

@@ -55,7 +55,7 @@ public final class NamedMembers {
     }
 
     private static boolean isLookup(MethodInsnNode call) {
-        return call.owner.equals(LOOKUP) && !call.desc.startsWith("()")
+        return call.owner.equals(LOOKUP) && !call.desc.startsWith("()") && !call.name.equals("offsetIfPresent")
                 || call.owner.equals(UNSAFE) && call.desc.equals(OFFSET);
     }
 

@@ -1,14 +1,19 @@
 package dev.detsim.agent.rewrite;
 
+import java.util.function.Supplier;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.FrameNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /**
@@ -63,6 +68,53 @@ final class HookCode {
         }
         method.instructions.insert(list);
         changed = true;
+    }
+
+    /** Inserts code before each return instruction. */
+    void beforeReturns(Supplier<AbstractInsnNode[]> code) {
+        for (AbstractInsnNode i : method.instructions.toArray()) {
+            if (i.getOpcode() >= Opcodes.IRETURN && i.getOpcode() <= Opcodes.RETURN) {
+                before(i, code.get());
+            }
+        }
+    }
+
+    /** Inserts code at the start of the method and, as in a {@code finally} block, at its ends. That code may use {@code this}. */
+    void wrap(ClassNode type, AbstractInsnNode[] enter, Supplier<AbstractInsnNode[]> exit) {
+        beforeReturns(exit);
+        LabelNode begin = new LabelNode();
+        LabelNode handler = new LabelNode();
+        first(begin);
+        first(enter);
+        method.instructions.add(handler);
+        if ((type.version & 0xffff) >= Opcodes.V1_6) {
+            Object[] locals = (method.access & Opcodes.ACC_STATIC) != 0 ? new Object[0] : new Object[] {type.name};
+            method.instructions.add(
+                    new FrameNode(Opcodes.F_NEW, locals.length, locals, 1, new Object[] {"java/lang/Throwable"}));
+        }
+        method.instructions.add(new InsnNode(Opcodes.ATHROW));
+        before(method.instructions.getLast(), exit.get());
+        method.tryCatchBlocks.add(new TryCatchBlockNode(begin, handler, handler, null));
+    }
+
+    /** Calls a hook before a call, with its receiver or null, and passes the result to another hook after the call. */
+    void around(MethodInsnNode call, MethodInsnNode enter, String place, MethodInsnNode exit) {
+        // The variables up to this one can hold the arguments, and what afterCall keeps.
+        int variable = method.maxLocals + slots(call, Integer.MAX_VALUE) + 2;
+        VarInsnNode store = new VarInsnNode(Opcodes.ASTORE, variable);
+        if (call.getOpcode() == Opcodes.INVOKESTATIC || call.name.equals("<init>")) {
+            before(call, new InsnNode(Opcodes.ACONST_NULL), new LdcInsnNode(place), enter);
+        } else {
+            underArguments(call, false, enter, place);
+        }
+        method.instructions.insert(enter, store);
+        after(call, new VarInsnNode(Opcodes.ALOAD, variable), exit);
+    }
+
+    /** Returns the instruction that loads an argument within {@link #withStoredArguments}. */
+    VarInsnNode argument(MethodInsnNode call, int index) {
+        return new VarInsnNode(Type.getArgumentTypes(call.desc)[index].getOpcode(Opcodes.ILOAD),
+                method.maxLocals + slots(call, index));
     }
 
     /** The object is on top. */

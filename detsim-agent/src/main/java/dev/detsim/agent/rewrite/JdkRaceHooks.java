@@ -1,16 +1,10 @@
 package dev.detsim.agent.rewrite;
 
-import dev.detsim.agent.ClassFileReader;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.FieldVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
@@ -20,7 +14,7 @@ import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /**
- * The {@link OrderHooks} of the JDK's classes. Every class has them, apart from the JVM's own infrastructure: a program may rely on any monitor
+ * The {@link CalleeHooks} and {@link OrderHooks} of the JDK's classes. Every class has the latter, apart from the JVM's own infrastructure: a program may rely on any monitor
  * or volatile field in the JDK, for example when its own code is called under that monitor.
  */
 public final class JdkRaceHooks {
@@ -38,7 +32,6 @@ public final class JdkRaceHooks {
     private static final String FIELD_HANDLES = "java/lang/invoke/DirectMethodHandle";
     private static final int UNTOUCHABLE = Opcodes.ACC_NATIVE | Opcodes.ACC_ABSTRACT;
     private static final Set<String> PACKAGES = RaceHooks.ON ? packages() : Set.of();
-    private static final Map<String, Set<String>> VOLATILE = new ConcurrentHashMap<>();
 
     private JdkRaceHooks() {
     }
@@ -57,9 +50,15 @@ public final class JdkRaceHooks {
 
     /** Whether a class, by its internal name, is one of the JDK that may have them in this JVM. */
     public static boolean concern(String name) {
-        if (!RaceHooks.ON || !PACKAGES.contains(name.substring(0, name.lastIndexOf('/') + 1))) {
-            return false;
-        }
+        return RaceHooks.ON && PACKAGES.contains(name.substring(0, name.lastIndexOf('/') + 1))
+                && (orders(name) || isWatched(name));
+    }
+
+    private static boolean isWatched(String name) {
+        return DetsimRaceFrames.isWatched(name.replace('/', '.'));
+    }
+
+    private static boolean orders(String name) {
         for (String prefix : INFRASTRUCTURE) {
             if (name.startsWith(prefix)) {
                 return passesData(name);
@@ -74,7 +73,7 @@ public final class JdkRaceHooks {
                 || name.equals("java/lang/ref/ReferenceQueue") || name.equals(FIELD_HANDLES);
     }
 
-    /** Whether it has any: most classes have nothing that orders threads. */
+    /** Whether it has any. */
     public static boolean concern(String name, byte[] classFile) {
         return concern(name) && insert(read(classFile, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES));
     }
@@ -99,22 +98,38 @@ public final class JdkRaceHooks {
 
     private static boolean insert(ClassNode type) {
         boolean changed = false;
+        boolean isWatched = isWatched(type.name);
         for (MethodNode method : type.methods) {
-            if ((method.access & UNTOUCHABLE) == 0 && !method.name.equals("<clinit>")) {
+            if ((method.access & UNTOUCHABLE) == 0) {
                 HookCode code = new HookCode(method);
-                insert(type, method, code);
+                if (!method.name.equals("<clinit>")) {
+                    insert(type, method, code, isWatched);
+                } else if (isWatched) {
+                    new JdkContracts(type, method, code).insertInitializer();
+                }
                 changed |= code.isChanged();
             }
         }
         return changed;
     }
 
-    private static void insert(ClassNode type, MethodNode method, HookCode code) {
+    private static void insert(ClassNode type, MethodNode method, HookCode code, boolean isWatched) {
+        AbstractInsnNode[] instructions = method.instructions.toArray();
+        JdkContracts contracts = new JdkContracts(type, method, code);
+        if (isWatched) {
+            CalleeHooks accesses = new CalleeHooks(method, code, RaceHooks.Watched.JDK, JdkRaceHooks::declaration);
+            int constructed = method.name.equals("<init>") ? Constructors.afterSuper(instructions) : 0;
+            for (int i = constructed; i < instructions.length; i++) {
+                accesses.insert(instructions[i]);
+            }
+        }
         if (type.name.equals(FIELD_HANDLES)) {
             insertFieldHandles(method, code);
-        } else if (!type.name.equals("java/lang/VirtualThread") || INTERRUPTION.contains(method.name)) {
-            new OrderHooks(type, method, code, JdkRaceHooks::modifiers).insert(method.instructions.toArray());
+        } else if (contracts.orders()
+                && (!type.name.equals("java/lang/VirtualThread") || INTERRUPTION.contains(method.name))) {
+            new OrderHooks(type, method, code, JdkRaceHooks::declaration).insert(instructions);
         }
+        contracts.insert();
         if (type.name.equals("java/lang/ClassValue")) {
             insertComputation(method, code);
         }
@@ -146,40 +161,7 @@ public final class JdkRaceHooks {
         }
     }
 
-    private static int modifiers(FieldInsnNode field) {
-        return volatileFields(field.owner).contains(field.name) ? Opcodes.ACC_VOLATILE : 0;
-    }
-
-    /** Those of a class and of its superclasses. */
-    static Set<String> volatileFields(String type) {
-        Set<String> known = VOLATILE.get(type);
-        if (known == null) {
-            known = new HashSet<>();
-            for (String name = type; name != null && !name.equals("java/lang/Object");) {
-                name = addFields(name, known);
-            }
-            VOLATILE.put(type, known);
-        }
-        return known;
-    }
-
-    /** Returns the superclass. */
-    private static @Nullable String addFields(String type, Set<String> found) {
-        byte[] classFile = ClassFileReader.read(ClassLoader.getSystemClassLoader(), type);
-        if (classFile == null) {
-            return null;
-        }
-        ClassReader reader = new ClassReader(classFile);
-        reader.accept(new ClassVisitor(Opcodes.ASM9) {
-            @Override
-            public @Nullable FieldVisitor visitField(int access, String name, String descriptor,
-                    @Nullable String signature, @Nullable Object value) {
-                if ((access & Opcodes.ACC_VOLATILE) != 0) {
-                    found.add(name);
-                }
-                return null;
-            }
-        }, ClassReader.SKIP_CODE);
-        return reader.getSuperName();
+    private static DeclaredField declaration(FieldInsnNode field) {
+        return JdkFields.find(field.owner, field.name).orElse(new DeclaredField(field.owner, field.name, 0));
     }
 }

@@ -1,7 +1,7 @@
 package dev.detsim.agent.rewrite;
 
-import java.util.Set;
-import java.util.function.ToIntFunction;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -11,31 +11,26 @@ import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** Tells {@code DetsimRaceAccesses} of the accesses of a method to plain memory: fields, elements of arrays, and objects that are made for one thread. */
+/** Tells {@code DetsimRaceAccesses} of the accesses of a method to fields and elements of arrays, and {@code DetsimCalleeAccesses} of its calls. */
 final class MemoryHooks {
     private static final String HOOKS = "java/lang/DetsimRaceAccesses";
-    private static final String FIELD = "(Ljava/lang/Object;Ljava/lang/String;Ljava/lang/String;)V";
-    private static final String CALL = "(Ljava/lang/Object;Ljava/lang/String;)V";
+    private static final String FIELD = "(Ljava/lang/Object;ILjava/lang/String;Ljava/lang/String;)V";
+    private static final String CALL = "(Ljava/lang/Object;Ljava/lang/String;)Ljava/lang/Object;";
     private static final String ELEMENT = "(Ljava/lang/Object;ILjava/lang/String;)V";
-    /** Of these, and of what is a collection or a map. */
-    private static final Set<String> FORMATS = Set.of("java/text/Format", "java/text/DateFormat",
-            "java/text/SimpleDateFormat", "java/text/NumberFormat", "java/text/DecimalFormat", "java/util/Calendar",
-            "java/util/GregorianCalendar");
-    /** They stand for a collection that was asked for them. */
-    private static final Set<String> NO_OWNERS =
-            Set.of("java/util/Iterator", "java/util/ListIterator", "java/util/Map$Entry");
+    /** The signatures whose types are all primitive or immutable. */
+    private static final Pattern OF_VALUES = Pattern.compile(
+            "([()VZBCSIJFD]|Ljava/lang/(String|Class|Boolean|Byte|Character|Short|Integer|Long|Float|Double|Math);)*");
+
     private final HookCode code;
-    private final ToIntFunction<FieldInsnNode> modifiers;
+    private final Function<FieldInsnNode, DeclaredField> fields;
     private final LazyWrites lazy;
     private final StaleReads stale;
-    private final ElementHooks elements;
 
-    MemoryHooks(MethodNode method, HookCode code, ToIntFunction<FieldInsnNode> modifiers) {
+    MemoryHooks(MethodNode method, HookCode code, Function<FieldInsnNode, DeclaredField> fields) {
         this.code = code;
-        this.modifiers = modifiers;
+        this.fields = fields;
         lazy = new LazyWrites(method);
         stale = new StaleReads(code);
-        elements = new ElementHooks(method, code);
     }
 
     private static MethodInsnNode hook(String name, String descriptor) {
@@ -46,8 +41,6 @@ final class MemoryHooks {
         int opcode = i.getOpcode();
         if (i instanceof FieldInsnNode field) {
             insert(field, place);
-        } else if (i instanceof MethodInsnNode call) {
-            insert(call, place);
         } else if (opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD) {
             element(i, "readElement", place);
         } else if (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE) {
@@ -62,7 +55,7 @@ final class MemoryHooks {
         code.before(i, new InsnNode(Opcodes.DUP2), new LdcInsnNode(place), hook(hook, ELEMENT));
     }
 
-    private static Type stored(int opcode) {
+    static Type stored(int opcode) {
         return switch (opcode) {
             case Opcodes.LASTORE -> Type.LONG_TYPE;
             case Opcodes.FASTORE -> Type.FLOAT_TYPE;
@@ -76,13 +69,12 @@ final class MemoryHooks {
     void insertInConstructor(AbstractInsnNode i, String place) {
         if (i instanceof FieldInsnNode field && field.getOpcode() == Opcodes.PUTFIELD && isPlain(field)) {
             stale.beforeWrite(field);
-            code.underValue(field, hook("initialize", FIELD), name(field), place);
+            code.underValue(field, hook("initialize", FIELD), fields.apply(field).key(), name(field), place);
         }
     }
 
     private boolean isPlain(FieldInsnNode field) {
-        return (modifiers.applyAsInt(field) & (Opcodes.ACC_VOLATILE | Opcodes.ACC_FINAL)) == 0
-                && !field.name.startsWith("this$") && !field.name.startsWith("val$");
+        return fields.apply(field).isPlain();
     }
 
     private static String name(FieldInsnNode field) {
@@ -92,35 +84,36 @@ final class MemoryHooks {
     private void insert(FieldInsnNode field, String place) {
         boolean isPlain = isPlain(field);
         String name = name(field);
+        int key = fields.apply(field).key();
         if (isPlain && field.getOpcode() == Opcodes.GETFIELD) {
-            code.onTop(field, hook("read", FIELD), name, place);
+            code.onTop(field, hook("read", FIELD), key, name, place);
             stale.afterRead(field);
         } else if (isPlain && field.getOpcode() == Opcodes.PUTFIELD) {
             stale.beforeWrite(field);
             if (lazy.contains(field)) {
                 boolean isNumber = Type.getType(field.desc).getSort() < Type.ARRAY;
                 code.withValue(field, hook("cache", "(Ljava/lang/Object;" + (isNumber ? "J" : "Ljava/lang/Object;")
-                        + FIELD.substring(FIELD.indexOf(';') + 1)), name, place);
+                        + FIELD.substring(FIELD.indexOf(';') + 1)), key, name, place);
             } else {
-                code.underValue(field, hook("write", FIELD), name, place);
+                code.underValue(field, hook("write", FIELD), key, name, place);
             }
         }
     }
 
-    private void insert(MethodInsnNode call, String place) {
-        if (call.owner.equals("java/util/Collections") && Changes.isOfArgument(call.name)) {
-            if (!elements.insert(call, place)) {
-                code.underArguments(call, true, hook("change", CALL), place);
-            }
-        } else if (call.getOpcode() != Opcodes.INVOKESTATIC && call.getOpcode() != Opcodes.INVOKESPECIAL
-                && isForOneThread(call) && !elements.insert(call, place)) {
-            code.underArguments(call, false, hook(Changes.isOne(call.name) ? "change" : "look", CALL), place);
+    /** Makes the accesses of the called code count under this line. */
+    void insertCall(MethodInsnNode call, String place, boolean isInConstructor) {
+        if (mayAccessSharedMemory(call.owner, call.name, call.desc)) {
+            code.around(call,
+                    CalleeHooks.hook(isInConstructor || call.name.equals("<init>") ? "construct" : "call", CALL),
+                    place, CalleeHooks.hook("returned", "(Ljava/lang/Object;)V"));
+            CalleeHooks.insertBulk(code, call, false);
         }
     }
 
-    private static boolean isForOneThread(MethodInsnNode call) {
-        SharedCalls.When when = SharedCalls.PRODUCT.when(call.owner, call.name);
-        return !NO_OWNERS.contains(call.owner) && when == SharedCalls.When.SHARED || when == SharedCalls.When.MEMORY
-                || FORMATS.contains(call.owner);
+    /** Returns false for detsim's own hooks, and for methods of the JDK that take and return only values. */
+    static boolean mayAccessSharedMemory(String owner, String name, String descriptor) {
+        return !owner.startsWith("java/lang/Detsim") && !descriptor.endsWith(DetsimClasses.HOLDER + ";")
+                && !(owner.equals("java/lang/Object") && name.equals("<init>"))
+                && !OF_VALUES.matcher('L' + owner + ';' + descriptor).matches();
     }
 }

@@ -1,5 +1,9 @@
 package dev.detsim.agent.rewrite;
 
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -7,6 +11,7 @@ import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
@@ -21,6 +26,7 @@ public final class MethodReferences {
     /** The compiler puts the name of a method between the two. */
     private static final String NAME = "lambda$$";
     private final ClassNode type;
+    private final Map<String, Integer> lines = new HashMap<>(); // never iterated
     private int count;
 
     /** Those of a class. */
@@ -31,19 +37,40 @@ public final class MethodReferences {
     /** Turns them; true if there are any. */
     public boolean rewrite() {
         for (MethodNode method : type.methods.toArray(MethodNode[]::new)) {
-            for (AbstractInsnNode i : method.instructions) {
-                if (i instanceof InvokeDynamicInsnNode site && isPoint(site)) {
-                    site.bsmArgs[1] = lambda((Handle) site.bsmArgs[1], Type.getArgumentTypes(site.desc));
-                }
-            }
+            rewrite(method, called -> called.getTag() != Opcodes.H_INVOKESPECIAL
+                    && SharedCalls.PRODUCT.when(called.getOwner(), called.getName()) != SharedCalls.When.NEVER);
         }
         return count > 0;
     }
 
-    private static boolean isPoint(InvokeDynamicInsnNode site) {
-        return site.bsm.getOwner().equals(FACTORY) && site.bsm.getName().equals("metafactory")
-                && site.bsmArgs[1] instanceof Handle called && called.getTag() != Opcodes.H_INVOKESPECIAL
-                && SharedCalls.PRODUCT.when(called.getOwner(), called.getName()) != SharedCalls.When.NEVER;
+    /** Turns the other references of a method, so that the race detector sees their calls. Returns the new methods. */
+    public List<MethodNode> rewriteRest(MethodNode method) {
+        int before = type.methods.size();
+        rewrite(method,
+                called -> called.getTag() != Opcodes.H_INVOKESPECIAL && called.getTag() != Opcodes.H_NEWINVOKESPECIAL
+                        && !called.getOwner().equals(type.name)
+                        && MemoryHooks.mayAccessSharedMemory(called.getOwner(), called.getName(), called.getDesc()));
+        return List.copyOf(type.methods.subList(before, type.methods.size()));
+    }
+
+    /** Returns the line of the reference that a method stands for, or 0 for any other method. */
+    public int lineOf(MethodNode method) {
+        return lines.getOrDefault(method.name, 0);
+    }
+
+    private void rewrite(MethodNode method, Predicate<Handle> isWanted) {
+        int line = 0;
+        for (AbstractInsnNode i : method.instructions) {
+            if (i instanceof LineNumberNode number) {
+                line = number.line;
+            } else if (i instanceof InvokeDynamicInsnNode site && site.bsm.getOwner().equals(FACTORY)
+                    && site.bsm.getName().equals("metafactory") && site.bsmArgs[1] instanceof Handle called
+                    && isWanted.test(called)) {
+                Handle lambda = lambda(called, Type.getArgumentTypes(site.desc));
+                lines.put(lambda.getName(), line);
+                site.bsmArgs[1] = lambda;
+            }
+        }
     }
 
     /** A method that makes the call; an object that the reference holds comes with its own type, or the lambda does not link. */

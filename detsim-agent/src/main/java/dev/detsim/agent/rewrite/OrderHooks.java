@@ -1,19 +1,15 @@
 package dev.detsim.agent.rewrite;
 
 import java.util.List;
-import java.util.function.ToIntFunction;
+import java.util.function.Function;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
-import org.objectweb.asm.tree.FrameNode;
-import org.objectweb.asm.tree.InsnNode;
-import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /**
@@ -24,22 +20,28 @@ final class OrderHooks {
     private static final String HOOKS = "java/lang/DetsimRaces";
     private static final String VAR_HANDLE = "java/lang/invoke/VarHandle";
     private static final List<String> ORDERED = List.of("Volatile", "Acquire", "Release", "Opaque");
+    private static final String FIELD = "(Ljava/lang/Object;Ljava/lang/String;I)V";
+    private static final String AT_OFFSET = "(Ljava/lang/Object;J";
     private static final String BOTH = "sync";
     private static final String JDK_UNSAFE = "jdk/internal/misc/Unsafe";
     private final ClassNode type;
     private final MethodNode method;
     private final HookCode code;
-    private final ToIntFunction<FieldInsnNode> modifiers;
+    private final Function<FieldInsnNode, DeclaredField> fields;
 
-    OrderHooks(ClassNode type, MethodNode method, HookCode code, ToIntFunction<FieldInsnNode> modifiers) {
+    OrderHooks(ClassNode type, MethodNode method, HookCode code, Function<FieldInsnNode, DeclaredField> fields) {
         this.type = type;
         this.method = method;
         this.code = code;
-        this.modifiers = modifiers;
+        this.fields = fields;
     }
 
     static MethodInsnNode hook(String name) {
-        return new MethodInsnNode(Opcodes.INVOKESTATIC, HOOKS, name, "(Ljava/lang/Object;)V", false);
+        return hook(name, "(Ljava/lang/Object;)V");
+    }
+
+    private static MethodInsnNode hook(String name, String descriptor) {
+        return new MethodInsnNode(Opcodes.INVOKESTATIC, HOOKS, name, descriptor, false);
     }
 
     /** Inserts the hooks for these instructions, which are those of the method, and for the method's own monitor. */
@@ -52,27 +54,9 @@ final class OrderHooks {
             }
         }
         if ((method.access & Opcodes.ACC_SYNCHRONIZED) != 0) {
-            insertMonitor(instructions);
+            code.wrap(type, new AbstractInsnNode[] {monitor(), hook("lock")},
+                    () -> new AbstractInsnNode[] {monitor(), hook("unlock")});
         }
-    }
-
-    private void insertMonitor(AbstractInsnNode[] instructions) {
-        for (AbstractInsnNode i : instructions) {
-            if (i.getOpcode() >= Opcodes.IRETURN && i.getOpcode() <= Opcodes.RETURN) {
-                code.before(i, monitor(), hook("unlock"));
-            }
-        }
-        LabelNode begin = new LabelNode();
-        LabelNode handler = new LabelNode();
-        code.first(monitor(), hook("lock"), begin);
-        method.instructions.add(handler);
-        if ((type.version & 0xffff) >= Opcodes.V1_6) {
-            Object[] locals = isStatic() ? new Object[0] : new Object[] {type.name};
-            method.instructions.add(
-                    new FrameNode(Opcodes.F_NEW, locals.length, locals, 1, new Object[] {"java/lang/Throwable"}));
-        }
-        code.after(method.instructions.getLast(), monitor(), hook("unlock"), new InsnNode(Opcodes.ATHROW));
-        method.tryCatchBlocks.add(new TryCatchBlockNode(begin, handler, handler, null));
     }
 
     private boolean isStatic() {
@@ -105,12 +89,17 @@ final class OrderHooks {
     }
 
     private void insert(FieldInsnNode field) {
-        boolean isVolatile = (modifiers.applyAsInt(field) & Opcodes.ACC_VOLATILE) != 0;
-        if (isVolatile && field.getOpcode() == Opcodes.GETFIELD) {
-            code.onTop(field, hook("acquire"));
-        } else if (isVolatile && field.getOpcode() == Opcodes.PUTFIELD) {
-            code.underValue(field, hook("release"));
-        } else if (isVolatile) {
+        DeclaredField declared = fields.apply(field);
+        if ((declared.access() & Opcodes.ACC_VOLATILE) == 0) {
+            return;
+        }
+        String name = (field.owner.endsWith(DetsimClasses.HOLDER) ? field.owner : declared.owner()).replace('/', '.')
+                + '.' + field.name;
+        if (field.getOpcode() == Opcodes.GETFIELD) {
+            code.onTop(field, hook("acquireField", FIELD), name, name.hashCode());
+        } else if (field.getOpcode() == Opcodes.PUTFIELD) {
+            code.underValue(field, hook("releaseField", FIELD), name, name.hashCode());
+        } else {
             // The class is also the object that Unsafe and a VarHandle use for its static fields.
             code.before(field, literal(field.owner),
                     hook(field.getOpcode() == Opcodes.GETSTATIC ? "acquire" : "release"));
@@ -119,11 +108,14 @@ final class OrderHooks {
 
     private void insert(MethodInsnNode call) {
         if (isFence(call)) {
-            code.before(call, new MethodInsnNode(Opcodes.INVOKESTATIC, HOOKS, "fence", "()V", false));
+            code.before(call, hook("fence", "()V"));
         } else if (call.getOpcode() != Opcodes.INVOKESTATIC && isAtomic(call)) {
-            // Plain accesses of a VarHandle may belong to an algorithm that orders them otherwise.
-            String kind = kind(call).isEmpty() ? BOTH : kind(call);
-            code.underArguments(call, holdsObject(call), hook(call.owner.equals(JDK_UNSAFE) ? kind + "Base" : kind));
+            if (call.owner.equals(VAR_HANDLE)) {
+                code.underArguments(call, holdsObject(call), hook(BOTH));
+            } else {
+                code.withStoredArguments(call, true,
+                        () -> code.before(call, code.argument(call, 1), hook(kind(call) + "At", AT_OFFSET + ")V")));
+            }
         }
     }
 
@@ -133,12 +125,15 @@ final class OrderHooks {
                         && (call.name.equals("loadFence") || call.name.equals("fullFence"));
     }
 
-    /** {@code sun.misc.Unsafe} has other names, and libraries use its plain accesses, too, in what is made for several threads. */
+    /**
+     * {@code sun.misc.Unsafe} has other names, and libraries use its plain accesses, too, in what is made for several threads. So they do with a
+     * {@code VarHandle}, whose other accesses reach the JDK's {@code Unsafe}.
+     */
     private static boolean isAtomic(MethodInsnNode call) {
         return switch (call.owner) {
-            case VAR_HANDLE -> !call.name.endsWith("Fence") && !call.desc.startsWith("()");
-            case JDK_UNSAFE -> holdsObject(call) && !kind(call).isEmpty();
-            case "sun/misc/Unsafe" -> call.desc.startsWith("(Ljava/lang/Object;J");
+            case VAR_HANDLE -> kind(call).isEmpty() && !call.name.endsWith("Fence") && !call.desc.startsWith("()");
+            case JDK_UNSAFE -> call.desc.startsWith(AT_OFFSET) && !kind(call).isEmpty();
+            case "sun/misc/Unsafe" -> call.desc.startsWith(AT_OFFSET);
             default -> false;
         };
     }

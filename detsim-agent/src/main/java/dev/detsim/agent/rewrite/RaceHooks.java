@@ -1,7 +1,7 @@
 package dev.detsim.agent.rewrite;
 
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.ToIntFunction;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
@@ -20,68 +20,92 @@ public final class RaceHooks {
     private final ClassNode type;
     private final MethodNode method;
     private final HookCode code;
-    private final OrderHooks order;
-    private final MemoryHooks memory;
-    private final boolean looksAtMemory;
-    private final boolean constructs;
+    private final Watched watched;
+    private final Function<FieldInsnNode, DeclaredField> declarations;
     private final Predicate<AbstractInsnNode> isProbe;
-    private String place;
+    private final boolean constructs;
+
+    /** Which accesses of a method to plain memory the detector sees. */
+    public enum Watched {
+        /** None. */
+        NOTHING,
+        /** None, but it notices stored references. For a library class that synchronizes, and so may have races on purpose. */
+        PUBLICATIONS,
+        /** Also those to primitive fields and elements. For other library classes, in which references are often caches. */
+        PRIMITIVES,
+        /** All but those to static fields and caches, under the line of the checked code that has called it. */
+        JDK,
+        /** All, under its own lines. This is checked code. */
+        ALL
+    }
 
     /**
-     * The hooks of a method; {@code modifiers} tells those of the field that an instruction means, 0 if it is unknown, and {@code isProbe} what
-     * was put there to measure coverage.
+     * The hooks of a method; {@code declarations} finds the field that an instruction means, and {@code isProbe} tells what was put there to
+     * measure coverage.
      */
-    public RaceHooks(ClassNode type, MethodNode method, AccessLevel level, ToIntFunction<FieldInsnNode> modifiers,
-            Predicate<AbstractInsnNode> isProbe) {
+    public RaceHooks(ClassNode type, MethodNode method, Watched watched,
+            Function<FieldInsnNode, DeclaredField> declarations, Predicate<AbstractInsnNode> isProbe) {
         this.type = type;
         this.method = method;
+        this.watched = watched;
+        this.declarations = declarations;
         this.isProbe = isProbe;
-        looksAtMemory = new PlainMemory(method, level, isProbe).hasPoints();
         code = new HookCode(method);
-        ToIntFunction<FieldInsnNode> resolved = field -> withInherited(field, modifiers.applyAsInt(field));
-        order = new OrderHooks(type, method, code, resolved);
-        memory = new MemoryHooks(method, code, resolved);
         constructs = method.name.equals("<init>");
-        place = type.name.replace('/', '.') + '.' + method.name;
     }
 
-    /** The modifiers of a field that is inherited from the JDK, such as the volatile {@code FilterInputStream.in}, are unknown to the caller. */
-    private int withInherited(FieldInsnNode field, int modifiers) {
+    /** A field that is inherited from the JDK, such as the volatile {@code FilterInputStream.in}, is unknown to the caller. */
+    private DeclaredField withInherited(FieldInsnNode field) {
+        DeclaredField declared = declarations.apply(field);
         boolean isOwn = field.owner.equals(type.name);
-        if (modifiers != 0 || field.getOpcode() == Opcodes.GETSTATIC || field.getOpcode() == Opcodes.PUTSTATIC
+        if (declared.access() != 0 || field.getOpcode() == Opcodes.GETSTATIC || field.getOpcode() == Opcodes.PUTSTATIC
                 || field.owner.endsWith(DetsimClasses.HOLDER)
                 || isOwn && type.fields.stream().anyMatch(f -> f.name.equals(field.name))) {
-            return modifiers;
+            return declared;
         }
-        return JdkRaceHooks.volatileFields(isOwn ? type.superName : field.owner).contains(field.name)
-                ? Opcodes.ACC_VOLATILE : 0;
+        return JdkFields.find(isOwn ? type.superName : field.owner, field.name).orElse(declared);
     }
 
-    /** Inserts them; true if there are any. */
-    public boolean insert() {
+    /** Inserts them; true if there are any. A method without line numbers stands for the given line. */
+    public boolean insert(int firstLine) {
         AbstractInsnNode[] instructions = method.instructions.toArray();
+        MemoryHooks memory = watched == Watched.ALL ? new MemoryHooks(method, code, this::withInherited) : null;
+        CalleeHooks callee = watched == Watched.ALL || watched == Watched.NOTHING ? null
+                : new CalleeHooks(method, code, watched, this::withInherited);
         for (AbstractInsnNode i : instructions) {
             afterInitialisation(i);
-        }
-        order.insert(instructions);
-        for (int i = constructs ? Constructors.afterSuper(instructions) : 0; i < instructions.length; i++) {
-            if (instructions[i] instanceof LineNumberNode line) {
-                place = "%s.%s(%s:%d)".formatted(type.name.replace('/', '.'), method.name, type.sourceFile, line.line);
+            if (i instanceof MethodInsnNode call && call.name.equals("currentThread")) {
+                code.before(call,
+                        new MethodInsnNode(Opcodes.INVOKESTATIC, "java/lang/DetsimRaceTasks", "useThread", "()V"));
             }
-            insert(instructions[i]);
+        }
+        new OrderHooks(type, method, code, this::withInherited).insert(instructions);
+        int constructed = constructs ? Constructors.afterSuper(instructions) : 0;
+        String place = place(firstLine);
+        for (int i = 0; i < instructions.length; i++) {
+            if (instructions[i] instanceof LineNumberNode line) {
+                place = memory == null ? place : place(line.line);
+            } else if (memory != null && !isProbe.test(instructions[i])) {
+                insert(memory, instructions[i], place, i >= constructed);
+            } else if (callee != null && i >= constructed && !isProbe.test(instructions[i])) {
+                callee.insert(instructions[i]);
+            }
         }
         return code.isChanged();
     }
 
-    private void insert(AbstractInsnNode i) {
+    private String place(int line) {
+        return type.name.replace('/', '.') + '.' + method.name + '(' + type.sourceFile + ':' + line + ')';
+    }
+
+    private void insert(MemoryHooks memory, AbstractInsnNode i, String place, boolean hasObject) {
         boolean isStatic = i instanceof FieldInsnNode field && field.owner.endsWith(DetsimClasses.HOLDER);
         // What a constructor writes is seen by others through a reference, for which they race if at all; final fields need no order.
-        if (!looksAtMemory || isProbe.test(i)) {
-            return;
-        }
-        if (constructs && !isStatic) {
+        if (i instanceof MethodInsnNode call) {
+            memory.insertCall(call, place, constructs);
+        } else if (hasObject && constructs && !isStatic) {
             memory.insertInConstructor(i, place);
-        } else if (!isStatic || !method.name.equals("$clinit")) {
+        } else if (hasObject && (!isStatic || !method.name.equals("$clinit"))) {
             memory.insert(i, place);
         }
     }

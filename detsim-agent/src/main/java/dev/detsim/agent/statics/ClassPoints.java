@@ -92,7 +92,8 @@ final class ClassPoints {
         for (MethodNode method : site.node().methods) {
             if (method.instructions.size() > 0 && hasRoom(method) && !method.name.equals(Names.CLINIT)
                     && !method.name.equals(Names.GET)) {
-                changed |= new RaceHooks(site.node(), method, AccessLevel.SHARED, site::modifiers, _ -> false).insert();
+                changed |= new RaceHooks(site.node(), method, RaceHooks.Watched.NOTHING, site::declaration, _ -> false)
+                        .insert(0);
             }
         }
         return changed;
@@ -118,9 +119,11 @@ final class ClassPoints {
             return false;
         }
         LibraryMethods library = new LibraryMethods(site.node());
-        boolean changed = new MethodReferences(site.node()).rewrite();
+        MethodReferences references = new MethodReferences(site.node());
+        ClassRaceHooks races = new ClassRaceHooks(site, references, request.fallbacks());
+        boolean changed = references.rewrite();
         ClassSites names = new ClassSites(site.node());
-        changed |= PointInserter.insert(site, names, method -> assignLevel(method, library));
+        changed |= PointInserter.insert(site, names, method -> assignLevel(method, library), races);
         if (!request.earlyMonitors().isEmpty()) {
             for (MethodNode method : withPoints) {
                 changed |= EarlyCode.insertPointsBeforeCalls(names.of(method, AccessLevel.SHARED), method,

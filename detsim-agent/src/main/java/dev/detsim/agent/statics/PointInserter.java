@@ -29,7 +29,7 @@ final class PointInserter {
      *
      * @param levels returns the level of a method. It is called once for each method that can have points, before they are inserted
      */
-    static boolean insert(Site site, ClassSites names, Function<MethodNode, AccessLevel> levels) {
+    static boolean insert(Site site, ClassSites names, Function<MethodNode, AccessLevel> levels, ClassRaceHooks races) {
         boolean changed = false;
         Callees callees = new Callees(site::classOf);
         if (callees.implementsByInheritance(site.model()) && !site.node().interfaces.contains(MARKER)) {
@@ -38,7 +38,7 @@ final class PointInserter {
         }
         boolean hasRaceHooks = false;
         var counters = new ArrayList<WorkCounters>();
-        for (MethodNode method : site.node().methods) {
+        for (MethodNode method : site.node().methods.toArray(MethodNode[]::new)) {
             AccessLevel level = hasPoints(method) ? levels.apply(method) : AccessLevel.NONE;
             if (level != AccessLevel.NONE) {
                 Predicate<AbstractInsnNode> isProbe = Probes.of(method)::have;
@@ -52,9 +52,7 @@ final class PointInserter {
                     counters.add(new WorkCounters(method, level,
                             i -> i instanceof MethodInsnNode call && !Probes.isInit(call.name)));
                 }
-                AccessLevel checked = level == AccessLevel.LIBRARY ? AccessLevel.SHARED : level;
-                hasRaceHooks |=
-                        RaceHooks.ON && new RaceHooks(site.node(), method, checked, site::modifiers, isProbe).insert();
+                hasRaceHooks |= RaceHooks.ON && races.insert(method, level, isProbe);
             }
         }
         if (changed) {

@@ -1,5 +1,6 @@
 package dev.detsim.agent.statics;
 
+import dev.detsim.agent.rewrite.DeclaredField;
 import dev.detsim.agent.rewrite.PollingLoops;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
@@ -28,17 +29,23 @@ record Site(ClassNode node, ClassModel model, Facts facts) implements PollingLoo
     /** The modifiers of the field that an instruction means, perhaps in a holder; 0 if its class cannot be found. */
     @Override
     public int modifiers(FieldInsnNode instruction) {
+        return declaration(instruction).access();
+    }
+
+    /** Returns the field that an instruction means, perhaps in a holder. */
+    DeclaredField declaration(FieldInsnNode instruction) {
         FieldKey key = FieldKey.of(instruction);
         ClassModel owner = classOf(Names.held(instruction.owner));
         for (ClassModel m = owner; m != null; m = facts.classes().superOf(m)) {
             for (FieldNode field : m.instanceFields) {
                 if (FieldKey.of(field).equals(key)) {
-                    return field.access;
+                    return new DeclaredField(m.name, instruction.name, field.access);
                 }
             }
         }
         ClassModel declaring = owner == null ? null : facts.classes().declaring(owner, key);
-        return declaring == null ? 0 : declaring.statics.get(key).access;
+        return declaring == null ? new DeclaredField(instruction.owner, instruction.name, 0)
+                : new DeclaredField(declaring.name, instruction.name, declaring.statics.get(key).access);
     }
 
     @Override

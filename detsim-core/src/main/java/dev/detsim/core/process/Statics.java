@@ -1,24 +1,24 @@
 package dev.detsim.core.process;
 
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.logging.LogManager;
+import org.jspecify.annotations.Nullable;
 
 /** The static fields of the JDK in one process, each from its first read or write on. */
 final class Statics extends DetsimStaticFields {
     private static final Object NULL = new Object();
     private static final String PROPERTIES = "java/lang/System.props";
     private static final String MANAGER_OF_LOGGING_BEAN = "java/util/logging/Logging.logManager";
-    /** Never iterated. */
-    private final Map<String, Object> values = Collections.synchronizedMap(new HashMap<>());
+    /** Never iterated. This object's monitor guards the collections: the race detector would take the lock of a JDK wrapper for the program's. */
+    private final Map<String, Object> values = new HashMap<>();
     /** The classes whose initialisers have run again in this process, or run now. */
-    private final Set<String> initialized = Collections.synchronizedSet(new HashSet<>());
+    private final Set<String> initialized = new HashSet<>();
     /** Fields that were written before that, and keep their values. */
-    private final Set<String> writtenBefore = Collections.synchronizedSet(new HashSet<>());
+    private final Set<String> writtenBefore = new HashSet<>();
     private final FirstValues first;
 
     Statics(FirstValues first) {
@@ -32,14 +32,14 @@ final class Statics extends DetsimStaticFields {
      */
     Statics scratch() {
         Statics scratch = new Statics(first);
-        if (values.get(PROPERTIES) instanceof Properties properties) {
+        if (get(PROPERTIES) instanceof Properties properties) {
             scratch.values.put(PROPERTIES, properties.clone());
         }
         return scratch;
     }
 
     /** Drops the values of a process that has no thread left. */
-    void clear() {
+    synchronized void clear() {
         values.clear();
         initialized.clear();
     }
@@ -49,10 +49,10 @@ final class Statics extends DetsimStaticFields {
         if (field.equals(MANAGER_OF_LOGGING_BEAN)) {
             return LogManager.getLogManager(); // within make(), this would return the JVM's own
         }
-        Object value = begin == DetsimProcess.INITIAL ? initial(field, real) : values.get(field);
+        Object value = begin == DetsimProcess.INITIAL ? initial(field, real) : get(field);
         if (value == null) {
             Object made = make(field, real, begin);
-            Object other = values.putIfAbsent(field, made == null ? NULL : made);
+            Object other = putIfAbsent(field, made == null ? NULL : made);
             value = other == null ? made : other;
         }
         return value == NULL ? null : value;
@@ -73,9 +73,9 @@ final class Statics extends DetsimStaticFields {
 
     /** What the initialiser of the class has set; while it runs, null or 0, as in any JVM. */
     private Object initial(String field, Object real) {
-        Object value = values.get(field);
+        Object value = get(field);
         String type = typeOf(field);
-        if (value != null || !initialized.add(type)) {
+        if (value != null || !beginInitializer(type)) {
             return value == null ? zero(real) : value;
         }
         DetsimMode.enterInitializer(type + ".again");
@@ -85,6 +85,18 @@ final class Statics extends DetsimStaticFields {
             DetsimMode.exitInitializer(null);
         }
         return initial(field, real);
+    }
+
+    private synchronized @Nullable Object get(String field) {
+        return values.get(field);
+    }
+
+    private synchronized @Nullable Object putIfAbsent(String field, Object value) {
+        return values.putIfAbsent(field, value);
+    }
+
+    private synchronized boolean beginInitializer(String type) {
+        return initialized.add(type);
     }
 
     private static Object zero(Object real) {
@@ -101,21 +113,21 @@ final class Statics extends DetsimStaticFields {
     }
 
     @Override
-    public void initialize(String field, Object value) {
+    public synchronized void initialize(String field, Object value) {
         if (!writtenBefore.contains(field)) {
             values.put(field, value == null ? NULL : value);
         }
     }
 
     @Override
-    public void write(String field, Object value) {
+    public synchronized void write(String field, Object value) {
         if (!initialized.contains(typeOf(field))) {
             writtenBefore.add(field);
         }
         values.put(field, value == null ? NULL : value);
     }
 
-    boolean has(String field) {
+    synchronized boolean has(String field) {
         return values.containsKey(field);
     }
 }

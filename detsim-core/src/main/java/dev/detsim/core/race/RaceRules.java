@@ -55,8 +55,10 @@ public record RaceRules(Mode mode, List<String> silent) {
 
     /** Whether a race is none by these rules. */
     public boolean silence(Race race) {
-        return silent.stream().anyMatch(name -> isIn(race.memory(), name) || isIn(race.first().place(), name)
-                || isIn(race.second().place(), name));
+        return silent.stream()
+                .anyMatch(name -> isIn(race.memory().replace(DetsimRace.OBJECT, ""), name)
+                        || isIn(race.first().place(), name)
+                        || isIn(race.second().place(), name));
     }
 
     private static boolean isIn(String place, String name) {

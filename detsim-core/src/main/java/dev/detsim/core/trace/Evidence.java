@@ -9,11 +9,12 @@ import java.util.List;
  * @param suspects the names of the operations that a workload blames for the failure
  * @param calls    the calls that an experiment asks for, in order
  * @param handovers the handovers that an experiment asks for, in order
+ * @param sharing  the hash codes of the pairs of lines that the race detector has seen sharing memory between threads
  */
 public record Evidence(List<TraceEvent> history, CutResult cut, Survey survey, List<String> suspects,
         List<DeviceCall> calls,
-        List<Handover> handovers) {
+        List<Handover> handovers, List<Integer> sharing) {
     /** No evidence. */
     public static final Evidence NONE =
-            new Evidence(List.of(), CutResult.NONE, Survey.NONE, List.of(), List.of(), List.of());
+            new Evidence(List.of(), CutResult.NONE, Survey.NONE, List.of(), List.of(), List.of(), List.of());
 }

@@ -2,6 +2,7 @@ package dev.detsim.core.trace;
 
 import java.io.Serializable;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Optional;
 
 /**
@@ -24,6 +25,7 @@ public final class Outline implements Serializable {
     private static final int KIND = 16;
     private static final int THREAD = 21;
     private static final int STEP = 35;
+    private static final int SWITCH_BITS = 1 << 14;
     private static final Kind[] KINDS = Kind.values();
 
     private final int limit;
@@ -111,6 +113,20 @@ public final class Outline implements Serializable {
     /** Returns whether nothing was recorded. */
     public boolean isEmpty() {
         return count == 0;
+    }
+
+    /** Returns the hash codes of the switches between threads: from which thread to which, after what kind of event, and how early. */
+    public BitSet switches() {
+        var switches = new BitSet(SWITCH_BITS);
+        for (int at = 1, seen = 0; at < size; at++) {
+            long from = bits(chunks[(at - 1) >>> CHUNK_BITS][(at - 1) & (CHUNK - 1)], KIND, STEP);
+            long to = bits(chunks[at >>> CHUNK_BITS][at & (CHUNK - 1)], THREAD, STEP);
+            if (from >>> (THREAD - KIND) != to) {
+                long key = (from << Integer.SIZE) + (to << Byte.SIZE) + Integer.numberOfLeadingZeros(++seen);
+                switches.set((int) ((key * 0x9E3779B97F4A7C15L) >>> Integer.SIZE) & (SWITCH_BITS - 1));
+            }
+        }
+        return switches;
     }
 
     /** Returns a copy that keeps at most {@code most} events, evenly spaced. */

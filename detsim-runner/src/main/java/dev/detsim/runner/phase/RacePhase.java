@@ -1,6 +1,8 @@
 package dev.detsim.runner.phase;
 
+import dev.detsim.RunResult;
 import dev.detsim.core.plan.Printing;
+import dev.detsim.core.race.Races;
 import dev.detsim.runner.executor.Runs;
 import dev.detsim.runner.jvm.Conditions;
 import dev.detsim.runner.jvm.ProcessDied;
@@ -18,18 +20,28 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import org.opentest4j.AssertionFailedError;
 
-/** Repeats the first seeds in a JVM that detects data races. If races fail the test, it also fails when the detector cannot run. */
-public record RacePhase(SeedPhase seeds, boolean isRequested) implements Phase {
-    /** Nearly all races show in any run, so only a sweep of at least this many seeds gets a second one. */
-    private static final int MANY_SEEDS = 20;
+/** Repeats some seeds in a JVM that detects data races. If races fail the test, it also fails when the detector cannot run. */
+public final class RacePhase implements Phase {
     /** The CPU time of a seed from which the optimizing compiler pays off. */
     private static final Duration LONG_SEED = Duration.ofSeconds(30);
     /** Real time for starting a JVM and running a few seeds. */
     private static final Duration USUAL_TIME = Duration.ofSeconds(5);
+
+    private final SeedPhase seeds;
+    private final boolean isRequested;
+    private final RaceSeeds choice;
+
+    /** Creates the check of a sweep. It {@code isRequested} if races fail the test. */
+    public RacePhase(SeedPhase seeds, boolean isRequested) {
+        this.seeds = seeds;
+        this.isRequested = isRequested;
+        choice = new RaceSeeds(isRequested);
+        seeds.observe(choice::addSwept);
+    }
 
     @Override
     public Check check() {
@@ -95,7 +107,9 @@ public record RacePhase(SeedPhase seeds, boolean isRequested) implements Phase {
             var obstacle = detect(runs, trial, jvm);
             RaceNotice.of(trial.subject().spoken(), runs.record().races()).filter(_ -> !isRequested)
                     .ifPresent(trial::print);
-            if (obstacle.isEmpty() && !runs.record().races().isEmpty() && !trial.isSingleSeed()) {
+            // Only the reads of fields can be stale.
+            if (obstacle.isEmpty() && runs.record().races().stream().anyMatch(Races::isOfField)
+                    && !trial.isSingleSeed()) {
                 new StaleReadSearch(runs, trial, jvm).run()
                         .ifPresent(isRequested && runs.hasFailed() ? runs.record()::addEffectOfRaces : trial::print);
             }
@@ -105,25 +119,35 @@ public record RacePhase(SeedPhase seeds, boolean isRequested) implements Phase {
         }
     }
 
-    /** A seed that ends in a failed assumption may not have reached the threads, so one that has passed comes first. */
-    private static Optional<String> detect(Runs runs, Trial trial, SeedProcess jvm) throws ProcessDied {
+    /** A seed that ends in a failed assumption may not have reached the threads, so one that each test has passed comes first. */
+    private Optional<String> detect(Runs runs, Trial trial, SeedProcess jvm) throws ProcessDied {
         var planned = trial.plan().seeds();
         var passing = runs.record().evidence().values().stream().flatMapToLong(test -> test.passingSeed().stream());
-        var first = IntStream.range(0, planned.count() < MANY_SEEDS ? 1 : 2).mapToLong(planned::at);
-        for (long seed : LongStream.concat(passing, first).distinct().toArray()) {
-            var options = trial.plan().options(seed).shown(Printing.NOTHING).racing(trial.races());
+        var first = LongStream.concat(passing, LongStream.of(planned.at(0))).distinct().iterator();
+        while (first.hasNext() || choice.isBelowMinimum(planned.count())
+                || !(runs.hasFailed() || runs.deadline().isOver())) {
+            OptionalLong seed = first.hasNext() ? OptionalLong.of(first.nextLong()) : choice.next(planned.count());
+            if (seed.isEmpty()) {
+                break;
+            }
+            var options = trial.plan().options(seed.getAsLong()).shown(Printing.NOTHING).racing(trial.races());
             var run = jvm.run(trial.subject(), options);
+            choice.addExamined(run);
             run.races().forEach(runs.record()::add);
             var outcome = runs.classify(options, run);
             if (outcome.hasFailed() && !(outcome.run().failure().orElse(null) instanceof DataRaceError)) {
-                // The test has not asked for this JVM, which is slower and lacks the state of the usual one.
-                var usual = trial.plan().options(seed).shown(Printing.NOTHING);
-                return runs.run(usual, 0, _ -> new Finding.Seed(usual.plan())).hasFailed() ? Optional.empty()
-                        : Optional.of("seed %d fails only in the detector's JVM: %s".formatted(seed,
-                                Failure.headline(outcome.run())));
+                return repeatAsUsual(runs, trial, outcome.run());
             }
             runs.addSeed(options, run);
         }
         return Optional.empty();
+    }
+
+    /** The test has not asked for the detector's JVM, which is slower and lacks the state of the usual one. */
+    private static Optional<String> repeatAsUsual(Runs runs, Trial trial, RunResult failed) {
+        var usual = trial.plan().options(failed.seed()).shown(Printing.NOTHING);
+        return runs.run(usual, 0, _ -> new Finding.Seed(usual.plan())).hasFailed() ? Optional.empty()
+                : Optional.of("seed %d fails only in the detector's JVM: %s".formatted(failed.seed(),
+                        Failure.headline(failed)));
     }
 }

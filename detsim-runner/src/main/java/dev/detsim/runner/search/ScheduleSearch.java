@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 public final class ScheduleSearch {
     private static final SwitchRates ALL_POINTS = new SwitchRates(0, 0, 0, true, true);
     private static final List<String> NEVER_VARIED = List.of(
-            "code without scheduling points, such as the inside of TreeMap or LinkedList; the data race detector covers it",
+            "code without scheduling points, such as the inside of TreeMap or LinkedList",
             "the steps inside a call to java.util.concurrent, and a preemption just before a thread leaves a monitor",
             "random data, and the number of processors", "timers: no preemption lasts until a sleep or a timeout ends",
             "spurious wakeups, and stale reads", "faults, and the order of packets");

@@ -53,7 +53,8 @@ class CallSiteAgendaTest {
     private static RunResult run(CallSurvey calls) {
         var survey = new Survey(List.of(), List.of(), List.of(), false, List.of(), 0, calls);
         var recording =
-                Recording.NONE.with(new Evidence(List.of(), CutResult.NONE, survey, List.of(), List.of(), List.of()));
+                Recording.NONE.with(
+                        new Evidence(List.of(), CutResult.NONE, survey, List.of(), List.of(), List.of(), List.of()));
         return new RunResult(0, Optional.empty(), 1, 1, 0, recording, new TreeMap<>(), List.of(), Map.of());
     }
 

@@ -9,13 +9,15 @@ final class FoundRace {
     }
 
     static Race of(long seed, DetsimRace found) {
-        return new Race(seed, found.memory(), access(found.first()), access(found.second()));
+        return new Race(seed, found.memory(), access(found.first(), found.second()),
+                access(found.second(), found.first()));
     }
 
-    /** A lambda has the name of the method in which it stands. */
-    private static Race.Access access(DetsimRace.Access access) {
+    /** A lambda has the name of the method in which it stands. Two tasks that one thread has run get their numbers. */
+    private static Race.Access access(DetsimRace.Access access, DetsimRace.Access other) {
         SimThread t = (SimThread) access.thread();
         String place = access.place().replaceFirst("\\.lambda\\$(\\w+)\\$\\d+\\(", ".$1(");
-        return new Race.Access(t.process.host().name() + '/' + t.name(), place, access.writes());
+        String task = access.task() > 0 && t.equals(other.thread()) ? " (task " + access.task() + ")" : "";
+        return new Race.Access(t.process.host().name() + '/' + t.name() + task, place, access.writes());
     }
 }

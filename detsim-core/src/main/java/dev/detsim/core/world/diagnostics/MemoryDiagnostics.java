@@ -6,6 +6,8 @@ import dev.detsim.core.race.Races;
 import dev.detsim.core.random.Draws;
 import dev.detsim.core.trace.RecordingPlan;
 import dev.detsim.core.trace.Watch;
+import java.util.BitSet;
+import java.util.List;
 
 /** The switches for the diagnostics that observe memory accesses. Call them before the world starts. */
 public final class MemoryDiagnostics {
@@ -20,6 +22,12 @@ public final class MemoryDiagnostics {
             DetsimRaces.begin(world, race -> races.add(FoundRace.of(options.seed(), race)),
                     mode == RaceRules.Mode.STALE ? draws::next : null);
         }
+    }
+
+    /** Adds the races that were undecided until the end, and returns the hash codes of the pairs of lines that have shared memory. */
+    public static List<Integer> finishRaces(DetsimWorld world) {
+        long[] bits = DetsimRaces.finish(world);
+        return bits.length == 0 ? List.of() : BitSet.valueOf(bits).stream().boxed().toList();
     }
 
     /** Instruments the fields and classes that the options watch, and records their accesses. */

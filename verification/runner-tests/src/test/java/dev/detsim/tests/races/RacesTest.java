@@ -29,7 +29,9 @@ class RacesTest {
                 .selectors(selectClass(SevenRaces.class), selectClass(OrderedPrograms.class),
                         selectClass(StaleReads.class), selectClass(OrderInTheJdk.class),
                         selectClass(OrderOfInitializers.class), selectClass(MixedAccesses.class),
-                        selectClass(DistinctElements.class), selectClass(OrderAroundWait.class))
+                        selectClass(DistinctElements.class), selectClass(OrderAroundWait.class),
+                        selectClass(OrderOfTasks.class), selectClass(OrderOfLocks.class),
+                        selectClass(HarmlessRaces.class), selectClass(RaceOracle.class))
                 .build();
         var listener = new SummaryGeneratingListener();
         LauncherFactory.create().execute(programs, listener);

@@ -1,0 +1,56 @@
+package dev.detsim.agent.statics;
+
+import dev.detsim.agent.rewrite.AccessLevel;
+import dev.detsim.agent.rewrite.Fallbacks;
+import dev.detsim.agent.rewrite.MethodReferences;
+import dev.detsim.agent.rewrite.RaceHooks;
+import dev.detsim.agent.rewrite.RaceHooks.Watched;
+import java.util.function.Predicate;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+
+/** Decides which accesses of a class with scheduling points the race detector sees, and inserts its hooks. */
+final class ClassRaceHooks {
+    private final Site site;
+    private final MethodReferences references;
+    private final Fallbacks fallbacks;
+    private final boolean synchronizes;
+
+    /** Analyzes a class, which must not have its scheduling points yet. */
+    ClassRaceHooks(Site site, MethodReferences references, Fallbacks fallbacks) {
+        this.site = site;
+        this.references = references;
+        this.fallbacks = fallbacks;
+        synchronizes = RaceHooks.ON
+                && (site.node().fields.stream().anyMatch(field -> (field.access & Opcodes.ACC_VOLATILE) != 0)
+                        || site.node().methods.stream().anyMatch(LibraryMethods::synchronizes));
+    }
+
+    /** Inserts the hooks into a method that has its points, and returns whether the class has changed. */
+    boolean insert(MethodNode method, AccessLevel level, Predicate<AbstractInsnNode> isProbe) {
+        Watched watched = watched(method, level);
+        boolean changed = insert(method, watched, isProbe);
+        if (watched == Watched.ALL) {
+            // These lambdas get no scheduling points, so that a run is the same in every JVM.
+            for (MethodNode lambda : references.rewriteRest(method)) {
+                changed |= insert(lambda, watched, _ -> false);
+            }
+        }
+        return changed;
+    }
+
+    private boolean insert(MethodNode method, Watched watched, Predicate<AbstractInsnNode> isProbe) {
+        return new RaceHooks(site.node(), method, watched, site::declaration, isProbe)
+                .insert(references.lineOf(method));
+    }
+
+    private Watched watched(MethodNode method, AccessLevel level) {
+        if (level == AccessLevel.OWN || level == AccessLevel.MEMORY) {
+            return Watched.ALL;
+        }
+        return level == AccessLevel.KEPT || fallbacks.of(method.name, method.desc) != Fallbacks.Step.FULL
+                ? Watched.NOTHING
+                : synchronizes ? Watched.PUBLICATIONS : Watched.PRIMITIVES;
+    }
+}

@@ -1,0 +1,91 @@
+package java.lang;
+
+import dev.detsim.hooks.Nullable;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.Collection;
+import java.util.Map;
+import jdk.internal.misc.Unsafe;
+
+/** Decides whether a race is the program's, names its object, and passes it to the world's witness. */
+final class DetsimRaceReports {
+    private DetsimRaceReports() {
+    }
+
+    /** Reports a race on an object, unless the race is null. */
+    static void report(Object o, DetsimShadow shadow, DetsimRaceCell.@Nullable Conflict race) {
+        DetsimRaceCall call = race == null ? null : race.second().call;
+        if (race == null || call != null && race.first().place.equals(call.reportedWith)) {
+            return;
+        }
+        DetsimMode.enterReal();
+        try {
+            if (call != null && (!DetsimRaceFrames.leadTo(call.place) || isSingletonOfJdk(o))) {
+                shadow.isInternal = true;
+                return;
+            }
+            if (call != null) {
+                call.reportedWith = race.first().place;
+            }
+            var found = new DetsimRace(name(o, race), race.first().describe(), race.second().describe());
+            DetsimOptimisticRead read = (race.first().writes ? race.second() : race.first()).optimistic;
+            if (read == null || !read.explains(found)) {
+                race.second().clock.thread.world.races.witness.saw(found);
+            }
+        } finally {
+            DetsimMode.exitReal();
+        }
+    }
+
+    /** Returns whether the JDK shares the object by itself, as it does with a placeholder for results that nobody reads. */
+    private static boolean isSingletonOfJdk(Object o) {
+        Unsafe unsafe = Unsafe.getUnsafe();
+        for (Field field : o.getClass().getClassLoader() == null ? o.getClass().getDeclaredFields() : new Field[0]) {
+            if (Modifier.isStatic(field.getModifiers()) && !field.getType().isPrimitive()
+                    && unsafe.getReference(unsafe.staticFieldBase(field), unsafe.staticFieldOffset(field)) == o) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Prefers the object that the program has called to the private parts of that object. */
+    private static String name(Object o, DetsimRaceCell.Conflict race) {
+        DetsimRaceCall first = race.first().call;
+        DetsimRaceCall second = race.second().call;
+        if (first == null || second == null) {
+            return o.getClass().isArray() ? nameOf(o.getClass())
+                    : (second == null ? race.second() : race.first()).memory;
+        }
+        DetsimRaceCall writer = race.first().writes ? first : second;
+        Class<?> type = writer.usesReceiver || first.receiver == second.receiver ? publicForm(writer.receiver) : null;
+        if (type == null && !o.getClass().isArray()) {
+            type = publicForm(o.getClass());
+            type = type == null ? o.getClass().getNestHost() : type;
+        } else if (type == null) {
+            Class<?> owner = second.owner == null ? Object.class : second.owner.getNestHost();
+            boolean isInCollection = o instanceof Object[]
+                    && (Collection.class.isAssignableFrom(owner) || Map.class.isAssignableFrom(owner));
+            type = isInCollection ? owner : o.getClass();
+        }
+        return nameOf(type);
+    }
+
+    /** Returns the nearest class that a program can name; null for a view, an iterator, a wrapper or a lambda. */
+    private static @Nullable Class<?> publicForm(@Nullable Class<?> type) {
+        Class<?> form = type;
+        while (form != null && form.getModule().isNamed() && form.getSuperclass() != null
+                && !(Modifier.isPublic(form.getModifiers()) && form.getModule().isExported(form.getPackageName()))) {
+            form = form.getSuperclass();
+        }
+        return form == null || form == Object.class || form.isHidden()
+                || form.getName().startsWith("java.util.Abstract")
+                        ? null : form;
+    }
+
+    /** Only the names of fields and of classes in {@code java.} have no space. */
+    private static String nameOf(Class<?> type) {
+        return type.isArray() ? "an element of " + type.getTypeName()
+                : type.getName().startsWith("java.") ? type.getName() : DetsimRace.OBJECT + type.getName();
+    }
+}

@@ -1,0 +1,133 @@
+package dev.detsim.tests.races;
+
+import static dev.detsim.tests.races.Pairs.assertOnlyRacyIsReported;
+import static dev.detsim.tests.races.Pairs.inTurn;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.detsim.Race;
+import java.io.File;
+import java.math.BigDecimal;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.text.Collator;
+import java.text.MessageFormat;
+import java.text.NumberFormat;
+import java.text.SimpleDateFormat;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.Date;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Properties;
+import java.util.TimeZone;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import javax.crypto.KeyGenerator;
+import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Test;
+
+/** The JDK's caches race on purpose, and are not reported. The mutable objects behind them are. */
+class HarmlessRaces {
+    private static <T> void assertShareable(Callable<T> create, Function<T, ?> use) {
+        for (int seed = 0; seed < 2; seed++) {
+            assertThat(Runs.run(seed, _ -> {
+                T shared = create.call();
+                Pairs.Work work = () -> assertThat(use.apply(shared)).isNotNull();
+                inTurn(work, work);
+            }).races()).isEmpty();
+        }
+    }
+
+    @Test
+    void immutableObjectsFillTheirCaches() {
+        assertShareable(() -> "a".repeat(9), String::hashCode);
+        assertShareable(() -> new BigDecimal("1.5").pow(30), number -> number + " " + number.precision());
+        assertShareable(() -> URI.create("http://a/b?c#d"), uri -> uri.getSchemeSpecificPart() + uri.hashCode());
+        assertShareable(() -> Path.of("a/b"), path -> path.getNameCount() + " " + path + new File("a").toPath());
+        assertShareable(() -> Pattern.compile("(?<x>a)+"), pattern -> pattern.matcher("aa").replaceAll("${x}"));
+        assertShareable(() -> DateTimeFormatter.ofPattern("MMMM uuuu", Locale.FRANCE), LocalDate.EPOCH::format);
+        assertShareable(() -> TimeZone.getTimeZone("Europe/Paris"), zone -> zone.toZoneId() + " " + zone.getOffset(0));
+        assertShareable(() -> ZoneId.of("Asia/Tokyo"), LocalDate.of(2040, 1, 1)::atStartOfDay);
+        assertShareable(Base64::getEncoder, encoder -> encoder.encodeToString(new byte[9]));
+        assertShareable(() -> new IllegalStateException("a"), Throwable::getStackTrace);
+        assertShareable(Properties::new, properties -> properties.keySet().size());
+    }
+
+    @Test
+    void collectionsThatNoThreadChangesCreateTheirViews() {
+        List.<Callable<Map<Integer, Integer>>>of(() -> new HashMap<>(Map.of(1, 1)), () -> new TreeMap<>(Map.of(1, 1)),
+                () -> Collections.unmodifiableMap(new HashMap<>(Map.of(1, 1))), () -> Map.of(1, 1, 2, 2))
+                .forEach(create -> assertShareable(create, map -> map.keySet() + " " + map.values() + map.entrySet()));
+    }
+
+    /** Each call uses a locale that the JVM has not loaded before. */
+    @Test
+    void separateObjectsShareTheCachesOfTheJdk() {
+        assertShareable(() -> Locale.KOREA, locale -> String.format(locale, "%,d %.2f %tB", 1_000, 0.5, new Date(0)));
+        assertShareable(() -> Locale.ITALY, locale -> new SimpleDateFormat("EEEE zzzz", locale).format(new Date(0)));
+        assertShareable(() -> Locale.JAPAN, locale -> NumberFormat.getCurrencyInstance(locale).format(1.5)
+                + new MessageFormat("{0,number}", locale).format(new Object[] {1}));
+        assertShareable(() -> Locale.GERMANY, locale -> Collator.getInstance(locale).compare("a", "b"));
+        assertShareable(() -> "a", text -> StandardCharsets.UTF_16.encode(text));
+        assertShareable(() -> "SHA-512", name -> unchecked(() -> MessageDigest.getInstance(name).digest()));
+        assertShareable(() -> "AES", name -> unchecked(() -> KeyGenerator.getInstance(name).generateKey()));
+        assertShareable(() -> "a", name -> unchecked(
+                () -> DocumentBuilderFactory.newInstance().newDocumentBuilder().newDocument().createElement(name)));
+    }
+
+    private static Object unchecked(Callable<?> call) {
+        try {
+            return call.call();
+        } catch (Exception e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    @Test
+    void aCachedViewHidesNoEarlierChange() {
+        assertOnlyRacyIsReported("java.util.HashMap", racy -> {
+            var map = new HashMap<Integer, Integer>();
+            inTurn(() -> {
+                (racy ? map : new HashMap<Integer, Integer>()).put(1, 1);
+                assertThat(map.values()).isNotNull();
+            }, () -> assertThat(map.values().iterator().hasNext()).isEqualTo(racy));
+        });
+    }
+
+    private static final class Names extends HashSet<String> {
+        private static final long serialVersionUID = 1;
+    }
+
+    @Test
+    void aReportNamesTheObjectThatTheProgramUses() {
+        assertThat(Runs.races(_ -> {
+            var set = new HashSet<String>();
+            var names = new Names();
+            var digest = MessageDigest.getInstance("MD5");
+            var list = Collections.synchronizedList(new ArrayList<>(List.of(1)));
+            inTurn(() -> {
+                set.add("a");
+                names.add("a");
+                digest.update((byte) 1);
+                list.add(2);
+            }, () -> {
+                assertThat(new ArrayList<>(set).size()).isOne();
+                names.clear();
+                digest.reset();
+                assertThat(list.stream().toList().size()).isEqualTo(2);
+            });
+        })).extracting(Race::memory).containsExactly("java.util.HashSet", "an object of " + Names.class.getName(),
+                "java.security.MessageDigest", "java.util.ArrayList");
+    }
+}
