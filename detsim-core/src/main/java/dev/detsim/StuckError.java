@@ -15,7 +15,7 @@ public final class StuckError extends AssertionError {
                 + " is only slow, raise -Ddetsim.watchdog.\nStuck thread: " + thread);
     }
 
-    /** For a world that has made no progress because the JVM was collecting garbage. */
+    /** For a world that has made no progress because the JVM was collecting garbage, or that was cut off. */
     public StuckError(String advice) {
         super(advice);
     }

@@ -131,6 +131,11 @@ public interface DriverContext {
      */
     void work(LongSupplier nanos);
 
+    /** Runs a wait of the calling thread that a fault causes, and that therefore does not count as a slow reaction of its process. */
+    default void stall(Runnable wait) {
+        wait.run();
+    }
+
     /** A queue on which simulated threads wait for a device. */
     WaitQueue newWaitQueue();
 

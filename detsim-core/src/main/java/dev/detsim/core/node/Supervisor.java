@@ -217,6 +217,7 @@ final class Supervisor {
         boolean again = isPolicy || (ending.errorClock().hasFailedCallWithin(LONGEST_SHUTDOWN, clock.now())
                 && (status != 0 || ending.startUp().untilListening().isPresent()));
         if (ending != stopped) {
+            ending.endsByItself();
             log.symptoms.nodes.exited(host.name(), status, again, () -> ending.lastWords().toString());
         }
         if (again && ending != stopped) {

@@ -24,6 +24,7 @@ public final class SimProcess extends DetsimProcess implements Owner {
     private boolean alive = true;
     private final ProcessState state;
     private boolean shuttingDown;
+    private boolean hasEndedByItself;
     private int users;
     private final ThreadCount platformThreads = new ThreadCount();
     private ForkJoinPool pool;
@@ -141,6 +142,16 @@ public final class SimProcess extends DetsimProcess implements Owner {
     public void end() {
         alive = false;
         state.end();
+    }
+
+    /** Notes that the process ends without a kill, a signal or a power failure. */
+    public void endsByItself() {
+        hasEndedByItself = true;
+    }
+
+    /** Returns whether {@link #endsByItself} was called. */
+    public boolean hasEndedByItself() {
+        return hasEndedByItself;
     }
 
     @Override

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/** The runs of this JVM that have lasted for a while, with their busiest threads. It is for progress lines, and never changes a run. */
+/** The runs of this JVM that have lasted for a while, with their busiest threads. It is for messages, and never changes a run. */
 public final class SlowRuns {
     /** Number of the latest looks at a run that are evaluated. A run is listed once it has had that many. */
     private static final int LOOKS = 50;
@@ -47,14 +47,21 @@ public final class SlowRuns {
         age = age.plus(Watchdog.INTERVAL);
         running.addLast(thread);
         if (running.size() == LOOKS) {
-            running.stream().filter(name -> !name.isEmpty())
-                    .collect(Collectors.groupingBy(name -> name, TreeMap::new, Collectors.counting())).entrySet()
-                    .stream()
-                    .max(Map.Entry.comparingByValue()).ifPresent(busiest -> RUNS.put(this,
-                            new Run(plan.test(), plan.seed(), age, nanos, busiest.getKey(),
-                                    100 * busiest.getValue() / LOOKS)));
+            busiest().ifPresent(busiest -> RUNS.put(this,
+                    new Run(plan.test(), plan.seed(), age, nanos, busiest.getKey(), 100 * busiest.getValue() / LOOKS)));
             running.removeFirst();
         }
+    }
+
+    /** Returns the thread that was running at most of the latest looks, or an empty name for none. */
+    String busiestThread() {
+        return busiest().map(Map.Entry::getKey).orElse("");
+    }
+
+    private Optional<Map.Entry<String, Long>> busiest() {
+        return running.stream().filter(name -> !name.isEmpty())
+                .collect(Collectors.groupingBy(name -> name, TreeMap::new, Collectors.counting())).entrySet().stream()
+                .max(Map.Entry.comparingByValue());
     }
 
     /** Removes the run from the list. */

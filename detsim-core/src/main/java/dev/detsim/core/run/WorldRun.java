@@ -164,8 +164,9 @@ final class WorldRun {
 
     private Stuck stuck() {
         Leftover running = watched.runningThread();
-        return new Stuck(running, new StuckError(options.watchdog(), watchdog.reason(),
-                running.thread() + "\n" + running.state()));
+        String thread = running.thread() + "\n" + running.state();
+        return new Stuck(running, cutOff.hasExpired() ? new StuckError(thread)
+                : new StuckError(options.watchdog(), watchdog.reason(), thread));
     }
 
     /** Ends a world whose step does not; false if its thread cannot be reached, as it waits within the JVM. */
@@ -184,7 +185,14 @@ final class WorldRun {
         if (broken != null) {
             return broken;
         }
-        return stuck == null ? world.outcome.failure() : stuck.error;
+        Throwable last = stuck == null ? world.outcome.failure() : stuck.error;
+        return cutOff.hasExpired() ? failureBeforeCutOff().orElse(last) : last;
+    }
+
+    /** A run may have failed by itself, and then have been cut off in its teardown or while its threads were ending. */
+    private Optional<Throwable> failureBeforeCutOff() {
+        Throwable first = world.outcome.failure();
+        return first instanceof StuckError ? world.outcome.testFailure() : Optional.ofNullable(first);
     }
 
     /** Returns null if the world ends, and else why it is given up. */
@@ -196,7 +204,7 @@ final class WorldRun {
             }
             slow.look(watched.runningName(), world.clock.now());
             if (cutOff.expires()) {
-                world.cutOff();
+                world.cutOff(slow.busiestThread());
                 watchdog = new Watchdog(LAST_STEP);
             }
             if (!watchdog.look(watched.sight())) {

@@ -133,10 +133,7 @@ final class WorldSim implements Sim {
     void end() {
         finishFaults();
         world.effects.awaitRestart();
-        for (long until = 0; until < world.uncaught.settledAt();) {
-            until = world.uncaught.settledAt();
-            world.effects.pauseUntil(until);
-        }
+        world.uncaught.awaitStops(this::endFaults, world.effects::pauseUntil);
         world.effects.outages.count();
         reach.count();
         if (hasMissedFaults && !hasHadFaults) {
@@ -144,14 +141,23 @@ final class WorldSim implements Sim {
         }
     }
 
-    @Override
-    public void heal() {
-        here();
-        finishFaults();
+    private void endFaults() {
+        stopNemesis();
+        nodes.nodes().forEach(Node::resume);
+    }
+
+    private void stopNemesis() {
         if (nemesis != null) {
             nemesis.stop();
             nemesis = null;
         }
+    }
+
+    @Override
+    public void heal() {
+        here();
+        finishFaults();
+        stopNemesis();
         world.faultsEnd();
         if (world.drivers.network() != null) {
             world.drivers.network().heal();

@@ -23,6 +23,8 @@ public enum Omission {
     RESTART,
     /** A single error that no call could get. */
     UNUSED_ERROR,
+    /** A node whose process was ended from outside while it still had time to stop after an uncaught exception. */
+    OWN_STOP,
     /** Longer outages. The subject is the way to get them. */
     LONGER_OUTAGES,
     /** The full speed of a node that was throttled. */

@@ -10,11 +10,15 @@ import java.util.function.Function;
  */
 public final class ThreadReport {
     private static final int FRAMES = 20;
+    /** A busy thread may be deep inside a library, such as a logger, far from its loop. */
+    private static final int FRAMES_OF_BUSY_THREAD = 50;
     private final LockGraph locks;
+    private final int mostFrames;
     private final StringBuilder text = new StringBuilder();
 
-    private ThreadReport(LockGraph locks) {
+    private ThreadReport(LockGraph locks, int mostFrames) {
         this.locks = locks;
+        this.mostFrames = mostFrames;
     }
 
     /** Returns the error that {@code create} makes of a report on deadlocked threads. Its stack trace shows where they wait. */
@@ -33,7 +37,7 @@ public final class ThreadReport {
         DetsimMode.enterReal();
         try {
             LockGraph locks = new LockGraph(threads);
-            ThreadReport dump = new ThreadReport(locks);
+            ThreadReport dump = new ThreadReport(locks, FRAMES);
             locks.snapshots().forEach(dump::describe);
             ThreadSummary summary = new ThreadSummary(locks);
             T error =
@@ -47,11 +51,19 @@ public final class ThreadReport {
 
     /** One thread that is given up; called by itself or while the world does not run. */
     public static Leftover leftover(Threads threads, SimThread t) {
+        return new Leftover(name(t), stateOf(threads, t, FRAMES));
+    }
+
+    /** Returns the name, the state and the stack of a busy thread; called as {@link #leftover}. */
+    public static String ofBusyThread(Threads threads, SimThread t) {
+        return name(t) + " " + stateOf(threads, t, FRAMES_OF_BUSY_THREAD);
+    }
+
+    private static String stateOf(Threads threads, SimThread t, int mostFrames) {
         DetsimMode.enterReal();
         try {
             Snapshot s = Snapshot.of(t.vehicle());
-            return new Leftover(name(t),
-                    s == null ? "has ended" : new ThreadReport(new LockGraph(threads.list())).state(s));
+            return s == null ? "has ended" : new ThreadReport(new LockGraph(threads.list()), mostFrames).state(s);
         } finally {
             DetsimMode.exitReal();
         }
@@ -112,7 +124,7 @@ public final class ThreadReport {
     private void frames(StackTraceElement[] stack) {
         int shown = 0;
         for (StackTraceElement e : stack) {
-            if (shown < FRAMES && !isOurs(e)) {
+            if (shown < mostFrames && !isOurs(e)) {
                 text.append("        at ").append(e).append('\n');
                 shown++;
             }

@@ -11,6 +11,7 @@ import dev.detsim.core.driver.Reason;
 import dev.detsim.core.driver.WaitQueue;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
+import dev.detsim.core.process.ErrorClock;
 import dev.detsim.core.process.ProcessKilled;
 import dev.detsim.core.random.Draws;
 import dev.detsim.core.time.TimerEntry;
@@ -222,6 +223,17 @@ final class WorldContext implements DriverContext {
         SimThread t = threads.running();
         if (t != null) {
             t.state.moved();
+        }
+    }
+
+    @Override
+    public void stall(Runnable wait) {
+        ErrorClock reaction = processes.current().errorClock();
+        reaction.stall(now());
+        try {
+            wait.run();
+        } finally {
+            reaction.resume(now());
         }
     }
 

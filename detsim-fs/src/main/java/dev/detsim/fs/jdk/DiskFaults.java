@@ -141,9 +141,11 @@ public final class DiskFaults {
         for (Rule rule : here.rules()) {
             if (here.strikes(rule, DiskError.STALL, file)) {
                 struck("disk-stall", DiskError.STALL, file);
-                while (here.rules().contains(rule)) {
-                    stalled.await(Long.MAX_VALUE, false);
-                }
+                world.stall(() -> {
+                    while (here.rules().contains(rule)) {
+                        stalled.await(Long.MAX_VALUE, false);
+                    }
+                });
             }
         }
     }

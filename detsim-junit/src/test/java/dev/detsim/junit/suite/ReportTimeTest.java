@@ -9,6 +9,7 @@ import dev.detsim.runner.option.Knobs;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.session.SubjectRunner;
 import dev.detsim.runner.trial.Defaults;
+import dev.detsim.tests.budget.PlainBudgetSamples.FailsAndLoops;
 import dev.detsim.tests.budget.PlainBudgetSamples.OneTest;
 import dev.detsim.tests.budget.PlainBudgetSamples.TwoTests;
 import dev.detsim.tests.sharing.SharesJvms;
@@ -71,6 +72,14 @@ class ReportTimeTest {
         assertThat(machine.printed()).contains("ran 30 of seeds 0 to 29", "the late bug");
         options.put("detsim.shard", "merge");
         assertThat(failuresOf(OneTest.class)).singleElement().asString().contains("the early bug");
+    }
+
+    @Test
+    void aSeedThatIsCutOffKeepsTheFailureOfAnEarlierTest() throws Exception {
+        options.putAll(Map.of("detsim.seeds", "2", "detsim.timeLimit", "10h", "detsim.explain", "0"));
+        machine.isEndless = plan -> plan.seed() == 1;
+        assertThat(failuresOf(FailsAndLoops.class)).singleElement().asString().contains("the bug");
+        assertThat(machine.printed()).contains("seed 1 has no verdict");
     }
 
     private List<String> failuresOf(Class<?> type) throws Exception {

@@ -2,7 +2,9 @@ package dev.detsim.tests.budget;
 
 import dev.detsim.api.Detsim;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /** Plain tests that fail in certain seeds. */
 public final class PlainBudgetSamples {
@@ -20,6 +22,22 @@ public final class PlainBudgetSamples {
         @Test
         void failsLate() {
             failIn(50, "the late bug");
+        }
+    }
+
+    /** In seed 1, its first test fails and its second one never ends. */
+    @TestMethodOrder(MethodOrderer.MethodName.class)
+    public static final class FailsAndLoops {
+        @Test
+        void first() {
+            failIn(1, "the bug");
+        }
+
+        @Test
+        void second() throws InterruptedException {
+            if (seed() == 1) {
+                LoopingSamples.forever();
+            }
         }
     }
 

@@ -7,6 +7,9 @@ public interface FindingLog {
     /** Queues a finding. Any thread may call this method. */
     void add(Finding finding);
 
+    /** Returns the command that repeats a run, which need not have failed. Any thread may call this method. */
+    String commandFor(Finding run);
+
     /** Prints the queued findings up to an {@linkplain Finding#order order}. Returns whether some are not saved yet, and need another call. */
     boolean publish(int upTo);
 }

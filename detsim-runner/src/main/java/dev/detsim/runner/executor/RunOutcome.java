@@ -3,6 +3,7 @@ package dev.detsim.runner.executor;
 import dev.detsim.RunResult;
 import dev.detsim.runner.verdict.KnownFailure;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -14,13 +15,16 @@ import java.util.Set;
  * @param refused  the reasons why tests cannot be simulated, by test ID
  * @param ignored  the IDs of the tests about which the run shows nothing
  * @param hasForgiven whether the run had a failure that does not count
+ * @param cutOff   the name and the stack of its busiest thread, if a budget has ended the run
  */
 public record RunOutcome(Kind kind, RunResult run, Map<String, Throwable> failures, Set<KnownFailure> known,
-        Map<String, String> refused, Set<String> ignored, boolean hasForgiven) {
+        Map<String, String> refused, Set<String> ignored, boolean hasForgiven, Optional<String> cutOff) {
     /** The classes of runs. A run of several tests has the first one that applies. */
     public enum Kind {
         /** Something failed, a thread could not be stopped, or the JVM died. */
         FAILED,
+        /** A budget has ended the run, which therefore shows nothing. */
+        CUT_OFF,
         /** A plain test needed something that is not simulated. */
         REFUSED,
         /** The baseline excuses a failure. */

@@ -7,6 +7,8 @@ import dev.detsim.runner.identity.FailureIdentity;
 import dev.detsim.runner.jvm.Conditions;
 import dev.detsim.runner.jvm.Forks;
 import dev.detsim.runner.jvm.SeedProcess;
+import dev.detsim.runner.report.Figures;
+import dev.detsim.runner.report.Plain;
 import dev.detsim.runner.report.Progress;
 import dev.detsim.runner.shard.MergedUnits;
 import dev.detsim.runner.sweep.Deadline;
@@ -30,6 +32,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
@@ -63,6 +66,10 @@ public final class Runs implements AutoCloseable {
         private final int earlierFailures;
         private volatile StopReason stop = StopReason.COMPLETE;
         private volatile Optional<String> refusal = Optional.empty();
+        /** The name of a run that was cut off. */
+        private volatile Optional<String> cutOff = Optional.empty();
+        /** The real time of the longest run without a cut-off time. */
+        private final AtomicLong longestNanos = new AtomicLong();
         private @Nullable Deadline nextLine;
 
         State(Check check, Supplier<Deadline> deadline, int earlierFailures) {
@@ -137,12 +144,48 @@ public final class Runs implements AutoCloseable {
      * @param origin describes how to repeat the run, and is called only if it has failed or has a likely bug
      */
     public RunOutcome run(RunOptions options, int order, Function<RunResult, Finding.Origin> origin) {
-        return add(classify(options, target.run(options)), order, origin);
+        return add(tryOut(options), order, origin);
     }
 
     /** Makes a run without recording it: one that repeats a recorded failure, or one that the caller will {@link #add}. */
     public RunOutcome tryOut(RunOptions options) {
-        return classify(options, target.run(options));
+        return classify(options, timed(options, target::run));
+    }
+
+    /** Returns options with which a run that starts now ends soon after the deadline of a budget. Pass its outcome to {@link #reportCutOff}. */
+    public RunOptions limited(RunOptions options) {
+        return limited(options, deadline());
+    }
+
+    RunOptions limited(RunOptions options, Deadline deadline) {
+        long usual = Math.max(context.time().first().coldTime().toNanos(), state.longestNanos.get());
+        return context.time().isBudgeted() ? Overruns.limited(options, deadline, Duration.ofNanos(usual)) : options;
+    }
+
+    /** Makes a run. One without a cut-off time shows how long the limited ones may need. */
+    RunResult timed(RunOptions options, Function<RunOptions, RunResult> runner) {
+        if (!context.time().isBudgeted() || options.cutOff().isPresent()) {
+            return runner.apply(options);
+        }
+        long start = trial.around().clocks().nanos();
+        var run = runner.apply(options);
+        state.longestNanos.accumulateAndGet(trial.around().clocks().nanos() - start, Math::max);
+        return run;
+    }
+
+    /** Prints a warning if a run was cut off, because it may have been in an endless loop. The origin is empty if no plan repeats the run. */
+    public void reportCutOff(RunOutcome outcome, String name, Supplier<Optional<Finding.Origin>> origin) {
+        outcome.cutOff().ifPresent(thread -> {
+            state.cutOff = Optional.of(name);
+            var run = outcome.run();
+            String repeat = origin.get().map(own -> new Finding(state.check, trial.subject(), 0, own, run, Map.of()))
+                    .map(finding -> "To repeat it without that limit: " + context.log().commandFor(finding))
+                    .orElse("To repeat it, run the search without detsim.budget");
+            trial.warn(Plain.text("""
+                    %s has no verdict: detsim.budget has cut it off at %s of virtual time. Look for an endless loop.
+                    Busiest thread: %s
+                    %s""".formatted(name, Figures.seconds(run.nanos()), thread.stripTrailing(), repeat)));
+        });
     }
 
     /** Repeats the trial's only run with its files, for a report. Its output goes where that of a sweep would. */
@@ -170,8 +213,14 @@ public final class Runs implements AutoCloseable {
         return add(classify(options, run), 0, _ -> new Finding.Seed(options.plan()));
     }
 
-    /** Records a classified run, and returns it. The other parameters are those of {@link #run}. */
+    /** Records a classified run, unless it was only cut off, and returns it. The other parameters are those of {@link #run}. */
     public RunOutcome add(RunOutcome outcome, int order, Function<RunResult, Finding.Origin> origin) {
+        if (outcome.cutOff().isPresent() && !isCanceled()) {
+            state.stop = StopReason.OUT_OF_TIME;
+        }
+        if (outcome.kind() == RunOutcome.Kind.CUT_OFF) {
+            return outcome;
+        }
         var run = outcome.run();
         record().countRun(state.check);
         addEvidence(outcome);
@@ -317,6 +366,9 @@ public final class Runs implements AutoCloseable {
 
     /** Returns the coverage of the check, from what has happened to its runs. */
     public Coverage coverage() {
+        if (state.cutOff.isPresent() && !hasFailed() && state.stop != StopReason.CANCELED) {
+            return coverage(StopReason.CUT_OFF, state.cutOff.get() + " did not end within detsim.budget");
+        }
         var status = hasFailed() && state.stop != StopReason.CANCELED ? StopReason.FAILED
                 : state.refusal.isPresent() && !wasStopped() ? StopReason.REFUSED : state.stop;
         return new Coverage(state.check, status, count(), state.refusal.filter(_ -> status == StopReason.REFUSED));

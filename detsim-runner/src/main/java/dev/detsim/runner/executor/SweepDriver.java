@@ -3,6 +3,7 @@ package dev.detsim.runner.executor;
 import dev.detsim.RunResult;
 import dev.detsim.runner.report.HashFile;
 import dev.detsim.runner.report.Progress;
+import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.sweep.FirstSeeds;
 import dev.detsim.runner.sweep.Listener;
 import dev.detsim.runner.sweep.LostSeed;
@@ -14,8 +15,10 @@ import dev.detsim.runner.sweep.SweepPlan;
 import dev.detsim.runner.sweep.SweepResult;
 import dev.detsim.runner.sweep.Tally;
 import dev.detsim.runner.sweep.TimeShare;
+import dev.detsim.runner.verdict.Finding;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Connects a {@link Sweep} to {@link Runs}: it records each seed, publishes findings, prints progress, and decides when to stop. */
 final class SweepDriver implements Sweep.Control, Listener {
@@ -27,6 +30,8 @@ final class SweepDriver implements Sweep.Control, Listener {
     private final Progress progress;
     private final Listener next;
     private final TimeShare time;
+    /** The deadline of the sweep, for its workers. */
+    private volatile Deadline deadline;
     private long admitted;
     private boolean hasUnsaved;
 
@@ -34,6 +39,7 @@ final class SweepDriver implements Sweep.Control, Listener {
         this.runs = runs;
         this.rules = rules;
         time = runs.context().time();
+        deadline = runs.deadline();
         var trial = runs.trial();
         progress = runs.progress(trial.subject().spoken(), trial.plan().seeds().count());
         next = trial.settings().files().hashes()
@@ -43,10 +49,19 @@ final class SweepDriver implements Sweep.Control, Listener {
 
     SweepResult run(SweepPlan plan, SeedRunner runner, RealClocks clocks) {
         try (var _ = LastWords.of(() -> runs.trial().print(progress.line() + "; the JVM was shut down"))) {
-            var result = new Sweep(plan, clocks, this).run(runner, runs.trial().body(), this);
+            var result = new Sweep(plan, clocks, this).run(limited(plan, runner), runs.trial().body(), this);
             result.tally().addCountedElsewhere(runs.context().counted());
             return result;
         }
+    }
+
+    /** The first seed of each worker always runs to its end. */
+    private SeedRunner limited(SweepPlan plan, SeedRunner runner) {
+        return (options, body) -> {
+            boolean isFirst = IntStream.range(0, Math.min(plan.parallel(), plan.seeds().count()))
+                    .anyMatch(index -> plan.seeds().at(index) == options.seed());
+            return runs.timed(isFirst ? options : runs.limited(options, deadline), own -> runner.run(own, body));
+        };
     }
 
     @Override
@@ -60,10 +75,14 @@ final class SweepDriver implements Sweep.Control, Listener {
         if (admitted++ >= first().runs().size() && (time.isBudgeted() || !time.variety().isConcurrent())) {
             time.variety().add(run);
         }
-        if (!LostSeed.is(run)) {
+        deadline = runs.deadline();
+        if (!LostSeed.is(run) && Overruns.busiestThread(run).isEmpty()) {
             rules.observer().accept(run);
         }
-        return runs.addSeed(runs.trial().plan().options(run.seed()), run).run();
+        var options = runs.trial().plan().options(run.seed());
+        var outcome = runs.addSeed(options, run);
+        runs.reportCutOff(outcome, "seed " + run.seed(), () -> Optional.of(new Finding.Seed(options.plan())));
+        return outcome.run();
     }
 
     @Override

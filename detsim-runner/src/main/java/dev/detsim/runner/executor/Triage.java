@@ -33,6 +33,7 @@ import org.opentest4j.TestAbortedException;
  * <ul>
  * <li>The baseline excuses it, and every exception that it suppresses.
  * <li>It is a refusal, or comes after one in the same run and may be its consequence.
+ * <li>It is the error with which a budget has {@linkplain Overruns cut off} the run.
  * <li>It belongs to a test that is not selected, and that ran only because a saved plan needs it.
  * </ul>
  *
@@ -83,6 +84,7 @@ public record Triage(Subject selection, Baseline baseline, FailureIdentity ident
         private final Triage rules;
         private final Subject subject;
         private final RunResult raw;
+        private final Optional<String> cutOff;
         private final Predicate<String> canPass;
         private final Map<String, Throwable> failures = new LinkedHashMap<>();
         private final Set<KnownFailure> known = new LinkedHashSet<>();
@@ -93,7 +95,8 @@ public record Triage(Subject selection, Baseline baseline, FailureIdentity ident
         Run(Triage rules, Subject subject, RunResult raw, Predicate<String> canPass) {
             this.rules = rules;
             this.subject = subject;
-            this.raw = raw;
+            this.raw = Overruns.withoutVerdict(raw);
+            cutOff = Overruns.busiestThread(raw);
             this.canPass = canPass;
         }
 
@@ -126,7 +129,8 @@ public record Triage(Subject selection, Baseline baseline, FailureIdentity ident
             var run = new RunResult(raw.seed(), failure, raw.steps(), raw.nanos(), raw.hash(), raw.recording(),
                     raw.counters(),
                     raw.leftovers(), raw.races(), tests, raw.missingServers());
-            return new RunOutcome(kind(), run, failures, known, refused, ignored, hasForgiven || !known.isEmpty());
+            return new RunOutcome(kind(), run, failures, known, refused, ignored, hasForgiven || !known.isEmpty(),
+                    cutOff);
         }
 
         private boolean isOfTest(Throwable thrown) {
@@ -186,6 +190,8 @@ public record Triage(Subject selection, Baseline baseline, FailureIdentity ident
         private RunOutcome.Kind kind() {
             if (!failures.isEmpty()) {
                 return RunOutcome.Kind.FAILED;
+            } else if (cutOff.isPresent()) {
+                return RunOutcome.Kind.CUT_OFF;
             } else if (!refused.isEmpty()) {
                 return RunOutcome.Kind.REFUSED;
             } else if (!known.isEmpty()) {

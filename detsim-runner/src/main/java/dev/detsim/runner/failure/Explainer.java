@@ -1,6 +1,7 @@
 package dev.detsim.runner.failure;
 
 import dev.detsim.RunResult;
+import dev.detsim.core.trace.CounterNames;
 import dev.detsim.runner.executor.RunContext;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.report.DetailedRun;
@@ -55,6 +56,12 @@ public final class Explainer implements AutoCloseable {
         this.grouping = grouping;
         stages = new Stages(request.trial(), time, realTime, context.isCanceled());
         experiments = new Experiments(request.trial(), request.finding().run(), context, stages);
+        found = wasCutOff() ? request.finding().run() : null;
+    }
+
+    /** A run that has failed and was then cut off is not repeated, because it might never end. */
+    private boolean wasCutOff() {
+        return request.finding().run().counters().containsKey(CounterNames.CUT_OFF);
     }
 
     /** Takes a test through all stages. Returns empty if the finding of a search has passed when it was repeated. */
@@ -116,9 +123,11 @@ public final class Explainer implements AutoCloseable {
     private Replayer.Replayed replay(FailedTest test) {
         if (replayed == null) {
             reports(test).saveOutput();
-            replayed = stages.run(Stage.REPLAY,
-                    new Replayer(test.trial(), test.run(), experiments, request.files())::replay,
-                    reason -> Replayer.Replayed.unverified(Replay.never(reason)));
+            replayed = wasCutOff()
+                    ? Replayer.Replayed.unverified(Replay.never("detsim.budget has cut the run off after its failure"))
+                    : stages.run(Stage.REPLAY,
+                            new Replayer(test.trial(), test.run(), experiments, request.files())::replay,
+                            reason -> Replayer.Replayed.unverified(Replay.never(reason)));
         }
         return replayed;
     }

@@ -28,8 +28,9 @@ public final class ConditionsPhase implements Phase {
 
     /** Returns whether the time has cut off a search, which might have made a condition true. */
     static boolean lacksSearch(TestRecord record) {
-        return record.checks().stream().anyMatch(each -> each.status() == StopReason.OUT_OF_TIME
-                && (each.check() == Check.FAULTS || each.check() == Check.SCHEDULES));
+        return record.checks().stream()
+                .anyMatch(each -> (each.status() == StopReason.OUT_OF_TIME || each.status() == StopReason.CUT_OFF)
+                        && (each.check() == Check.FAULTS || each.check() == Check.SCHEDULES));
     }
 
     @Override

@@ -26,6 +26,7 @@ final class SavedPlanRuns {
     private final SavedPlan saved;
     private final boolean forbidsDelays;
     private boolean hasExcused;
+    private boolean hasCutOff;
 
     /** The trial of {@code runs} replays the file. */
     SavedPlanRuns(Runs runs, Path file, Planner planner) {
@@ -55,13 +56,21 @@ final class SavedPlanRuns {
                             .formatted(file));
             return new PlanResult(PlanResult.Kind.NO_LONGER_APPLIES, "", result.plan(), result.run());
         }
+        if (hasCutOff && result.kind() == PlanResult.Kind.PASSES) {
+            result = new PlanResult(PlanResult.Kind.NO_LONGER_APPLIES, ": a variant was cut off", result.plan(),
+                    result.run());
+        }
         runs.trial().print(result.line(file));
         return result;
     }
 
     /** A run that only misses a position of its plan shows nothing. The stated failure comes first in the report. */
     private RunResult run(RunOptions variant) {
-        var outcome = runs.tryOut(variant);
+        var outcome = runs.tryOut(variant.plan().equals(options.plan()) || variant.plan().equals(saved.plan()) ? variant
+                : runs.limited(variant));
+        hasCutOff |= outcome.cutOff().isPresent();
+        runs.reportCutOff(outcome, "a variant of the plan " + file,
+                () -> Optional.of(new Finding.Saved(file.toString(), variant.plan())));
         var failures = outcome.failures().values();
         hasExcused |= outcome.hasForgiven();
         boolean isStated =

@@ -101,7 +101,8 @@ public final class SeedPhase implements Phase {
             if (time.isBudgeted() && result.earlyStop().equals(Optional.of(StopReason.OUT_OF_TIME))) {
                 String reason = "its share of detsim.budget is used up; " + time.variety().level();
                 trial.say("ran no more seeds, because " + reason);
-                return runs.coverage(runs.coverage().status(), reason);
+                var coverage = runs.coverage();
+                return coverage.status() == StopReason.CUT_OFF ? coverage : runs.coverage(coverage.status(), reason);
             }
             return result.cancelled() ? runs.coverage(StopReason.CANCELED, "canceled after %d of %d seeds%s"
                     .formatted(result.tally().seeds(), planned, result.passed() ? ", none of which failed" : ""))

@@ -103,6 +103,8 @@ public final class CallSiteSearch implements CaseSearch {
         private int chosenCases;
         private int ranSeeds;
         private int ranCases;
+        /** The restarts that have left the agenda, and have not run. */
+        private int chosenRestarts;
         private long seedSteps;
         private long caseSteps;
         private int missed;
@@ -128,7 +130,8 @@ public final class CallSiteSearch implements CaseSearch {
             return results.plus(new FaultResults(RunCounts.NONE, ranCases, 0, 0, 0, Map.of(), Map.of(), Map.of()))
                     .covering(
                             new CallSiteCoverage(Set.copyOf(seen), Set.copyOf(tried), ranSeeds,
-                                    chosenCases - ranCases + agenda.size(), agenda.restarts(), missed, deepest, down));
+                                    chosenCases - ranCases + agenda.size(), agenda.restarts() + chosenRestarts, missed,
+                                    deepest, down));
         }
 
         private boolean hasEnoughFailures(int more) {
@@ -158,6 +161,7 @@ public final class CallSiteSearch implements CaseSearch {
             var chosen = isSeedDue || isAtLimit ? Optional.<CallSiteAgenda.Case>empty() : agenda.next();
             if (chosen.isPresent()) {
                 chosenCases++;
+                chosenRestarts += chosen.get().isRestart() ? 1 : 0;
                 return Optional.of(new Job(chosen.get().plan(), chosen, order));
             }
             if (chosenSeeds == seeds || (isAtLimit && !isSeedDue)) {
@@ -191,6 +195,9 @@ public final class CallSiteSearch implements CaseSearch {
         private void add(Job job, CaseRuns.Ran ran) {
             results = results.plus(ran.results());
             isFatal |= ran.isFatal();
+            if (ran.outcome().kind() == RunOutcome.Kind.CUT_OFF) {
+                return; // Its case is still left.
+            }
             cover(ran);
             if (job.chosen.isEmpty()) {
                 ranSeeds++;
@@ -202,6 +209,7 @@ public final class CallSiteSearch implements CaseSearch {
             caseSteps += ran.outcome().run().steps();
             var survey = ran.survey().callSites();
             var chosen = job.chosen.get();
+            chosenRestarts -= chosen.isRestart() ? 1 : 0;
             if (ran.results().runs().total() == 0 || (!chosen.isRestart() && survey.struck() != chosen.site())) {
                 missed++;
             } else {

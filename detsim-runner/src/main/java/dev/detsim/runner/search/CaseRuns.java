@@ -19,6 +19,7 @@ import dev.detsim.runner.sweep.Sweep;
 import dev.detsim.runner.verdict.Finding;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -59,13 +60,14 @@ record CaseRuns(Runs runs, RunOptions base) {
     }
 
     /**
-     * Runs a plan and records the run.
+     * Runs a plan and records the run. A budget can cut off any run but the one without faults.
      *
      * @param order the position of the run in its search
      * @param steps its faults and their code locations, in words
      */
     Ran run(RunPlan plan, Exploration exploration, int order, List<String> steps) {
-        var outcome = runs.tryOut(base.planned(plan).exploring(exploration));
+        var options = base.planned(plan).exploring(exploration);
+        var outcome = runs.tryOut(order == FaultSearch.BASE ? options : runs.limited(options));
         var run = outcome.run();
         if (exploration.listing() == Exploration.Listing.CALL_SITES && outcome.hasFailed() && !Sweep.isHarmful(run)
                 && outcome.failures().values().stream().allMatch(MissedPlace.class::isInstance)) {
@@ -73,9 +75,12 @@ record CaseRuns(Runs runs, RunOptions base) {
             return new Ran(outcome, FaultResults.NONE);
         }
         var survey = run.recording().evidence().survey();
-        Supplier<String> text = () -> PlanText
-                .of(exploration.diskStates() == 0 ? plan : DiskStates.named(plan, survey.powerFailures()), run);
+        Supplier<RunPlan> named =
+                () -> exploration.diskStates() == 0 ? plan : DiskStates.named(plan, survey.powerFailures());
+        Supplier<String> text = () -> PlanText.of(named.get(), run);
         runs.add(outcome, order, _ -> new Finding.Case(text.get()));
+        runs.reportCutOff(outcome, "the case with " + describe(steps),
+                () -> Optional.of(new Finding.Case(PlanText.of(named.get()))));
         long sampled = survey.powerFailures().stream().filter(failure -> !failure.isComplete()).count();
         return new Ran(outcome,
                 new FaultResults(RunCounts.of(outcome), 0, 0, survey.powerFailures().isEmpty() ? 0 : 1, sampled,
@@ -84,7 +89,7 @@ record CaseRuns(Runs runs, RunOptions base) {
     }
 
     private static Map<String, Long> unfinished(RunResult run) {
-        return Stream.of(Omission.RESTART, Omission.UNUSED_ERROR)
+        return Stream.of(Omission.RESTART, Omission.UNUSED_ERROR, Omission.OWN_STOP)
                 .flatMap(kind -> kind.subjects(run.counters().keySet()).stream().map(kind::counter))
                 .filter(name -> run.counters().getOrDefault(name, 0L) > 0)
                 .collect(Collectors.toMap(name -> name, _ -> 1L));
@@ -93,8 +98,11 @@ record CaseRuns(Runs runs, RunOptions base) {
     private Map<String, FailingCases> finding(int order, List<String> steps, RunResult run, String plan) {
         var key = runs.identity().key(run);
         return Map.of((steps.isEmpty() ? "" : steps.getLast()) + "\n" + key,
-                FailingCases.of(order, steps.isEmpty() ? "no injected fault" : String.join(", then ", steps), key, run,
-                        plan));
+                FailingCases.of(order, describe(steps), key, run, plan));
+    }
+
+    private static String describe(List<String> steps) {
+        return steps.isEmpty() ? "no injected fault" : String.join(", then ", steps);
     }
 
     /** Implements {@link CaseSearch#repeat}. */

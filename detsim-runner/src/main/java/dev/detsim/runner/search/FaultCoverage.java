@@ -138,11 +138,14 @@ record FaultCoverage(Survey survey, FaultCases cases, Searches searches, FaultRe
 
     /** Returns the lines on the faults that did not run their course. */
     static Stream<String> unfinished(FaultResults results) {
-        return Stream.concat(
+        return Stream.of(
                 unfinished(results, Omission.RESTART,
                         "%s ended before %s had restarted. To test its recovery, wait for it in the test"),
                 unfinished(results, Omission.UNUSED_ERROR,
-                        "%s had no fault, because no call on %s could get the error"));
+                        "%s had no fault, because no call on %s could get the error"),
+                unfinished(results, Omission.OWN_STOP,
+                        "%s did not judge an uncaught exception, because %s was killed or stopped while it still had time to stop by itself"))
+                .flatMap(lines -> lines);
     }
 
     private static Stream<String> unfinished(FaultResults results, Omission kind, String format) {

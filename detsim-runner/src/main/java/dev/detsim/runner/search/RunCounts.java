@@ -39,6 +39,7 @@ public record RunCounts(Map<RunOutcome.Kind, Long> byKind) {
                         && (kind != RunOutcome.Kind.PASSED || count(RunOutcome.Kind.FAILED) == 0))
                 .map(kind -> Figures.count(count(kind)) + switch (kind) {
                     case FAILED -> " failed";
+                    case CUT_OFF -> " cut off";
                     case REFUSED -> " could not be simulated";
                     case KNOWN -> " had a known failure";
                     case PASSED -> " passed";

@@ -158,7 +158,8 @@ final class ScheduleRound {
 
     /** Runs one schedule, and returns its later choices unless it fails. */
     private List<Survey.Branch> visit(int part, List<Choice> choices, int preemptions) {
-        var outcome = runs.run(options(choices), part, run -> {
+        var options = runs.count() == 0 ? options(choices) : runs.limited(options(choices));
+        var outcome = runs.run(options, part, run -> {
             var own = new Failed(part, preemptions, run, planOf(choices, run));
             if (Tally.hasFailed(run) || run.tainted()) {
                 failed.updateAndGet(first -> first != null && first.part() <= part ? first : own);
@@ -166,7 +167,8 @@ final class ScheduleRound {
             return new Finding.Case(own.plan());
         });
         schedules.accumulateAndGet(RunCounts.of(outcome), RunCounts::plus);
-        if (outcome.hasFailed()) {
+        runs.reportCutOff(outcome, "a schedule with " + Figures.count(preemptions, "preemption"), Optional::empty);
+        if (outcome.hasFailed() || outcome.cutOff().isPresent()) {
             return List.of();
         }
         var survey = outcome.run().recording().evidence().survey();

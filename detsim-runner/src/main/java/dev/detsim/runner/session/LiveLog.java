@@ -70,6 +70,12 @@ final class LiveLog implements FindingLog {
         return hasUnsaved;
     }
 
+    @Override
+    public synchronized String commandFor(Finding run) {
+        var own = setup.trialOf(run, "");
+        return own.reportWriter().commandWithAdvice(own.failure(run.run(), List.of()));
+    }
+
     /** Prints the failure of a seed that has run before its subject's turn. That turn records it. */
     synchronized void announceEarly(RunResult run) {
         var options = trial.plan().options(run.seed());
@@ -126,8 +132,7 @@ final class LiveLog implements FindingLog {
             return;
         }
         if (isNew) {
-            var own = setup.trialOf(finding, "");
-            lines.add("reproduce: " + own.reportWriter().commandWithAdvice(own.failure(finding.run(), List.of())));
+            lines.add("reproduce: " + commandFor(finding));
             GradleWorker.show(Plain.text(String.join("\n", lines)));
         }
         trial.print(Plain.text(String.join("\n", lines)));

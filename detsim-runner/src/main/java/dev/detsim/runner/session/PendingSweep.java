@@ -4,12 +4,15 @@ import dev.detsim.RunResult;
 import dev.detsim.core.race.RaceRules;
 import dev.detsim.core.run.Worlds;
 import dev.detsim.runner.compare.Outlines;
+import dev.detsim.runner.executor.Overruns;
 import dev.detsim.runner.executor.RunTarget;
 import dev.detsim.runner.jvm.SeedProcesses;
 import dev.detsim.runner.launch.Interrupts;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.report.Progress;
+import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.sweep.FirstSeeds;
+import dev.detsim.runner.sweep.SeedRunner;
 import dev.detsim.runner.sweep.Seeds;
 import dev.detsim.runner.sweep.StopReason;
 import dev.detsim.runner.sweep.Sweep;
@@ -44,7 +47,7 @@ final class PendingSweep implements TimeBudget.Claim {
     }
 
     @Override
-    public void runBatch() {
+    public void runBatch(Deadline deadline) {
         try (var interrupts = Interrupts.suspend()) {
             if (trial == null) {
                 var setup = setUp.get();
@@ -53,7 +56,7 @@ final class PendingSweep implements TimeBudget.Claim {
             }
             int count = Math.min(trial.plan().parallel(), trial.plan().seeds().count() - first.runs().size());
             if (count > 0 && !hasEnded) {
-                run(trial, trial.plan().seeds().part(first.runs().size(), count));
+                run(trial, trial.plan().seeds().part(first.runs().size(), count), deadline);
             }
             interrupts.check();
         } catch (RuntimeException | Error e) {
@@ -62,7 +65,7 @@ final class PendingSweep implements TimeBudget.Claim {
         }
     }
 
-    private void run(Trial own, Seeds seeds) {
+    private void run(Trial own, Seeds seeds, Deadline deadline) {
         var runs = new ArrayList<RunResult>();
         var progress =
                 new Progress(own.subject().spoken(), own.plan().seeds().count(), own.settings().output().progress(),
@@ -71,7 +74,10 @@ final class PendingSweep implements TimeBudget.Claim {
         Worlds.prefixOutput(own.settings().output().nodes() == Settings.NodeOutput.PREFIXED);
         try (var target = new RunTarget(own, jvms, seeds.count())) {
             var sweep = new Sweep(own.plan().with(seeds, Integer.MAX_VALUE), target.clocks(), progress);
-            var result = sweep.run(target.visible(), own.body(), new Sweep.Control() {
+            var visible = target.visible();
+            var usual = first.coldTime();
+            SeedRunner limited = (options, body) -> visible.run(Overruns.limited(options, deadline, usual), body);
+            var result = sweep.run(limited, own.body(), new Sweep.Control() {
                 @Override
                 public Optional<StopReason> stop(Tally soFar) {
                     return Optional.empty();
@@ -82,7 +88,7 @@ final class PendingSweep implements TimeBudget.Claim {
                     variety.add(run);
                     announcer.accept(run);
                     runs.add(Outlines.thinned(run, KEPT_EVENTS));
-                    return run;
+                    return Overruns.withoutVerdict(run);
                 }
             });
             first = first.and(runs, result.cost());

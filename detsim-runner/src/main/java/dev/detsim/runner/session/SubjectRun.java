@@ -97,15 +97,10 @@ final class SubjectRun {
     /** A flaky-test search has many sweeps of one test, and lists its notices only in the closing table. */
     private void printNotices() {
         if (!notices().isEmpty() && !setup.trial().isFlakySearch()) {
-            String text = NoticeText.of(record.subject().spoken(), notices(), symptomRules(), this::commandFor);
+            String text = NoticeText.of(record.subject().spoken(), notices(), symptomRules(), log::commandFor);
             setup.trial().print(text);
             GradleWorker.show(text);
         }
-    }
-
-    private String commandFor(Finding run) {
-        var own = setup.trialOf(run, "");
-        return own.reportWriter().commandWithAdvice(own.failure(run.run(), List.of()));
     }
 
     private Coverage run(Phase phase, Supplier<Deadline> deadline) {

@@ -59,8 +59,8 @@ public final class TimeBudget {
 
     /** A subject that waits for its share. */
     interface Claim {
-        /** Runs one more seed on each worker, if the subject needs any. */
-        void runBatch();
+        /** Runs one more seed on each worker, if the subject needs any. They are cut off soon after the deadline. */
+        void runBatch(Deadline deadline);
 
         FirstSeeds first();
 
@@ -103,7 +103,7 @@ public final class TimeBudget {
 
     /** Runs the first batch of a subject, even if no time is left. That never uses up the overtime. */
     void add(Subject subject, Claim claim) {
-        charge(claim::runBatch);
+        charge(() -> claim.runBatch(Deadline.NONE));
         unspent = Math.max(0, unspent);
         earliest = earliest.or(() -> Optional.of(claim));
         waiting.put(subject, claim);
@@ -175,7 +175,7 @@ public final class TimeBudget {
             var share =
                     share(levelOf(claim), demandsOf(waiting.values().stream().filter(other -> !other.equals(claim))));
             if ((double) unspent > floor && cold - overtime < unspent && cold / COLD_FACTOR < share.toNanos()) {
-                charge(claim::runBatch);
+                charge(() -> claim.runBatch(Deadline.after(share, clock)));
             }
         }
     }

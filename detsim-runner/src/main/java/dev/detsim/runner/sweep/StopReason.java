@@ -8,6 +8,8 @@ public enum StopReason {
     FAILED("found a failure"),
     /** Its time is used up. */
     OUT_OF_TIME("out of time"),
+    /** Its time is used up, and a run that was still going on has no verdict. */
+    CUT_OFF("cut off"),
     /** Some of its runs needed something that is not simulated. */
     REFUSED("not simulated"),
     /** The test run was canceled or interrupted. */

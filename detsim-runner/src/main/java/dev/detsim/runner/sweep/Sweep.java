@@ -2,6 +2,7 @@ package dev.detsim.runner.sweep;
 
 import dev.detsim.RunResult;
 import dev.detsim.SimBody;
+import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.Recording;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.OptionalLong;
  * since all before it have passed.
  *
  * <p>A world that left a thread behind counts as a failing seed, even if it passed. A seed that ended its JVM is lost: the
- * sweep fails, but goes on.
+ * sweep fails, but goes on. A seed that was cut off without a failure does not count at all.
  */
 public final class Sweep {
     /** A seed that ends its JVM does not end the sweep; so many show that something is wrong with all. */
@@ -28,6 +29,7 @@ public final class Sweep {
     private final Tally tally = new Tally();
     private final List<RunResult> failures = new ArrayList<>();
     private final List<RunResult> lost = new ArrayList<>();
+    private boolean hasCutOffSeed;
     private OptionalLong warmHeap = OptionalLong.empty();
 
     /** A sweep that has not run yet. */
@@ -84,7 +86,9 @@ public final class Sweep {
         var cost = new SweepResult.Cost(clocks.nanos() - wall, clocks.cpuNanos() - cpu, heap());
         var complete = isOver() || tally.seeds() + lost.size() == plan.seeds().count();
         return new SweepResult(tally, new SweepResult.Failures(List.copyOf(failures), List.copyOf(lost)),
-                complete ? Optional.empty() : Optional.of(stop.orElse(StopReason.CANCELED)), cost);
+                complete ? Optional.empty()
+                        : Optional.of(stop.orElse(hasCutOffSeed ? StopReason.OUT_OF_TIME : StopReason.CANCELED)),
+                cost);
     }
 
     private boolean countsStarted(Optional<StopReason> stop) {
@@ -110,6 +114,8 @@ public final class Sweep {
     private void count(RunResult result) {
         if (LostSeed.is(result)) {
             lost.add(result);
+        } else if (result.counters().containsKey(CounterNames.CUT_OFF) && !Tally.hasFailed(result)) {
+            hasCutOffSeed = true;
         } else {
             ended(result);
         }

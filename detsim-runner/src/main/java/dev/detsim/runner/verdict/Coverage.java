@@ -14,7 +14,7 @@ public record Coverage(Check check, StopReason status, long runs, Optional<Strin
         return switch (status) {
             case COMPLETE, FAILED -> false;
             case OUT_OF_TIME -> check != Check.SEEDS;
-            case REFUSED, CANCELED, ERROR, NOT_RUN -> true;
+            case CUT_OFF, REFUSED, CANCELED, ERROR, NOT_RUN -> true;
         };
     }
 

@@ -3,6 +3,7 @@ package dev.detsim.runner.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.runner.Named;
+import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.sweep.FirstSeeds;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.sweep.SweepResult;
@@ -30,7 +31,7 @@ class TimeBudgetTest {
         }
 
         @Override
-        public void runBatch() {
+        public void runBatch(Deadline deadline) {
             long time = first.batches().isEmpty() ? cold : 0;
             seconds.addAndGet(time);
             first = first.and(List.of(), new SweepResult.Cost(time * 1_000_000_000, 0, Optional.empty()));

@@ -115,7 +115,7 @@ public final class Outcome {
     }
 
     /** Returns the exception with which the current test has failed before its teardown. */
-    Optional<Throwable> testFailure() {
+    public Optional<Throwable> testFailure() {
         return Optional.ofNullable(testFailure).map(TestFailure::thrown)
                 .filter(thrown -> !StatedFailure.isAssumption(thrown));
     }

@@ -17,7 +17,6 @@ import dev.detsim.core.vm.SimThread;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,8 +53,6 @@ public final class CallSites {
     private final Map<String, Name> requests = new HashMap<>(); // never iterated
     /** The nodes that have made a call from code of the program. */
     private final Set<String> programs = new TreeSet<>();
-    /** The IDs of the sites that each thread has passed. */
-    private final IdentityHashMap<SimThread, Set<Long>> passed = new IdentityHashMap<>(); // never iterated
     private @Nullable Limits limits;
     private long struck;
     /** The process whose call on a file has got the last fault. */
@@ -129,7 +126,8 @@ public final class CallSites {
                 struck = name == null ? 0 : name.id;
                 struckOnDisk = call.isOfDisk() ? thread.process : null;
             } else if (name != null) {
-                var earlier = passed.computeIfAbsent(thread, _ -> new HashSet<>());
+                Set<Long> earlier = Objects.requireNonNullElseGet(thread.passedCallSites, HashSet::new);
+                thread.passedCallSites = earlier;
                 visit(name, target, call, operation, earlier.size());
                 earlier.add(name.id);
             }

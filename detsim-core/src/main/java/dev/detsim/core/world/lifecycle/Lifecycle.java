@@ -64,7 +64,7 @@ public final class Lifecycle {
             invariants.checkAfterStep();
             if (progress.isOverTime()) {
                 processes.checkDeadlocks();
-                outcome.fail(progress.timeLimitError());
+                outcome.fail(progress.timeError());
             }
         }
         if (!isRunning()) {

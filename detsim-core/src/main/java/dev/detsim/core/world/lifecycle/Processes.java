@@ -119,6 +119,7 @@ public final class Processes {
     /** Pauses the threads of a process until each pause has been matched by a {@link #resume}. */
     public void pause(SimProcess process) {
         stepper.turns.pause(process.state());
+        process.errorClock().stall(stepper.clock.now());
         SimThread caller = threads.running();
         if (caller != null && caller.process == process) {
             stepper.yieldNow(caller);
@@ -127,6 +128,7 @@ public final class Processes {
 
     /** Ends one pause, and returns the number of threads that would have run during it. */
     public int resume(SimProcess process) {
+        process.errorClock().resume(stepper.clock.now());
         return stepper.turns.resume(process.state());
     }
 }

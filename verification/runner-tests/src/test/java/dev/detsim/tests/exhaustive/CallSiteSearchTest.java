@@ -95,6 +95,12 @@ class CallSiteSearchTest {
     }
 
     @Test
+    void aRestartThatWasChosenAndDidNotRunIsStillLeft() {
+        assertThat(search("ignoresAFailedWrite", "failures", "1", "parallel", "1").failed())
+                .contains("not restarted yet: 1 case ");
+    }
+
+    @Test
     void aCaseThatMissesItsCallIsCountedAndItsOwnFailureIsReported() {
         System.clearProperty(CallSitePrograms.HAS_RUN);
         assertThat(search("writesOnlyInItsFirstRun").passed()).contains("1 seen, 0 tried",
@@ -155,5 +161,7 @@ class CallSiteSearchTest {
             assertThat(files).singleElement(InstanceOfAssertFactories.PATH).content()
                     .contains("fault socket-error server before ");
         }
+        assertThat(search("stopsAccepting", "explain", "1m", "corpus", corpus.toString()).failed())
+                .contains("Minimal trigger: not computed, because the run repeats a saved plan");
     }
 }

@@ -3,10 +3,12 @@ package dev.detsim.tests.faults;
 import static dev.detsim.tests.faults.CallErrorsTest.outcome;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.DiskError;
 import dev.detsim.Faults;
 import dev.detsim.Node;
 import dev.detsim.RunResult;
 import dev.detsim.UncaughtError;
+import dev.detsim.core.trace.Omission;
 import dev.detsim.core.trace.SystemCall;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,14 +20,20 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A process may stop on an injected error. These tests show what counts as such a stop. */
 @NullMarked
 class StopAfterErrorTest {
     private static final Path FILE = Path.of("/file-a");
     private static final Path DIRECTORY = Path.of("/file-b");
+    private static final String ONE_ERROR = "fault file-error %s for 0s with EIO once";
+    private static final String STALL = "fault thread-stall %s for 20s";
 
     private final List<String> seen = new CopyOnWriteArrayList<>();
 
@@ -37,7 +45,16 @@ class StopAfterErrorTest {
         return probe(test, main).run(SystemCall.APPEND, "fault file-error %s " + fault);
     }
 
+    /** What a test does after it has started its node. */
+    private interface Scenario {
+        void run(Node node) throws InterruptedException;
+    }
+
     private CallProbe probe(Duration test, Node.Main main) {
+        return probe(_ -> Thread.sleep(test), main);
+    }
+
+    private CallProbe probe(Scenario test, Node.Main main) {
         return new CallProbe(sim -> {
             seen.clear();
             Node node = sim.node("n").main(() -> {
@@ -47,7 +64,7 @@ class StopAfterErrorTest {
             });
             sim.faults(Faults.swarm(), List.of(node));
             node.start();
-            Thread.sleep(test);
+            test.run(node);
         });
     }
 
@@ -99,8 +116,7 @@ class StopAfterErrorTest {
 
     /** Injects an error into the write, and then a stall of 20 s into the next mkdir. */
     private RunResult withAStall(Duration test, Node.Main main) {
-        return probe(test, main).run(SystemCall.APPEND, "fault file-error %s for 0s with EIO once", SystemCall.MKDIR,
-                "fault thread-stall %s for 20s");
+        return probe(test, main).run(SystemCall.APPEND, ONE_ERROR, SystemCall.MKDIR, STALL);
     }
 
     private static Node.Main throwsAfterItsCleanUp(int seconds) {
@@ -133,12 +149,81 @@ class StopAfterErrorTest {
         };
     }
 
-    /** The test's body ends during the stall. */
+    /** With 1 s, the test's body ends during the stall. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 60})
+    void aStallAfterTheExceptionOnlyPostponesTheVerdict(int seconds) {
+        var test = Duration.ofSeconds(seconds);
+        assertThat(withAStall(test, leavesAThreadFor(4)).failure()).isEmpty();
+        assertThat(withAStall(test, leavesAThreadFor(6)).failure()).get().isInstanceOf(UncaughtError.class);
+        assertThat(withAStall(test, leavesAThreadFor(600)).failure()).get().isInstanceOf(UncaughtError.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pause", "disk-stall"})
+    void otherFaultsThatHoldTheProcessCountAsStalls(String fault) {
+        Function<Node.Main, RunResult> run =
+                main -> probe(Duration.ofMinutes(1), main).run(SystemCall.APPEND, ONE_ERROR,
+                        SystemCall.MKDIR, "fault " + fault + " %s for 20s");
+
+        assertThat(run.apply(throwsAfterItsCleanUp(4)).failure()).isEmpty();
+        assertThat(run.apply(leavesAThreadFor(4)).failure()).isEmpty();
+        assertThat(run.apply(throwsAfterItsCleanUp(6)).failure()).get().isInstanceOf(UncaughtError.class);
+        assertThat(run.apply(leavesAThreadFor(6)).failure()).get().isInstanceOf(UncaughtError.class);
+    }
+
+    /** The test acts on the node 1 s after the exception, and then ends. */
+    private RunResult endsAfter(Consumer<Node> action, Node.Main main) {
+        return probe(node -> {
+            Thread.sleep(1000);
+            action.accept(node);
+        }, main).run(SystemCall.APPEND, ONE_ERROR);
+    }
+
     @Test
-    void aStallAfterTheExceptionOnlyPostponesTheVerdict() {
-        assertThat(withAStall(Duration.ofSeconds(1), leavesAThreadFor(4)).failure()).isEmpty();
-        assertThat(withAStall(Duration.ofSeconds(1), leavesAThreadFor(600)).failure()).get()
-                .isInstanceOf(UncaughtError.class);
+    void aNodeThatTheTestLeavesPausedIsStillJudged() {
+        assertThat(endsAfter(Node::pause, leavesAThreadFor(4)).failure()).isEmpty();
+        assertThat(endsAfter(Node::pause, leavesAThreadFor(600)).failure()).get().isInstanceOf(UncaughtError.class);
+    }
+
+    @Test
+    void aDiskStallThatTheTestLeavesOpenExcusesNothing() {
+        var run = endsAfter(node -> node.fail(DiskError.STALL, 1), () -> {
+            Thread.ofPlatform().start(new FutureTask<>(() -> {
+                Thread.sleep(2000);
+                return Files.createDirectory(DIRECTORY);
+            }));
+            Files.writeString(FILE, "x");
+        });
+
+        assertThat(run.failure()).get().isInstanceOf(UncaughtError.class);
+    }
+
+    private RunResult killedAfter(int seconds, Node.Main main) {
+        return probe(node -> {
+            Thread.sleep(Duration.ofSeconds(seconds));
+            node.kill();
+        }, main).run(SystemCall.APPEND, ONE_ERROR, SystemCall.MKDIR, STALL);
+    }
+
+    /** During the stall, a correct and a broken program look the same. */
+    @Test
+    void aKillLeavesAnExceptionUnjudgedOnlyWhileTheProcessHasTimeLeft() {
+        String unjudged = Omission.OWN_STOP.counter("n");
+        var early = killedAfter(24, leavesAThreadFor(600));
+        assertThat(early.failure()).isEmpty();
+        assertThat(early.counters()).containsEntry(unjudged, 1L);
+
+        assertThat(killedAfter(26, leavesAThreadFor(600)).failure()).get().isInstanceOf(UncaughtError.class);
+        assertThat(killedAfter(26, leavesAThreadFor(4)).counters()).doesNotContainKey(unjudged);
+    }
+
+    @Test
+    void aKillThatIsDueAfterTheEndOfTheTestHidesNothing() {
+        var run = afterAFailedWrite(Duration.ofSeconds(1), "for 0s with EIO once\nfault kill n at 3s for 1s",
+                leavesAThreadFor(600));
+
+        assertThat(run.failure()).get().isInstanceOf(UncaughtError.class);
     }
 
     @Test

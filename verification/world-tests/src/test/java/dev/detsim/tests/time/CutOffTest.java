@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.RunResult;
 import dev.detsim.SimBody;
+import dev.detsim.StuckError;
 import dev.detsim.core.plan.CutOff;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.run.Worlds;
 import dev.detsim.core.trace.CounterNames;
 import java.time.Duration;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** A run with a cut-off time ends at that time, wherever it is, and is otherwise the same run. */
@@ -36,8 +38,25 @@ class CutOffTest {
         }));
     }
 
+    /** A slow machine needs more time to reach the teardown. */
+    @Test
+    void keepsAFailureWhoseTeardownDoesNotEnd() {
+        var failures =
+                IntStream.range(0, 8).mapToObj(doublings -> new CutOff(NEVER, SOON.multipliedBy(1L << doublings)))
+                        .map(time -> Worlds.run(ENDLESS.cutOffAfter(time), _ -> {
+                            Worlds.failing(new AssertionError("the bug"));
+                            while (true) {
+                                Thread.sleep(1);
+                            }
+                        }).failure().orElseThrow());
+
+        assertThat(failures.filter(failure -> !(failure instanceof StuckError)).findFirst()).get().asString()
+                .contains("the bug");
+    }
+
     private static void assertCutOff(RunResult run) {
         assertThat(run.counters()).containsKey(CounterNames.CUT_OFF);
+        assertThat(run.failure()).get().isInstanceOf(StuckError.class);
         assertThat(run.leftovers()).isEmpty();
     }
 

@@ -1,0 +1,67 @@
+package dev.detsim.runner.executor;
+
+import dev.detsim.RunResult;
+import dev.detsim.core.plan.CutOff;
+import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.run.Worlds;
+import dev.detsim.core.trace.CounterNames;
+import dev.detsim.runner.jvm.RemoteThrowable;
+import dev.detsim.runner.sweep.Deadline;
+import dev.detsim.runner.sweep.FailureKind;
+import dev.detsim.runner.sweep.Sweep;
+import dev.detsim.runner.sweep.Tally;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.opentest4j.TestAbortedException;
+
+/** The rules for a run that outlasts its share of a budget: when it is cut off, and what remains of its result. */
+public final class Overruns {
+    /** The real time by which a run may exceed its deadline. */
+    private static final Duration OVERRUN = Duration.ofSeconds(10);
+    /** A run gets at least this multiple of a usual run's time, so that a slow test can finish its last one. */
+    private static final int USUAL_RUNS = 3;
+
+    private Overruns() {
+    }
+
+    /** Returns the options of a run that starts now, given the real time of a usual run. A person may hold a run in a debugger. */
+    public static RunOptions limited(RunOptions options, Deadline deadline, Duration usual) {
+        if (!deadline.isSet() || Worlds.isDebugged()) {
+            return options;
+        }
+        var real =
+                Collections.max(List.of(OVERRUN, deadline.remaining().plus(OVERRUN), usual.multipliedBy(USUAL_RUNS)));
+        return options.cutOffAfter(new CutOff(Deadline.NONE.remaining(), real));
+    }
+
+    /** Returns the name and the stack of the busiest thread, if a cut-off has ended the run. */
+    static Optional<String> busiestThread(RunResult run) {
+        return run.failure().filter(_ -> run.counters().containsKey(CounterNames.CUT_OFF) && Sweep.isStuck(run))
+                .map(RemoteThrowable::messageOf);
+    }
+
+    /**
+     * Returns the run with an abort in place of the error that has cut it off, and without the threads that this has left behind. The failures
+     * of its earlier tests remain. A run that has ended by itself without a failure loses the counter {@link CounterNames#CUT_OFF}.
+     */
+    public static RunResult withoutVerdict(RunResult run) {
+        if (!run.counters().containsKey(CounterNames.CUT_OFF) || (Tally.hasFailed(run) && !Sweep.isStuck(run))) {
+            return run;
+        } else if (!Sweep.isStuck(run)) {
+            var counters = new TreeMap<>(run.counters());
+            counters.remove(CounterNames.CUT_OFF);
+            return new RunResult(run.seed(), run.failure(), run.steps(), run.nanos(), run.hash(), run.recording(),
+                    counters, run.leftovers(), run.races(), run.tests(), run.missingServers());
+        }
+        Optional<Throwable> abort = Optional.of(new TestAbortedException("the run was cut off by detsim.budget"));
+        var tests = new LinkedHashMap<>(run.tests());
+        tests.replaceAll((_, test) -> test.failure().filter(own -> FailureKind.of(own) == FailureKind.STUCK).isEmpty()
+                ? test : new RunResult.Verdict(abort, test.about(), test.moment()));
+        return new RunResult(run.seed(), abort, run.steps(), run.nanos(), run.hash(), run.recording(), run.counters(),
+                List.of(), run.races(), tests, run.missingServers());
+    }
+}
