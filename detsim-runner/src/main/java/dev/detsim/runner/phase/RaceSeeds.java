@@ -1,5 +1,6 @@
 package dev.detsim.runner.phase;
 
+import dev.detsim.core.trace.CounterNames;
 import dev.detsim.RunResult;
 import java.util.BitSet;
 import java.util.Map;
@@ -35,7 +36,7 @@ final class RaceSeeds {
 
     /** Adds a run of the sweep. */
     void addSwept(RunResult run) {
-        if (swept++ < CANDIDATES && run.passed()) {
+        if (swept++ < CANDIDATES && run.passed() && !run.counters().containsKey(CounterNames.CUT_OFF)) {
             candidates.put(run.seed(), run.recording().folds().outline().switches());
         }
     }
