@@ -60,6 +60,13 @@ public final class DetsimClasses {
         return holder;
     }
 
+    /** Waits while another thread initializes the class with this index. It does not start the initialization. */
+    @Hidden
+    public static void await(int index) {
+        Object holder = get(index);
+        DetsimRaces.holder(holder != null ? holder : DetsimHolderTable.current().awaitOther(index));
+    }
+
     /** Whether all processes share the static state of a class outside the JDK. */
     static boolean isKept(Class<?> type) {
         DetsimMode.enterReal();

@@ -15,17 +15,22 @@ class InitializerWaitTest {
 
         static {
             Object monitor = new Object();
-            Thread other = new Thread(() -> {
-                synchronized (monitor) {
-                    monitor.notifyAll();
-                }
-            });
+            Thread other = notifierOf(monitor);
             synchronized (monitor) {
                 other.start();
                 await(monitor);
             }
             value = 3;
         }
+    }
+
+    /** A lambda in the initializer's own class could not run before the initializer has ended. */
+    static Thread notifierOf(Object monitor) {
+        return new Thread(() -> {
+            synchronized (monitor) {
+                monitor.notifyAll();
+            }
+        });
     }
 
     static void await(Object monitor) {
