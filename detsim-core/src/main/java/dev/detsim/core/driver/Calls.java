@@ -49,7 +49,7 @@ public interface Calls {
     default void serves() {
     }
 
-    /** Describes the write whose operation is passed next. {@code location} is that of its caller, if it belongs to a call to a stub. */
+    /** Describes the write whose operation is passed next. If it belongs to a call to a stub, {@code location} is its {@link CallPart#location}. */
     default void writes(CallPart part, String location) {
     }
 

@@ -10,8 +10,17 @@ public enum CallPart {
     STUB_HTTP_REQUEST,
     /** A request of the application to a stub in another protocol. */
     STUB_REQUEST,
-    /** A stub's reply to the application. */
+    /** Any write of a stub's reply to the application. */
     STUB_REPLY;
+
+    /** The start of the location of a reply's later writes. */
+    static final String REST_OF_REPLY = "the rest of a stub's reply to ";
+
+    /** Describes a write of a call to a stub. {@code isStart} tells whether the write begins its message. */
+    public String location(String caller, boolean isStart) {
+        return (this != STUB_REPLY ? "a request to a stub from " : isStart ? "a stub's reply to " : REST_OF_REPLY)
+                + caller;
+    }
 
     /** Returns whether the call can get an HTTP error. */
     public boolean isHttpRequest() {

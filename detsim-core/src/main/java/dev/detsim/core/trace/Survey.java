@@ -49,6 +49,10 @@ public record Survey(List<Target> targets, List<PowerFailure> powerFailures, Lis
 
     /** An operation at a code location, such as {@code fsync at Log.append(Log.java:12)}. */
     public record Visit(Operation operation, CallPart part, String location) {
+        /** Returns whether it is a write of a stub's reply, other than the first. */
+        public boolean isInsideReply() {
+            return part == CallPart.STUB_REPLY && location.startsWith(CallPart.REST_OF_REPLY);
+        }
     }
 
     /**

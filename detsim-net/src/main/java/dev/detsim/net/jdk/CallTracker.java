@@ -27,7 +27,7 @@ final class CallTracker {
     /** The code that has opened the connection, until its first request. The thread that writes may have worked for other code since. */
     private Optional<Caller> opener = Optional.empty();
     private boolean hasTurn = true;
-    /** Whether the current request or reply is HTTP/1.1, so that only its first write is a place for a fault. */
+    /** Whether the current request or reply is HTTP/1.1, so that its writes belong to one message. */
     private boolean isHttp;
     /** Whether the server has asked for the body of the current request. */
     private boolean isContinued;
@@ -62,8 +62,8 @@ final class CallTracker {
     /** Passes the operations before a write, at which faults are injected. Returns the error for the request that it begins, if there is one. */
     Optional<ErrorReply> beforeWrite(byte[] bytes, int offset, int length) {
         boolean isRequestLine = !isServer && HttpRequest.begins(bytes, offset, length);
-        boolean isStart = length > 0 && (hasTurn || !isHttp) && (!isContinued || isRequestLine)
-                && !(isServer && HttpRequest.isContinue(bytes, offset, length));
+        boolean isMessage = length > 0 && !(isServer && HttpRequest.isContinue(bytes, offset, length));
+        boolean isStart = isMessage && (hasTurn || !isHttp) && (!isContinued || isRequestLine);
         isContinued = false;
         isPipelined |= isRequestLine && (!hasTurn || end.available() > 0);
         hasTurn &= length == 0 || (isServer && !isStart);
@@ -71,15 +71,16 @@ final class CallTracker {
             isHttp = isServer ? HttpRequest.isResponse(bytes, offset, length) : isRequestLine && !isPipelined;
         }
         boolean isHttpRequest = isStart && isHttp && !isServer;
-        String caller = isStart && isWithinTest ? applicationCaller() : null;
+        boolean continuesReply = isServer && isMessage && end.isEstablished();
+        String caller = (isStart || continuesReply) && isWithinTest ? applicationCaller() : null;
         Host receiver = peer != null ? peer : sockets.hostAt(end.remote().getAddress());
         if (caller == null) {
             sockets.sending(process.host(), receiver, end, isServer,
                     isHttpRequest ? CallPart.HTTP_REQUEST : CallPart.OTHER, "");
         } else {
-            sockets.sending(process.host(), receiver, end, isServer,
-                    isServer ? CallPart.STUB_REPLY : isHttp ? CallPart.STUB_HTTP_REQUEST : CallPart.STUB_REQUEST,
-                    caller);
+            CallPart part =
+                    isServer ? CallPart.STUB_REPLY : isHttp ? CallPart.STUB_HTTP_REQUEST : CallPart.STUB_REQUEST;
+            sockets.sending(process.host(), receiver, end, isServer, part, part.location(caller, isStart));
         }
         if (isStart && !isHttp && !isServer && !hasOtherProtocol && peer != null && (!isWithinTest || caller != null)) {
             hasOtherProtocol = true;

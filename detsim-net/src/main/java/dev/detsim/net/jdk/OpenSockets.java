@@ -149,14 +149,14 @@ public final class OpenSockets {
     }
 
     /** Passes the operations of both ends before a process writes to a connection. */
-    void sending(Host own, @Nullable Host peer, Endpoint end, boolean isServer, CallPart part, String caller) {
+    void sending(Host own, @Nullable Host peer, Endpoint end, boolean isServer, CallPart part, String location) {
         current = end;
         try {
-            context.calls().writes(part, caller);
+            context.calls().writes(part, location);
             context.operation(own, Operation.SEND, () -> "send");
             if (peer != null && peer.number() != own.number()) {
                 current = end;
-                context.calls().writes(part, caller);
+                context.calls().writes(part, location);
                 context.operation(peer, Operation.REPLY, isServer ? reply : request);
             }
         } finally {

@@ -101,8 +101,9 @@ final class FaultCases {
 
     /** Returns a strength for each form of a fault that is tried before an operation. */
     private static Stream<Integer> strengths(Survey.Role role, Survey.Visit visit, FaultKind kind) {
-        if (role == Survey.Role.STUBS && (!visit.part().isOfStub()
-                || (kind == FaultKind.SILENT_CONNECTION && visit.part() != CallPart.STUB_REPLY))) {
+        // Inside a reply, silence would fail most clients: the timeout of the JDK's HttpClient ends with the headers.
+        if (role == Survey.Role.STUBS && (!visit.part().isOfStub() || (kind == FaultKind.SILENT_CONNECTION
+                && (visit.part() != CallPart.STUB_REPLY || visit.isInsideReply())))) {
             return Stream.empty();
         }
         return switch (kind) {

@@ -36,7 +36,7 @@ record FaultCoverage(Survey survey, FaultCases cases, Searches searches, FaultRe
                     Figures.count(results.cases()), Figures.count(cases.chosen().size(), "case")));
         }
         var details = Stream.of(kinds(), pairs(), states(), untried(), leftOut("first", cases.leftOut()),
-                leftOut("second", results.leftOut()), skippedKinds(), unfinished(results),
+                leftOut("second", results.leftOut()), skippedKinds(), silence(), unfinished(results),
                 results.findings().isEmpty() ? omissions.stream() : Stream.<String>empty());
         return Stream.concat(
                 Stream.of("%s, %s: %s, under one schedule".formatted(subject(),
@@ -59,7 +59,8 @@ record FaultCoverage(Survey survey, FaultCases cases, Searches searches, FaultRe
     private Stream<String> kinds() {
         var counts = cases.chosen().stream().sorted(Comparator.comparing(FaultCases.Case::kind))
                 .collect(Collectors.groupingBy(
-                        each -> each.noun() + (each.visit().part().isOfStub() ? " on calls to stubs" : ""),
+                        each -> each.noun() + (each.visit().isInsideReply() ? " inside replies of stubs"
+                                : each.visit().part().isOfStub() ? " on calls to stubs" : ""),
                         LinkedHashMap::new,
                         Collectors.groupingBy(FaultCoverage::category, TreeMap::new, Collectors.counting())));
         return counts.entrySet().stream().filter(_ -> results.cases() == cases.chosen().size())
@@ -69,7 +70,8 @@ record FaultCoverage(Survey survey, FaultCases cases, Searches searches, FaultRe
     }
 
     private static Operation category(FaultCases.Case each) {
-        var operation = each.visit().part() == CallPart.STUB_REPLY ? Operation.REPLY : each.visit().operation();
+        var operation = each.visit().part() == CallPart.STUB_REPLY && !each.visit().isInsideReply() ? Operation.REPLY
+                : each.visit().operation();
         return operation == Operation.TRANSFER || operation == Operation.FSYNC ? Operation.DISK : operation;
     }
 
@@ -81,6 +83,11 @@ record FaultCoverage(Survey survey, FaultCases cases, Searches searches, FaultRe
             case DISK, TRANSFER, FSYNC -> "before " + Figures.count(count, "disk operation");
             case END -> "after the last operation" + (count == 1 ? "" : " (" + Figures.count(count, "case") + ")");
         };
+    }
+
+    private Stream<String> silence() {
+        return Stream.of("no silent connections inside replies of stubs. Run the stub on a node to get them")
+                .filter(_ -> cases.chosen().stream().anyMatch(each -> each.visit().isInsideReply()));
     }
 
     private Stream<String> untried() {

@@ -152,9 +152,9 @@ public final class CallFaults implements Calls {
     }
 
     @Override
-    public void writes(CallPart next, String callerLocation) {
+    public void writes(CallPart next, String description) {
         part = next;
-        location = callerLocation;
+        location = description;
     }
 
     /** Returns the role of the operation that is being passed. */
@@ -164,7 +164,7 @@ public final class CallFaults implements Calls {
 
     /** Describes the current write of a call to a stub. */
     String location() {
-        return (part == CallPart.STUB_REPLY ? "a stub's reply to " : "a request to a stub from ") + location;
+        return location;
     }
 
     @Override

@@ -35,6 +35,14 @@ class CallFaultsTest {
     }
 
     @Test
+    void aReplyIsResetBeforeEachOfItsWrites() {
+        assertThat(Outcome.of(StubPrograms.class, "downloads").passed()).contains(
+                "connection reset inside replies of stubs: before 2 sends", "no silent connections inside replies");
+        assertThat(Outcome.of(StubPrograms.class, "acceptsPart").failed())
+                .contains("connection reset before the rest of a stub's reply to Catalog.download(");
+    }
+
+    @Test
     void errorRepliesAreOptIn() {
         assertThat(Outcome.of(StubPrograms.class, "ignoresStatus").passed())
                 .contains("6 cases", "upgrades to HTTP/2 were declined").doesNotContain("error reply");

@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 
 /** Tests of {@link Checkout} against a stub. The test's own calls never retry, so a fault on one of them fails the test. */
 class StubPrograms {
@@ -86,6 +87,16 @@ class StubPrograms {
         assertThat(post(serve(0, this::accept), Duration.ofSeconds(5))).isEqualTo(204);
     }
 
+    @Simulation(seeds = 1, enumerate = "faults")
+    void downloads() throws Exception {
+        assertThat(new Catalog(serve(0, StubPrograms::stream), false).download()).isEqualTo("ab");
+    }
+
+    @Simulation(seeds = 1, enumerate = "faults")
+    void acceptsPart() throws Exception {
+        assertThat(new Catalog(serve(0, StubPrograms::stream), true).download()).isEqualTo("ab");
+    }
+
     @Simulation(seeds = 30)
     void onANode(Sim sim) throws Exception {
         chargesRemotely(sim, Flaw.NONE);
@@ -122,6 +133,17 @@ class StubPrograms {
             exchange.getRequestBody().readAllBytes();
             charged.add(exchange.getRequestURI().getPath());
             exchange.sendResponseHeaders(204, -1);
+        }
+    }
+
+    private static void stream(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            exchange.sendResponseHeaders(200, 0);
+            for (char part : "ab".toCharArray()) {
+                exchange.getResponseBody().write(part);
+                exchange.getResponseBody().flush();
+                LockSupport.parkNanos(50_000_000);
+            }
         }
     }
 
