@@ -18,10 +18,15 @@ public final class DetsimLoaderCall {
     private final int realDepth;
     /** The number of calls within this one that have not left real mode themselves. */
     private int nested;
+    private final Class<?> receiver;
+    /** The world's progress when the call began. */
+    private final long began;
 
-    private DetsimLoaderCall(@Nullable DetsimLoaderCall outer, int realDepth) {
-        this.outer = outer;
+    private DetsimLoaderCall(DetsimContinuation thread, int realDepth, Class<?> receiver) {
+        outer = thread.loaderCall;
         this.realDepth = realDepth;
+        this.receiver = receiver;
+        began = thread.world.runtime.progress();
     }
 
     /** Begins a call of a class loader, or of the class path of one. */
@@ -33,7 +38,7 @@ public final class DetsimLoaderCall {
         DetsimContinuation thread = carrier.current;
         if (carrier.real > 0 ? carrier.outer != null && DetsimLoaders.isMadeInWorld(receiver)
                 : thread.loaderCall == null && isLoaderOfProcess(receiver)) {
-            thread.loaderCall = new DetsimLoaderCall(thread.loaderCall, carrier.real);
+            thread.loaderCall = new DetsimLoaderCall(thread, carrier.real, receiver.getClass());
             while (carrier.real > 0) {
                 DetsimMode.exitReal();
             }
@@ -56,6 +61,9 @@ public final class DetsimLoaderCall {
         DetsimLoaderCall call = thread == null ? null : thread.loaderCall;
         if (thread != null && call != null && call.nested-- == 0) {
             thread.loaderCall = call.outer;
+            if (call.began != thread.world.runtime.progress()) {
+                thread.world.runtime.waitedWhileLoading(call.receiver);
+            }
             thread.world.exitInitializer();
             for (int i = 0; i < call.realDepth; i++) {
                 DetsimMode.enterReal();
@@ -67,8 +75,8 @@ public final class DetsimLoaderCall {
     static void beforeDefining(@Nullable ClassLoader loader) {
         DetsimContinuation thread = loader != null && DetsimLoaders.isMadeInWorld(loader) ? mounted() : null;
         if (loader != null && thread != null) {
-            if (thread.loaderCall != null && DetsimMode.inWorld()) {
-                thread.world.runtime.definesWhileLoading(loader);
+            if (DetsimMode.inWorld()) {
+                thread.world.runtime.beforeDefining(loader);
             }
             DetsimVirtualThreads.get().announce(thread);
         }

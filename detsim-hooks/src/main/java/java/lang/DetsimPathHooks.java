@@ -1,8 +1,11 @@
 package java.lang;
 
+import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.List;
 import jdk.internal.misc.Unsafe;
+import jdk.internal.util.StaticProperty;
+import sun.nio.cs.US_ASCII;
 import sun.nio.cs.UTF_8;
 
 /** The hooks of {@code sun.nio.fs}: the system calls under {@code java.nio.file}. */
@@ -44,6 +47,24 @@ public final class DetsimPathHooks {
         DetsimStat stat = new DetsimStat();
         check(calls().stat(path(path), follow, stat));
         DetsimPosixStructs.fillAttributes(into, stat);
+    }
+
+    // ---- names
+
+    /**
+     * The encoding of file names and environment variables, which is UTF-8 in a world. UTF-8 extends ASCII, so under {@code LC_ALL=C} it also serves to read the
+     * machine's files. Any other encoding stays in use if the JDK needs it to decode the working directory.
+     */
+    public static Charset encoding(Charset real) {
+        if (real == UTF_8.INSTANCE || DetsimMode.active == 0 || DetsimCarrier.current() == null) {
+            return real;
+        }
+        return real == US_ASCII.INSTANCE || DetsimMode.inWorld() && isAscii(StaticProperty.userDir()) ? UTF_8.INSTANCE
+                : real;
+    }
+
+    private static boolean isAscii(String text) {
+        return bytes(text).length == text.length();
     }
 
     // ---- UnixNativeDispatcher: by path

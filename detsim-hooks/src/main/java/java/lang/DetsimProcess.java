@@ -20,6 +20,9 @@ public abstract class DetsimProcess {
     /** The field begins with what the initialiser of its class sets in this process. */
     public static final int INITIAL = 7;
 
+    /** The ID of a process's first helper program. It is larger than the ID of any simulated process. */
+    public static final long FIRST_CHILD_PID = 4_000_000;
+
     /** What it has of simulated native libraries; null before it has used any. Set by the core. */
     public Object natives;
     /** Stands for it in the records of native memory; null before it has allocated any. Set by the core. */
@@ -40,6 +43,9 @@ public abstract class DetsimProcess {
 
     /** The process id. */
     public abstract long pid();
+
+    /** Returns its running helper programs, in the order of their starts. */
+    public abstract Process[] children();
 
     /** The host that it runs on. */
     public abstract String hostName();

@@ -1,16 +1,20 @@
 package java.lang;
 
+import java.io.BufferedReader;
+import java.io.BufferedWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import jdk.internal.misc.Signal;
+import sun.nio.cs.UTF_8;
 
 /**
  * The hooks of {@code ProcessHandle} and of what the JVM tells about itself. A simulated process knows no process but
- * itself.
+ * itself and its helper programs.
  */
 public final class DetsimProcessHooks {
     private DetsimProcessHooks() {
@@ -24,43 +28,85 @@ public final class DetsimProcessHooks {
         return self().pid() == pid;
     }
 
+    private static long pid(Object handle) {
+        return ((ProcessHandle) handle).pid();
+    }
+
+    private static boolean isOfChild(long pid) {
+        return pid >= DetsimProcess.FIRST_CHILD_PID;
+    }
+
+    /** Returns the helper program with this ID, or null if none is running. */
+    private static Process child(long pid) {
+        for (Process child : self().children()) {
+            if (child.pid() == pid) {
+                return child;
+            }
+        }
+        return null;
+    }
+
     /** {@code ProcessHandleImpl.isAlive()}. */
     public static boolean isAlive(Object handle) {
-        return isSelf(((ProcessHandle) handle).pid());
+        return child(pid(handle)) != null || isSelf(pid(handle));
     }
 
     /** {@code ProcessHandleImpl.get(long)}. */
     public static Optional<?> find(long pid) {
-        return isSelf(pid) ? Optional.of(ProcessHandle.current()) : Optional.empty();
+        Process child = child(pid);
+        return child != null ? Optional.of(child.toHandle())
+                : isSelf(pid) ? Optional.of(ProcessHandle.current()) : Optional.empty();
     }
 
     /** {@code ProcessHandleImpl.parent()}. */
     public static Optional<?> parent(Object handle) {
-        return Optional.empty();
+        return child(pid(handle)) != null ? Optional.of(ProcessHandle.current()) : Optional.empty();
     }
 
-    /** {@code ProcessHandleImpl.children()} and {@code descendants()}. */
+    /** {@code ProcessHandleImpl.children()} and {@code descendants()}. A helper program has no children. */
     public static Stream<?> children(Object handle) {
-        return Stream.empty();
+        return childrenOf(pid(handle));
     }
 
     /** {@code ProcessHandleImpl.children(long)}: 0 stands for all processes. */
     public static Stream<?> childrenOf(long pid) {
-        return pid == 0 ? Stream.of(ProcessHandle.current()) : Stream.empty();
+        Stream.Builder<ProcessHandle> found = Stream.builder();
+        if (pid == 0) {
+            found.add(ProcessHandle.current());
+        }
+        for (Process child : self().children()) {
+            if (pid == 0 || isSelf(pid)) {
+                found.add(child.toHandle());
+            }
+        }
+        return found.build();
     }
 
-    /** {@code ProcessHandleImpl.onExit()}: a process cannot wait for itself, and no other is there. */
+    /** {@code ProcessHandleImpl.onExit()}: a process cannot wait for itself. */
     public static CompletableFuture<?> onExit(Object handle) {
-        throw unlessOther(handle, "onExit for current process not allowed", "java.lang.ProcessHandle.onExit()");
+        if (!isOfChild(pid(handle))) {
+            throw unlessOther(handle, "onExit for current process not allowed", "java.lang.ProcessHandle.onExit()");
+        }
+        Process child = child(pid(handle));
+        return child == null ? CompletableFuture.completedFuture(handle) : child.onExit().thenApply(new ToHandle());
     }
 
     /** {@code ProcessHandleImpl.destroyProcess(boolean)}: nor can it end itself in this way. */
     public static boolean destroy(Object handle, boolean forcibly) {
-        throw unlessOther(handle, "destroy of current process not allowed", "java.lang.ProcessHandle.destroy()");
+        if (!isOfChild(pid(handle))) {
+            throw unlessOther(handle, "destroy of current process not allowed", "java.lang.ProcessHandle.destroy()");
+        }
+        Process child = child(pid(handle));
+        if (child != null && forcibly) {
+            child.destroyForcibly();
+        } else if (child != null) {
+            child.destroy();
+        }
+        return child != null;
     }
 
     private static RuntimeException unlessOther(Object handle, String message, String call) {
-        if (isSelf(((ProcessHandle) handle).pid())) {
+        if (isSelf(pid(handle))) {
             return new IllegalStateException(message);
         }
         throw DetsimWorld.current().refuse(call);
@@ -68,7 +114,24 @@ public final class DetsimProcessHooks {
 
     /** {@code ProcessHandleImpl.info()}. */
     public static ProcessHandle.Info info(Object handle) {
-        return new Info(Instant.ofEpochMilli(self().startMillis()));
+        Process child = child(pid(handle));
+        return child != null ? child.info()
+                : new Info(isOfChild(pid(handle)) ? null : Instant.ofEpochMilli(self().startMillis()));
+    }
+
+    /** {@code Process.inputReader()}. The native encoding of a node is UTF-8, whatever the machine's locale. */
+    public static BufferedReader inputReader(Process process) {
+        return process.inputReader(UTF_8.INSTANCE);
+    }
+
+    /** {@code Process.errorReader()}. */
+    public static BufferedReader errorReader(Process process) {
+        return process.errorReader(UTF_8.INSTANCE);
+    }
+
+    /** {@code Process.outputWriter()}. */
+    public static BufferedWriter outputWriter(Process process) {
+        return process.outputWriter(UTF_8.INSTANCE);
     }
 
     /** {@code VMManagementImpl.getVmId()}: what {@code RuntimeMXBean} gives as the name. */
@@ -101,7 +164,14 @@ public final class DetsimProcessHooks {
         self().signals.raise(signal);
     }
 
-    /** What is known of a process. */
+    private static final class ToHandle implements Function<Process, ProcessHandle> {
+        @Override
+        public ProcessHandle apply(Process process) {
+            return process.toHandle();
+        }
+    }
+
+    /** What is known of a process. The start is null for a helper program that has ended. */
     private record Info(Instant start) implements ProcessHandle.Info {
         @Override
         public Optional<String> command() {
@@ -120,7 +190,7 @@ public final class DetsimProcessHooks {
 
         @Override
         public Optional<Instant> startInstant() {
-            return Optional.of(start);
+            return Optional.ofNullable(start);
         }
 
         @Override

@@ -42,8 +42,14 @@ public abstract class DetsimRuntime {
     /** Notes that the caller is about to enter the lock with which such a loader loads a class. */
     public abstract void beforeLoading(ClassLoader loader, Object lock);
 
-    /** Notes that such a loader defines a class during a {@link DetsimLoaderCall}, which has no scheduling points. */
-    public abstract void definesWhileLoading(ClassLoader loader);
+    /** Notes that such a loader is about to define a class. */
+    public abstract void beforeDefining(ClassLoader loader);
+
+    /** Returns a number that grows whenever the world runs another step or timer. */
+    public abstract long progress();
+
+    /** Notes that the world has made {@link #progress} during a {@link DetsimLoaderCall} of an object of this class. */
+    public abstract void waitedWhileLoading(Class<?> loader);
 
     /** Implements {@code ProcessBuilder.start}. For a library that {@code expectsNone}, a program without an answer is missing. */
     public abstract Process start(ProcessBuilder builder, boolean expectsNone) throws IOException;

@@ -1,5 +1,7 @@
 package dev.detsim.natives;
 
+import dev.detsim.core.run.Worlds;
+import dev.detsim.core.trace.CounterNames;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.ValueLayout;
@@ -79,13 +81,8 @@ final class JnaNatives {
     /** A program may catch the error and go on, as it does where a function is missing. The sweep's summary then says so. */
     private long find(String function) {
         if (!libc.isSimulated(function) && !libc.isPure(function)) {
-            DetsimMode.enterReal();
-            try {
-                DetsimClasses.gaps.add("the program asked JNA for C functions that are not simulated, and got an"
-                        + " UnsatisfiedLinkError: %s. " + REMEDY + "\n" + function);
-            } finally {
-                DetsimMode.exitReal();
-            }
+            Worlds.count(CounterNames.warning("the program asked JNA for C functions that are not simulated, and got an"
+                    + " UnsatisfiedLinkError: %s. " + REMEDY, function));
             throw unsupported("the C function [" + function + "]");
         }
         return HANDLE;

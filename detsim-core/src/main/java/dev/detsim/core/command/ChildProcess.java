@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import dev.detsim.Command.Result;
-import java.io.ByteArrayInputStream;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -12,39 +11,45 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.lang.ProcessBuilder.Redirect;
+import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /** A helper program. It runs on its own thread, so a caller that does not wait for it has the same race condition as on a real machine. */
 final class ChildProcess extends Process {
     /** Exit statuses as the JDK reports them: 128 plus the signal number. */
     private static final int KILLED = 137;
     private static final int TERMINATED = 143;
+    private static final int BROKEN_PIPE = 141;
 
-    private final CompletableFuture<Integer> status = new CompletableFuture<>();
-    private final Pipe output = new Pipe();
-    private final Pipe errors = new Pipe();
-    private final OutputStream input = OutputStream.nullOutputStream();
+    private final List<String> words;
+    private final Launch launch;
+    private final ExitStatus status;
+    private final InputPipe input;
+    private final OutputPipe output;
+    private final OutputPipe errors;
     private final Redirect outputTo;
     private final Redirect errorsTo;
     private final boolean mergesErrors;
-    private final long pid;
     private final Thread thread;
 
-    private ChildProcess(ProcessBuilder builder, long pid, Callable<Result> program) {
+    private ChildProcess(ProcessBuilder builder, Launch launch, Callable<Result> program) {
+        words = List.copyOf(builder.command());
+        this.launch = launch;
+        String name = words.getFirst();
+        status = new ExitStatus(launch::now);
+        input = new InputPipe(name, launch);
+        output = new OutputPipe("the standard output of " + name, status, input, launch);
+        errors = new OutputPipe("the standard error of " + name, status, input, launch);
         outputTo = builder.redirectOutput();
         errorsTo = builder.redirectError();
         mergesErrors = builder.redirectErrorStream();
-        this.pid = pid;
-        thread = Thread.ofPlatform().daemon().inheritInheritableThreadLocals(false)
-                .name("command " + builder.command().getFirst()).unstarted(() -> run(program));
+        thread = Thread.ofPlatform().daemon().inheritInheritableThreadLocals(false).name("command " + name)
+                .unstarted(() -> run(program));
     }
 
     /** Opens the files of the redirections, which may fail or truncate them, and starts the program. */
-    static Process start(ProcessBuilder builder, long pid, Callable<Result> program) throws IOException {
+    static Process start(ProcessBuilder builder, Launch launch, Callable<Result> program) throws IOException {
         if (builder.redirectInput().file() != null) {
             new FileInputStream(builder.redirectInput().file()).close();
         }
@@ -52,7 +57,7 @@ final class ChildProcess extends Process {
         if (!builder.redirectErrorStream()) {
             create(builder.redirectError());
         }
-        var process = new ChildProcess(builder, pid, program);
+        var process = new ChildProcess(builder, launch, program);
         process.thread.start();
         return process;
     }
@@ -67,29 +72,43 @@ final class ChildProcess extends Process {
         try {
             Result result = requireNonNull(program.call(),
                     () -> "result of " + thread.getName() + " is [null]: expected, for example, Command.output(\"\")");
+            boolean isWritten = write(result.output() + (mergesErrors ? result.errors() : ""), outputTo, output,
+                    System.out) && write(mergesErrors ? "" : result.errors(), errorsTo, errors, System.err);
             if (isAlive()) {
-                write(result.output() + (mergesErrors ? result.errors() : ""), outputTo, output, System.out);
-                write(mergesErrors ? "" : result.errors(), errorsTo, errors, System.err);
-                status.complete(result.status());
+                exit(isWritten ? result.status() : BROKEN_PIPE);
             }
         } catch (Exception | AssertionError e) {
             if (isAlive()) {
                 DetsimWorld.current().uncaught(e); // The program's own handler must not swallow a failure of the test.
-                status.complete(1);
+                exit(1);
             }
         }
     }
 
-    private static void write(String text, Redirect to, Pipe pipe, PrintStream inherited) throws IOException {
+    /** Returns false if the program has been destroyed, or if its reader has closed the pipe too early. */
+    private boolean write(String text, Redirect to, OutputPipe pipe, PrintStream inherited) throws IOException {
+        if (!isAlive()) {
+            return false;
+        }
         if (to.equals(Redirect.PIPE)) {
-            pipe.content = new ByteArrayInputStream(text.getBytes(UTF_8));
-        } else if (to.equals(Redirect.INHERIT)) {
+            return pipe.write(text.getBytes(UTF_8));
+        }
+        if (to.equals(Redirect.INHERIT)) {
             inherited.print(text);
         } else if (!to.equals(Redirect.DISCARD) && !text.isEmpty()) {
             try (var file = new FileOutputStream(to.file(), true)) {
                 file.write(text.getBytes(UTF_8));
             }
         }
+        return true;
+    }
+
+    /** Returns false if the program has already ended. */
+    private boolean exit(int value) {
+        boolean isFirst = status.set(value);
+        output.end();
+        errors.end();
+        return isFirst;
     }
 
     @Override
@@ -109,21 +128,12 @@ final class ChildProcess extends Process {
 
     @Override
     public int waitFor() throws InterruptedException {
-        try {
-            return status.get();
-        } catch (ExecutionException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        return status.await();
     }
 
     @Override
     public boolean waitFor(long timeout, TimeUnit unit) throws InterruptedException {
-        try {
-            status.get(timeout, unit);
-            return true;
-        } catch (TimeoutException | ExecutionException stillRuns) {
-            return false;
-        }
+        return status.await(timeout, unit);
     }
 
     @Override
@@ -131,17 +141,27 @@ final class ChildProcess extends Process {
         if (isAlive()) {
             throw new IllegalThreadStateException("process hasn't exited");
         }
-        return status.join();
+        return status.value();
     }
 
     @Override
     public boolean isAlive() {
-        return !status.isDone();
+        return !status.isSet();
     }
 
     @Override
     public long pid() {
-        return pid;
+        return launch.pid();
+    }
+
+    @Override
+    public ProcessHandle toHandle() {
+        return launch.handle();
+    }
+
+    @Override
+    public ProcessHandle.Info info() {
+        return isAlive() ? new ChildInfo(words, launch.startInstant()) : toHandle().info();
     }
 
     @Override
@@ -161,33 +181,8 @@ final class ChildProcess extends Process {
     }
 
     private void end(int signal) {
-        if (status.complete(signal)) {
+        if (exit(signal)) {
             thread.interrupt();
-        }
-    }
-
-    /** Has its content when the program has ended. Like a real pipe, it ignores interrupts. */
-    private final class Pipe extends InputStream {
-        private ByteArrayInputStream content = new ByteArrayInputStream(new byte[0]);
-
-        @Override
-        public int read() {
-            status.join();
-            return content.read();
-        }
-
-        @Override
-        public int read(byte[] to, int offset, int length) {
-            if (length == 0) {
-                return 0;
-            }
-            status.join();
-            return content.read(to, offset, length);
-        }
-
-        @Override
-        public int available() {
-            return isAlive() ? 0 : content.available();
         }
     }
 }

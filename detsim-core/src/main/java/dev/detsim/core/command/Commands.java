@@ -33,7 +33,7 @@ public final class Commands {
     }
 
     /** Implements {@code ProcessBuilder.start}. For a library that {@code expectsNone}, a program without an answer is missing. */
-    public Process start(ProcessBuilder builder, boolean expectsNone, long pid) throws IOException {
+    public Process start(ProcessBuilder builder, boolean expectsNone, Launch launch) throws IOException {
         List<String> words = List.copyOf(builder.command());
         Optional<Command> answer = answer(words.getFirst());
         File directory = builder.directory();
@@ -42,7 +42,8 @@ public final class Commands {
                     + (directory == null ? "" : " (in directory \"" + directory + "\")")
                     + ": error=2, No such file or directory");
         }
-        return ChildProcess.start(builder, pid, program(words, directory == null ? Path.of("") : directory.toPath()));
+        return ChildProcess.start(builder, launch,
+                program(words, directory == null ? Path.of("") : directory.toPath()));
     }
 
     private Optional<Command> answer(String program) {

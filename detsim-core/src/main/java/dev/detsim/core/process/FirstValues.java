@@ -41,7 +41,7 @@ final class FirstValues {
             // The JVM sets these two to null when it begins to shut down, and simulations may still run then.
             case "java/lang/ApplicationShutdownHooks.hooks" -> new IdentityHashMap<>();
             case "java/io/DeleteOnExitHook.files" -> new LinkedHashSet<>();
-            case "java/lang/ProcessHandleImpl.current" -> Jdk.make("java.lang.ProcessHandleImpl", process.pid(), 0L);
+            case "java/lang/ProcessHandleImpl.current" -> SimProcess.handleOf(process.pid());
             case "java/util/Locale.defaultLocale", "java/util/Locale.defaultDisplayLocale",
                     "java/util/Locale.defaultFormatLocale" ->
                 locale();

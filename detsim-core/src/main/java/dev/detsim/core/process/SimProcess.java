@@ -43,6 +43,7 @@ public final class SimProcess extends DetsimProcess implements Owner {
     private final DiskChanges diskChanges = new DiskChanges();
     private final ErrorClock errorClock = new ErrorClock();
     private final Answers commands;
+    private final List<Process> children = new ArrayList<>();
     private final List<Object> referents = new ArrayList<>();
     private final List<Object> ownReferences = new ArrayList<>();
     private final List<Runnable> whenGone = new ArrayList<>();
@@ -108,8 +109,29 @@ public final class SimProcess extends DetsimProcess implements Owner {
 
     @Override
     public long startMillis() {
+        return epochMillis(started);
+    }
+
+    /** Converts a reading of its {@link #clock} to milliseconds since 1970, for the program to see. */
+    public long epochMillis(long nanos) {
         date.ask();
-        return TimeUnit.NANOSECONDS.toMillis(date.at(started));
+        return TimeUnit.NANOSECONDS.toMillis(date.at(nanos));
+    }
+
+    /** Returns the JDK's handle for a process ID. */
+    public static ProcessHandle handleOf(long pid) {
+        return (ProcessHandle) Jdk.make("java.lang.ProcessHandleImpl", pid, 0L);
+    }
+
+    /** Notes a helper program that it has started. */
+    public void addChild(Process child) {
+        children.removeIf(known -> !known.isAlive());
+        children.add(child);
+    }
+
+    @Override
+    public Process[] children() {
+        return children.stream().filter(Process::isAlive).toArray(Process[]::new);
     }
 
     /** The static state of its classes outside the JDK. */
@@ -156,6 +178,7 @@ public final class SimProcess extends DetsimProcess implements Owner {
         statics.clear();
         fields.clear();
         signals.clear();
+        children.clear();
         logging = new DetsimLogging(statics, null);
         natives = null;
         pool = null;

@@ -35,6 +35,10 @@ public final class CounterNames {
     public static final String SHARED_RESOURCES = "classes with shared resources";
     /** Prefix of a sentence that says how a node differs from the container or real server that it stands for. */
     public static final String CONTAINER_NOTICE = "container notice: ";
+    /** Prefix of a {@linkplain #warning warning} about something that the run has done. */
+    public static final String WARNING = "warning: ";
+    /** Prefix of a warning that applies only to a JVM with an optimizing JIT compiler. */
+    public static final String COMPILER_WARNING = "compiler warning: ";
     /** The number of nodes that were started in place of containers. */
     public static final String CONTAINERS = "containers";
     /** The number of times that a real thread woke a simulated one. */
@@ -67,5 +71,15 @@ public final class CounterNames {
     public static final String UNFINISHED_EPISODE = "unfinished episode";
 
     private CounterNames() {
+    }
+
+    /** Returns the counter of a warning. A summary prints the sentence once, with all its subjects in place of {@code %s}. */
+    public static String warning(String sentence, String subject) {
+        return WARNING + sentence + '\n' + subject;
+    }
+
+    /** Does the same for a {@link #COMPILER_WARNING}. */
+    public static String compilerWarning(String sentence, String subject) {
+        return COMPILER_WARNING + sentence + '\n' + subject;
     }
 }

@@ -17,11 +17,6 @@ public final class LoadingLocks {
     private static final int LOCK_BITS = 3;
     private static final int UNLOCKED = 1;
     private static final long POLL_NANOS = 1_000_000;
-    /** The warning in the form of {@code DetsimClasses.gaps}, without the name of the loader's class. */
-    private static final String UNLOCKED_LOADER = """
-            no scheduling points in loadClass of %s, which defines classes without its class loading lock: races there \
-            cannot be found. Synchronize on getClassLoadingLock(name), or call loadClass(name, false) in the test
-            """;
 
     private final Threads threads;
     /** The loaders that the JVM or their own code may lock. */
@@ -69,20 +64,8 @@ public final class LoadingLocks {
         claims.add(new Claim(running, loader, lock));
     }
 
-    /** Warns about a loader that defines a class without a lock of its own. Other threads can reach it without the lock of a child loader. */
-    public void warnIfUnlocked(ClassLoader loader) {
-        SimThread running = threads.running();
-        if (running != null && !holdsLockOf(loader, running)) {
-            DetsimMode.enterReal(); // All worlds share the set.
-            try {
-                DetsimClasses.gaps.add(UNLOCKED_LOADER + loader.getClass().getName());
-            } finally {
-                DetsimMode.exitReal();
-            }
-        }
-    }
-
-    private boolean holdsLockOf(ClassLoader loader, SimThread thread) {
+    /** Returns whether the running thread holds a loader's own lock. That of a child loader does not count: other threads can bypass it. */
+    public boolean holdsLockOf(ClassLoader loader, SimThread thread) {
         for (Claim claim : claims) {
             if (claim.thread == thread && claim.loader == loader && holds(claim.lock)) {
                 return true;

@@ -109,7 +109,8 @@ public final class WaitFinder {
     }
 
     private static Wait ofDevice(SimThread t, Reason reason, String place, boolean isInRunLoop) {
-        return new Wait(t, Optional.empty(), reason.words(), place, reason.isIdle() || place.isEmpty() || isInRunLoop);
+        return new Wait(t, Optional.empty(), reason.words(), place,
+                !reason.isSuspect() && (reason.isIdle() || place.isEmpty() || isInRunLoop));
     }
 
     private Wait ofTask(SimThread t, FutureTask<?> task, String place) {

@@ -10,6 +10,7 @@ import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Stepper;
 import dev.detsim.core.vm.Threads;
 import dev.detsim.core.world.diagnostics.EventLog;
+import dev.detsim.core.world.diagnostics.RunLog;
 import dev.detsim.core.world.lifecycle.Nodes;
 import dev.detsim.core.world.lifecycle.Processes;
 import java.io.IOException;
@@ -21,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 final class ProcessRuntime extends DetsimRuntime {
     private static final String PARALLELISM = "java.util.concurrent.ForkJoinPool.common.parallelism";
     private static final String LOGGERS = "java/util/logging/";
-    /** Larger than the ID of any simulated process. */
-    private static final long FIRST_CHILD_PID = 4_000_000;
     private final int processors;
     private final Threads threads;
     private final Stepper stepper;
@@ -30,12 +29,16 @@ final class ProcessRuntime extends DetsimRuntime {
     private final Nodes nodes;
     private final EventLog events;
     private final Escapes escapes;
+    private final RunLog log;
+    private final LoaderWarnings loaderWarnings;
     /** The referents of the references that processes have created. */
     final Referents referents = new Referents();
     private boolean reportedProcessors;
 
     ProcessRuntime(int processors, Threads threads, Stepper stepper, Processes processes, Nodes nodes,
-            EventLog events, Escapes escapes) {
+            EventLog events, Escapes escapes, RunLog log) {
+        this.log = log;
+        loaderWarnings = new LoaderWarnings(log);
         this.escapes = escapes;
         this.processors = processors;
         this.threads = threads;
@@ -128,17 +131,32 @@ final class ProcessRuntime extends DetsimRuntime {
     }
 
     @Override
-    public void definesWhileLoading(ClassLoader loader) {
-        threads.loadingLocks.warnIfUnlocked(loader);
+    public void beforeDefining(ClassLoader loader) {
+        SimThread thread = threads.running();
+        if (thread != null) {
+            loaderWarnings.defines(loader, threads.loadingLocks.holdsLockOf(loader, thread));
+        }
+    }
+
+    @Override
+    public long progress() {
+        return stepper.progress();
+    }
+
+    @Override
+    public void waitedWhileLoading(Class<?> loader) {
+        loaderWarnings.waited(loader);
     }
 
     @Override
     public Process start(ProcessBuilder builder, boolean expectsNone) throws IOException {
         SimProcess process = processes.current();
         events.add(Kind.PROCESS, process.host().name(), () -> "runs " + String.join(" ", builder.command()));
-        return new Commands(List.of(process.commands(), processes.body().commands()),
+        Process child = new Commands(List.of(process.commands(), processes.body().commands()),
                 advice -> escapes.refuse("java.lang.ProcessBuilder.start()", advice))
-                .start(builder, expectsNone, FIRST_CHILD_PID + process.numbers().count("child process"));
+                .start(builder, expectsNone, new ProcessLaunch(process, threads, stepper.clock, log));
+        process.addChild(child);
+        return child;
     }
 
     @Override

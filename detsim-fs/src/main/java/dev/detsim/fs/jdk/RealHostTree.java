@@ -6,8 +6,10 @@ import dev.detsim.fs.model.HostTree;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -27,8 +29,8 @@ public final class RealHostTree implements HostTree {
         DetsimMode.enterReal();
         try {
             return entry(Path.of(path));
-        } catch (IOException e) {
-            return null;
+        } catch (IOException | InvalidPathException e) {
+            return null; // A name that the machine cannot encode is that of no file there.
         } finally {
             DetsimMode.exitReal();
         }
@@ -46,11 +48,14 @@ public final class RealHostTree implements HostTree {
         return attributes.isRegularFile() ? new HostEntry.HostFile(attributes.size(), Files.isExecutable(path)) : null;
     }
 
+    /** {@code File.list} would decode the names in native code, which loses all but ASCII under {@code LC_ALL=C}. */
     @Override
     public String @Nullable [] list(String path) {
         DetsimMode.enterReal();
-        try {
-            return new File(path).list();
+        try (var files = Files.list(Path.of(path))) {
+            return files.map(file -> file.getFileName().toString()).toArray(String[]::new);
+        } catch (IOException | UncheckedIOException | InvalidPathException e) {
+            return null;
         } finally {
             DetsimMode.exitReal();
         }

@@ -96,7 +96,7 @@ public final class SeedPhase implements Phase {
                 printSummary(trial, result,
                         trial.searches().schedules().isEmpty() && !ConditionsPhase.lacksSearch(runs.record()));
             } else if (runs.record().refusal().isEmpty()) {
-                Summary.serverWarnings(result).forEach(trial::print);
+                Summary.runWarnings(result).forEach(trial::print);
             }
             if (time.isBudgeted() && result.earlyStop().equals(Optional.of(StopReason.OUT_OF_TIME))) {
                 String reason = "its share of detsim.budget is used up; " + time.variety().level();

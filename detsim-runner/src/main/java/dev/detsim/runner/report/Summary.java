@@ -90,9 +90,9 @@ public final class Summary {
                 Figures.megabytes(heap.early()), HeapUse.WARM, Figures.megabytes(heap.late()));
     }
 
-    /** Returns the warnings about servers, for a sweep of one seed, which gets no summary. */
-    public static Stream<String> serverWarnings(SweepResult result) {
-        return SweepWarnings.aboutServers(result.tally()).map(SweepWarnings.PREFIX::concat);
+    /** Returns the runs' own warnings, for a sweep of one seed, which gets no summary. */
+    public static Stream<String> runWarnings(SweepResult result) {
+        return SweepWarnings.ofRuns(result.tally());
     }
 
     /** The summary of a single run, without a line break at its end. */

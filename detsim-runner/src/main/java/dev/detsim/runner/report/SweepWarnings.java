@@ -23,17 +23,22 @@ final class SweepWarnings {
         var others = Stream.of(IneffectiveFaults.forgiven(tally), neverFired(tally),
                 NeverHeld.line(tally), noEffects(tally),
                 escapes(tally), outsideWakeups(tally)).flatMap(Optional::stream);
-        var containers = aboutServers(tally);
         var overflows = suffixes(tally, CounterNames.STACK_OVERFLOW, _ -> true).stream().map(OverflowNotice::line);
-        return Stream.concat(
-                Stream.of(impossible, others, containers, overflows).flatMap(lines -> lines).map(PREFIX::concat),
-                GapNotice.lines().stream());
+        return Stream.of(Stream.concat(impossible, others).map(PREFIX::concat), ofRuns(tally),
+                overflows.map(PREFIX::concat), GapNotice.lines().stream()).flatMap(lines -> lines);
     }
 
-    /** Returns how nodes differ from their containers or real servers, also in the runs of a fault search. */
-    static Stream<String> aboutServers(Tally tally) {
-        return tally.everCounted().stream().filter(name -> name.startsWith(CounterNames.CONTAINER_NOTICE)).sorted()
-                .map(name -> name.substring(CounterNames.CONTAINER_NOTICE.length()));
+    /** Returns the warnings that the runs have given themselves, including those of a fault search. Even a single seed prints them. */
+    static Stream<String> ofRuns(Tally tally) {
+        var notes = Stream.concat(everCounted(tally, CounterNames.WARNING),
+                everCounted(tally, CounterNames.COMPILER_WARNING).filter(_ -> JitCompiler.optimizes()));
+        return Stream.concat(everCounted(tally, CounterNames.CONTAINER_NOTICE).map(PREFIX::concat),
+                GapNotice.lines(notes.toList()).stream());
+    }
+
+    private static Stream<String> everCounted(Tally tally, String prefix) {
+        return tally.everCounted().stream().filter(name -> name.startsWith(prefix)).sorted()
+                .map(name -> name.substring(prefix.length()));
     }
 
     private static Optional<String> neverFired(Tally tally) {

@@ -2,10 +2,13 @@ package dev.detsim.tests.child;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.Command;
+import dev.detsim.Sim;
 import dev.detsim.junit.Simulation;
 import dev.detsim.tests.jvm.AnotherJvm;
 import dev.detsim.tests.jvm.ProcessResult;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,7 +39,11 @@ class ProjectOptionsTest {
         }
 
         @Simulation(seeds = 2, races = "off")
-        void fails() {
+        void fails(Sim sim) throws IOException {
+            Path file = Files.createFile(Files.createTempDirectory("names").resolve("grüße.txt"));
+            assertThat(file.getParent().toFile().list()).containsExactly("grüße.txt");
+            sim.command("ls", _ -> Command.output(file.toRealPath().toString()));
+            assertThat(new ProcessBuilder("ls").start().inputReader().readLine()).endsWith("/grüße.txt");
             throw new AssertionError("the editor is intact: " + "Jürgen".equals(System.getProperty("editor")));
         }
     }
@@ -45,7 +52,7 @@ class ProjectOptionsTest {
         return String.join("\n", AnotherJvm.of(Failing.class).options(option).environment(variables).run().succeeded());
     }
 
-    /** The argument file has the same bytes in every locale of this JVM. */
+    /** The argument file has the same bytes in every locale of this JVM. File names and the output of commands must survive too. */
     @Test
     void propertiesSurviveALocaleThatLacksTheirCharacters(@TempDir Path directory) throws Exception {
         var report = run(Map.of("LC_ALL", "C"), "@" + Files.writeString(directory.resolve("args"), "-Dauthor=Müller"));

@@ -45,6 +45,17 @@ class AnswersTest {
     }
 
     @Simulation(seeds = 1)
+    void theTextOfAProgramIsUtf8(Sim sim) throws Exception {
+        sim.command("greet", _ -> new Command.Result(0, "grüße", "größe"));
+        var builder = new ProcessBuilder("greet");
+        builder.environment().put("ü", "1");
+        assertThat(builder.environment().get("ö")).isNull();
+        Process greet = builder.start();
+        assertThat(greet.inputReader().readLine() + " " + greet.errorReader().readLine()).isEqualTo("grüße größe");
+        assertThat(greet.outputWriter()).isSameAs(greet.outputWriter(UTF_8));
+    }
+
+    @Simulation(seeds = 1)
     void aMissingProgramCannotStart(Sim sim) throws Exception {
         sim.command("chmod", Command.MISSING);
         assertThatIOException().isThrownBy(() -> run("chmod", "600", "/tmp"))

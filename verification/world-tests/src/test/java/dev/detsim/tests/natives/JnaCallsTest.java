@@ -126,9 +126,10 @@ class JnaCallsTest {
 
     @Test
     void whatIsNotSimulatedIsNamed() {
-        assertThat(Simulator.seed(0).result(_ -> Native.load("c", Others.class).getpriority(0, 0)).failure()
-                .orElseThrow()).isInstanceOf(UnsatisfiedLinkError.class)
+        var run = Simulator.seed(0).result(_ -> Native.load("c", Others.class).getpriority(0, 0));
+        assertThat(run.failure().orElseThrow()).isInstanceOf(UnsatisfiedLinkError.class)
                 .hasMessageContainingAll("[getpriority]", OPTION);
+        assertThat(run.counters().keySet()).anyMatch(name -> name.matches("(?s)warning: .*JNA.*getpriority"));
         assertThat(Simulator.seed(0).result(_ -> Native.load("z", Others.class)).failure().orElseThrow())
                 .isInstanceOf(UnsatisfiedLinkError.class).hasMessageContainingAll("[libz.so]", OPTION);
     }
