@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,6 +21,7 @@ public final class JsonWriter {
     /** An object or list that holds neither is on one line up to this length. */
     private static final int LONGEST_LINE = 200;
     private static final String INDENT = "  ";
+    private static final Pattern HALF_PAIR = Pattern.compile("\\p{Cs}");
 
     private JsonWriter() {
     }
@@ -97,10 +99,10 @@ public final class JsonWriter {
                         "\n" + indent));
     }
 
-    /** Half a pair of surrogates could not be encoded, so that all are written as numbers. */
+    /** Half of a surrogate pair becomes U+FFFD, because strict parsers such as jq reject it even if it is escaped. */
     private static String quoted(String text) {
         var json = new StringBuilder("\"");
-        text.chars().forEach(letter -> json.append(switch (letter) {
+        HALF_PAIR.matcher(text).replaceAll("\uFFFD").chars().forEach(letter -> json.append(switch (letter) {
             case '"' -> "\\\"";
             case '\\' -> "\\\\";
             case '\n' -> "\\n";

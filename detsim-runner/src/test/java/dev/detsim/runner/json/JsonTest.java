@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.EdgeCasesMode;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class JsonTest {
+    private static final Pattern HALF_PAIR = Pattern.compile("\\p{Cs}");
     private static final ObjectMapper OTHERS = new ObjectMapper();
 
     private record Point(int x, Optional<String> name, List<Integer> near) {
@@ -52,8 +54,17 @@ class JsonTest {
     @Property(tries = 300, seed = "1", edgeCases = EdgeCasesMode.NONE)
     void everybodyReadsWhatWasWritten(@ForAll("values") Object value) throws IOException {
         var text = JsonWriter.write(value);
-        assertThat(JsonReader.read(text)).isEqualTo(value);
-        assertThat(OTHERS.readTree(text)).isEqualTo(OTHERS.readTree(OTHERS.writeValueAsString(value)));
+        var whole = HALF_PAIR.matcher(OTHERS.writeValueAsString(value)).replaceAll("\uFFFD");
+        assertThat(JsonReader.read(text))
+                .isEqualTo(HALF_PAIR.matcher(value.toString()).find() ? JsonReader.read(whole) : value);
+        assertThat(OTHERS.readTree(text)).isEqualTo(OTHERS.readTree(whole));
+    }
+
+    @Test
+    void halfOfASurrogatePairBecomesAReplacementCharacter() {
+        var value = Map.of("job \ud83d", "\ude00\ud83d\ud83d\ude00\ude00");
+        assertThat(List.of(JsonWriter.write(value), JsonWriter.writeForScript(value)))
+                .containsOnly("{\"job \uFFFD\": \"\uFFFD\uFFFD\\ud83d\\ude00\uFFFD\"}");
     }
 
     /** Half a pair of surrogates is among the texts. */

@@ -89,7 +89,7 @@ class EventPictureTest {
                 new Ending("com.acme.BankTest.pays", 7, List.of("test", "a"), Optional.of(new Failed(1, nasty))));
         assertThat(page).doesNotContain("alert");
         assertThat(new String(unpacked(page), UTF_8)).contains(nasty.replace('\ud83d', '?'),
-                "\"what\": \"</script><script>alert(\\\"\\\\\\\")</script>\\u000d\\n\\u001b[31m \\ud83d \u00e4\u2028\"}");
+                "\"what\": \"</script><script>alert(\\\"\\\\\\\")</script>\\u000d\\n\\u001b[31m \uFFFD \u00e4\u2028\"}");
     }
 
     @Test
