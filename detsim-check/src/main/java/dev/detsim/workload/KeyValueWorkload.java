@@ -108,6 +108,12 @@ public final class KeyValueWorkload extends Workload<KeyValueWorkload.Client, Ke
     }
 
     @Override
+    void checkSize() {
+        super.checkSize();
+        options.checkSize(keys, "final reads", "Lower KeyValueWorkload.keys");
+    }
+
+    @Override
     List<Task<Client, KeyValueOp, Reply>> finalTasks() {
         return IntStream.range(0, keys).mapToObj(key -> read("k" + key)).toList();
     }

@@ -11,6 +11,8 @@ import java.util.function.Predicate;
 final class Options {
     /** By default, one in so many planned operations must succeed. */
     private static final int PLANNED_PER_SUCCESS = 10;
+    /** Maximum number of planned operations of all clients together. A run visits each, and its history keeps those that were performed. */
+    private static final int MOST_PLANNED = 10_000_000;
 
     int clients = 3;
     /** The node of each client; empty if the clients run in the test's process. */
@@ -26,6 +28,14 @@ final class Options {
     OptionalInt minimumSuccesses = OptionalInt.empty();
     Predicate<? super Exception> neverHappened = exception -> false;
     int episode;
+
+    /** Throws if a run could not finish so many operations of each client. */
+    void checkSize(int perClient, String what, String remedy) {
+        if ((long) clients * perClient > MOST_PLANNED) {
+            throw new IllegalArgumentException("the workload has [" + clients + "] clients with [" + perClient + "] "
+                    + what + " each: expected at most " + MOST_PLANNED + " in total. " + remedy);
+        }
+    }
 
     long neededSuccesses() {
         return minimumSuccesses.isPresent() ? minimumSuccesses.getAsInt()

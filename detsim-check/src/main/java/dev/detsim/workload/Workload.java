@@ -84,6 +84,12 @@ public abstract class Workload<C extends WorkloadClient, I, O> {
     void countEffects(History<I, O> history, Sim sim) {
     }
 
+    /** Throws if the options ask for more operations than a run can finish. */
+    void checkSize() {
+        options.checkSize(options.operations, "operations",
+                "Lower Workload.operations or Workload.clients, and run more seeds instead");
+    }
+
     abstract List<Anomaly> check(History<I, O> history);
 
     /** Returns the number of {@link Scenario}s for the schedule search. */
@@ -150,6 +156,7 @@ public abstract class Workload<C extends WorkloadClient, I, O> {
 
     /**
      * Sets how many operations each client starts at most; 100 by default. A client skips the operations whose time passes while it waits.
+     * All clients together can have at most ten million.
      *
      * @param perClient the number of operations
      * @return this workload
@@ -240,6 +247,7 @@ public abstract class Workload<C extends WorkloadClient, I, O> {
      * @throws Exception if the calling thread is interrupted
      */
     public final History<I, O> run(Sim sim) throws Exception {
+        checkSize();
         return new WorkloadRun<>(this, Objects.requireNonNull(sim, "the simulation is [null]: expected the test's Sim"))
                 .run();
     }

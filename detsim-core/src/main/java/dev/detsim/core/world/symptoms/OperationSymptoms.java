@@ -45,7 +45,7 @@ public final class OperationSymptoms {
                 .map(thread -> new WaitFinder(List.of(thread)).of(thread)).filter(Objects::nonNull).findFirst()
                 .ifPresent(wait -> {
                     var symptom = new Symptom(Symptom.Type.OPERATION, "timeout " + Forms.of(kind),
-                            "the operation " + kind + " does not return"
+                            "the operation " + kind + " does not return within its timeout"
                                     + (wait.words().isEmpty() ? "" : "\nit waits " + wait.words()),
                             Optional.empty(), log.origin(wait.thread()), 1);
                     log.add(symptom, wait.thread());

@@ -83,7 +83,8 @@ class WorkloadServersTest {
             throw new IOException("odd");
         }, _ -> {})).containsExactly("without a fault, the operation read throws: java.io.IOException: odd");
         assertThat(bugsWithSixthRead(() -> new CountDownLatch(1).await(), _ -> {})).singleElement().asString()
-                .startsWith("without a fault, the operation read does not return\nit waits in CountDownLatch.await");
+                .startsWith(
+                        "without a fault, the operation read does not return within its timeout\nit waits in CountDownLatch.await");
     }
 
     @Test
