@@ -20,6 +20,10 @@ import java.util.function.Function;
 final class Effects {
     /** The prefix by which the runner recognizes these counters. */
     private static final String PREFIX = "workload effects: ";
+    /** The prefix of the number of an operation's calls that have returned. */
+    private static final String RETURNS = "workload returns: ";
+    /** The prefix of the number of an operation's calls that have thrown one class of exception. */
+    private static final String THROWS = "workload throws: ";
 
     private Effects() {
     }
@@ -38,6 +42,25 @@ final class Effects {
                 .mapToLong(batches -> batches.stream().flatMap(List::stream).map(QueueOp.Send::new)
                         .filter(sent::contains).count())
                 .min().ifPresent(count -> sim.count(PREFIX + "delivered messages", count));
+    }
+
+    /** Counts how the calls of each operation have ended, because a model that throws too makes any exception legal. */
+    static void countResults(History<String, Object> history, Sim sim) {
+        // Reading the history in the simulation would add scheduling points. No client is running, so no thread holds its monitor.
+        HistoryAccess.outside(sim.integration(), () -> countersOf(history)).forEach(counter -> sim.count(counter, 1));
+    }
+
+    private static List<String> countersOf(History<String, Object> history) {
+        var counters = new ArrayList<String>();
+        for (var operation : history.operations()) {
+            String name = operation.input().substring(0, operation.input().lastIndexOf('('));
+            if (operation.outcome() instanceof Outcome.Returned<Object> returned) {
+                counters.add(
+                        returned.output() instanceof ObjectModel.Thrown thrown ? THROWS + name + " " + thrown.type()
+                                : RETURNS + name);
+            }
+        }
+        return counters;
     }
 
     private static <I, O> Collection<List<O>> results(History<I, O> history, Class<? extends I> kind,

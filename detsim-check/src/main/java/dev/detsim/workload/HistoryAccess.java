@@ -45,6 +45,10 @@ final class HistoryAccess {
     }
 
     private <T> T outside(Callable<T> call) {
+        return outside(world, call);
+    }
+
+    static <T> T outside(Integration world, Callable<T> call) {
         try {
             return world.call(call);
         } catch (Exception e) {

@@ -46,6 +46,14 @@ final class ObjectModel<T> implements DeterministicModel<ObjectModel.State, Stri
         }
     }
 
+    /** The result of a call that has thrown an exception of the class with this name. */
+    record Thrown(String type) {
+        @Override
+        public String toString() {
+            return "throws " + type;
+        }
+    }
+
     ObjectModel(Supplier<? extends T> factory) {
         this(factory, new TreeMap<>(), false);
     }
@@ -75,7 +83,7 @@ final class ObjectModel<T> implements DeterministicModel<ObjectModel.State, Stri
             return result == null ? new Special("null") : Values.comparable(result);
         } catch (Exception e) {
             FailedAssertions.throwFrom(e);
-            return new Special("throws " + e.getClass().getName());
+            return new Thrown(e.getClass().getName());
         }
     }
 

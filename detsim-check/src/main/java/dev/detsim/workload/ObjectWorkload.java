@@ -1,5 +1,6 @@
 package dev.detsim.workload;
 
+import dev.detsim.Sim;
 import dev.detsim.check.Anomaly;
 import dev.detsim.check.History;
 import dev.detsim.check.Linearizability;
@@ -187,6 +188,11 @@ public final class ObjectWorkload<T> extends Workload<WorkloadClient, String, Ob
         }
         return (int) Math.min(MOST_SCENARIOS,
                 OVERSAMPLING * StrictMath.pow(2 * calls, (double) options.clients * options.operations));
+    }
+
+    @Override
+    void countEffects(History<String, Object> history, Sim sim) {
+        Effects.countResults(history, sim);
     }
 
     @Override

@@ -41,6 +41,10 @@ public final class CounterNames {
     public static final String OUTSIDE_WAKEUPS = "wake-ups from outside";
     /** Prefix of the number of effects of a kind that each client of a workload saw in its second half. */
     public static final String WORKLOAD_EFFECTS = "workload effects: ";
+    /** Prefix of an operation of an {@code ObjectWorkload}; counts its calls that have returned. */
+    public static final String WORKLOAD_RETURNS = "workload returns: ";
+    /** Prefix of such an operation, a space and the class of an exception; counts the calls that have thrown it. */
+    public static final String WORKLOAD_THROWS = "workload throws: ";
     /** Prefix of the recursive method of the run's latest stack overflow. */
     public static final String STACK_OVERFLOW = "stack overflow in ";
     /** 1 if the agent has failed to instrument a class, so that the run's own result is unknown; absent otherwise. */

@@ -21,7 +21,7 @@ final class SweepWarnings {
         var impossible = suffixes(tally, CounterNames.IMPOSSIBLE_FAULTS, _ -> true).stream()
                 .map("these faults can never be injected into "::concat);
         var others = Stream.of(IneffectiveFaults.forgiven(tally), neverFired(tally),
-                NeverHeld.line(tally), noEffects(tally),
+                NeverHeld.line(tally), noEffects(tally), onlyExceptions(tally),
                 escapes(tally), outsideWakeups(tally)).flatMap(Optional::stream);
         var containers = aboutServers(tally);
         var overflows = suffixes(tally, CounterNames.STACK_OVERFLOW, _ -> true).stream().map(OverflowNotice::line);
@@ -44,6 +44,14 @@ final class SweepWarnings {
     private static Optional<String> noEffects(Tally tally) {
         return listed("the system may be doing nothing: in the second half of each workload, a client saw no ", " or ",
                 suffixes(tally, CounterNames.WORKLOAD_EFFECTS, spread -> spread.total() == 0));
+    }
+
+    private static Optional<String> onlyExceptions(Tally tally) {
+        var returning = suffixes(tally, CounterNames.WORKLOAD_RETURNS, _ -> true);
+        return listed("the workload may be testing nothing: every call of these operations threw an exception: ", ", ",
+                suffixes(tally, CounterNames.WORKLOAD_THROWS, _ -> true).stream()
+                        .filter(name -> !returning.contains(name.replaceFirst(" \\S*$", "")))
+                        .map(name -> name.replaceFirst(" (\\S*)$", " ($1)")).toList());
     }
 
     private static Optional<String> escapes(Tally tally) {
