@@ -6,6 +6,7 @@ import dev.detsim.check.History;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -13,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,7 +113,7 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
             anomalies = finalCheck(newDeadline());
         }
         tally.countIn(sim);
-        failFor(anomalies, laggingLine(anomalies));
+        failFor(withStall(anomalies), laggingLine(anomalies));
         if (!waiting.isEmpty()) {
             suspects.blameUnfinished(waiting);
             throw tally.tooFew(
@@ -159,6 +161,14 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
             sim.integration().rescuedByTcp(behind.isEmpty() ? options.servers.get(0).name() : behind.get(0), problem);
         }
         return after;
+    }
+
+    /** An anomaly fails the run first, and must not hide that the system has not recovered either. */
+    private List<Anomaly> withStall(List<Anomaly> anomalies) {
+        return anomalies.isEmpty() || waiting.isEmpty() ? anomalies
+                : Stream.concat(anomalies.stream(), Stream.of(new Anomaly("stall", List.of(),
+                        "too few operations succeeded: some clients were still waiting after the faults " + waiting)))
+                        .toList();
     }
 
     private String laggingLine(List<Anomaly> anomalies) {
@@ -210,9 +220,8 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
             // After a complete round, the system has met its deadline, and a read that throws may be retried for longer.
             var anomalies = readAndCheck(wasComplete ? newDeadline() : deadline);
             wasComplete = anomalies.isEmpty();
-            var certain = anomalies.stream().filter(anomaly -> !anomaly.kind().equals(Anomaly.LOST)).toList();
-            if (!certain.isEmpty() || !waiting.isEmpty()) {
-                return certain;
+            if (!anomalies.stream().allMatch(WorkloadRun::isLoss) || !waiting.isEmpty()) {
+                return withLastingLoss(anomalies, deadline);
             }
             if (wasComplete) {
                 if (!workload.allowsStaleReads() || --roundsLeft == 0 || now() - completeSince > LONGEST_CONFIRMATION) {
@@ -229,6 +238,29 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
                 spacing = CONFIRMING_TIME / confirmingRounds;
             }
         }
+    }
+
+    /**
+     * Returns the anomalies of a run that fails anyway, with a loss among them only if it lasts until the deadline. The wait takes at most half
+     * of the time that the test has left.
+     */
+    private List<Anomaly> withLastingLoss(List<Anomaly> first, long deadline) throws Exception {
+        long end = Math.min(deadline, now() + (sim.integration().timeLimit().toNanos() - now()) / 2);
+        var certain = new LinkedHashMap<String, Anomaly>();
+        var latest = first;
+        for (long pause = FIRST_PAUSE;; pause *= 2) {
+            latest.stream().filter(each -> !isLoss(each)).forEach(each -> certain.putIfAbsent(each.kind(), each));
+            var losses = waiting.isEmpty() ? latest.stream().filter(WorkloadRun::isLoss).toList() : List.<Anomaly>of();
+            if (losses.isEmpty() || now() >= end) {
+                return Stream.concat(certain.values().stream(), losses.stream()).toList();
+            }
+            TimeUnit.NANOSECONDS.sleep(Math.min(pause, end - now()));
+            latest = readAndCheck(end);
+        }
+    }
+
+    private static boolean isLoss(Anomaly anomaly) {
+        return anomaly.kind().equals(Anomaly.LOST);
     }
 
     private List<Anomaly> readAndCheck(long deadline) throws Exception {

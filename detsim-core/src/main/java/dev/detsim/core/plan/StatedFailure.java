@@ -145,8 +145,8 @@ public record StatedFailure(String type, String method, String message) {
                 .map(name -> PlanReader.spaced(name.replace(':', ' '))).orElse("");
     }
 
-    /** Uses {@code toString}, which is the same for an exception from another JVM, and is what a headline quotes. */
-    static String textOf(Throwable thrown) {
+    /** Returns an exception's text without its class. Uses {@code toString}, which is the same in another JVM, and is what a headline quotes. */
+    public static String textOf(Throwable thrown) {
         String text = thrown.toString();
         return text.startsWith(typeOf(thrown)) ? text.substring(typeOf(thrown).length()).replaceFirst("^: ?", "")
                 : text;

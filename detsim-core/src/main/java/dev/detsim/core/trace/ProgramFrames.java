@@ -59,7 +59,21 @@ public final class ProgramFrames {
 
     /** Returns whether a workload has thrown an exception because too few of its operations have succeeded. */
     public static boolean isTooFewOperations(Throwable thrown) {
-        return Stream.of(thrown.getStackTrace()).limit(1)
-                .anyMatch(frame -> frame.getClassName().equals("dev.detsim.workload.Tally"));
+        return isCreatedIn(thrown, "dev.detsim.workload.Tally");
+    }
+
+    /** Returns whether an exception lists the anomalies that a checker has found. */
+    public static boolean isAnomaly(Throwable thrown) {
+        return isCreatedIn(thrown, "dev.detsim.check.Anomaly");
+    }
+
+    /** Returns whether TestNG's {@code SoftAssert} has created an exception: for one assertion, or for all that have failed. */
+    public static boolean isSoftAssert(Throwable thrown) {
+        return Stream.of(thrown.getStackTrace())
+                .anyMatch(frame -> frame.getClassName().equals("org.testng.asserts.SoftAssert"));
+    }
+
+    private static boolean isCreatedIn(Throwable thrown, String className) {
+        return Stream.of(thrown.getStackTrace()).limit(1).anyMatch(frame -> frame.getClassName().equals(className));
     }
 }

@@ -27,6 +27,11 @@ public final class ThreadReport {
         return error(threads, create, ThreadSummary::testFrames);
     }
 
+    /** Returns the distinct places at which these threads are stuck at a virtual time in nanoseconds. Call it in real mode. */
+    public static List<List<StackTraceElement>> stuckPlaces(List<SimThread> threads, long now) {
+        return new ThreadSummary(new LockGraph(threads)).stuckPlaces(now);
+    }
+
     /** The report has a short summary of these threads, an empty line, and a thread dump. */
     private static <T extends Throwable> T error(List<SimThread> threads, Function<String, T> create,
             Function<ThreadSummary, List<StackTraceElement>> frames) {

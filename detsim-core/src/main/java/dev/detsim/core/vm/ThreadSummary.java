@@ -1,5 +1,6 @@
 package dev.detsim.core.vm;
 
+import dev.detsim.core.trace.ProgramFrames;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -24,6 +25,13 @@ final class ThreadSummary {
     private static final int MAX_THREADS = 4;
     private static final int MAX_FRAMES = 2;
     private static final int MAX_NAMES = 3;
+    /** Maximum number of frames that identify the place at which a thread is stuck. Baseline entries depend on it. */
+    private static final int MAX_PLACE_FRAMES = 5;
+    /** A thread is dormant if it has not run for the run's time divided by this. */
+    private static final int DORMANT_DIVISOR = 10;
+    /** The methods that run a periodic task. */
+    private static final Pattern RUNS_PERIODIC_TASK =
+            Pattern.compile("FutureTask\\.runAndReset|TimerThread\\.mainLoop");
     /** The methods in which pool and timer threads wait for a task. Tomcat has its own ThreadPoolExecutor. */
     private static final Pattern AWAITS_TASK =
             Pattern.compile("ThreadPoolExecutor\\.getTask|ForkJoinPool\\.awaitWork|DelayScheduler\\.loop");
@@ -40,11 +48,15 @@ final class ThreadSummary {
      * One thread's part of the summary.
      *
      * @param activity the rest of the sentence that starts with the thread's name
-     * @param frames   the frames to show, innermost first
+     * @param place    the frames that tell where it is, innermost first
      * @param awaited  the thread that must act before this one can resume, if known
      * @param rank     the thread's rank, ignoring its relation to other threads
      */
-    private record Entry(String activity, List<StackTraceElement> frames, Optional<SimThread> awaited, Rank rank) {
+    private record Entry(String activity, List<StackTraceElement> place, Optional<SimThread> awaited, Rank rank) {
+        /** Returns the frames to show. */
+        List<StackTraceElement> frames() {
+            return place.stream().limit(MAX_FRAMES).toList();
+        }
     }
 
     /** Threads with equal keys share their lines. */
@@ -94,7 +106,7 @@ final class ThreadSummary {
                 outsideJdk.stream().filter(frame -> ownCode.has(frame.getClassName(), loader)).toList();
         // The innermost frame outside the JDK may belong to a library; the user's code follows it.
         List<StackTraceElement> frames = Stream.concat(outsideJdk.stream().limit(1),
-                (own.isEmpty() ? outsideJdk : own).stream()).distinct().limit(MAX_FRAMES).toList();
+                (own.isEmpty() ? outsideJdk : own).stream()).distinct().limit(MAX_PLACE_FRAMES).toList();
         boolean isIdle = wait != null && wait.whom().isEmpty() && (awaitsTask(stack) || wait.isIdle() && own.isEmpty());
         Rank rank = isIdle ? Rank.IDLE : own.isEmpty() ? Rank.IN_LIBRARY : Rank.IN_USER_CODE;
         int caller = outsideJdk.isEmpty() ? 0 : stack.indexOf(outsideJdk.getFirst());
@@ -159,7 +171,7 @@ final class ThreadSummary {
 
     private Key key(SimThread thread) {
         Entry entry = entryOf(thread);
-        return new Key(thread.process.host().name(), entry.activity, entry.frames);
+        return new Key(thread.process.host().name(), entry.activity, entry.frames());
     }
 
     private void describe(List<SimThread> group, StringBuilder text) {
@@ -167,7 +179,7 @@ final class ThreadSummary {
         text.append(ThreadReport.name(group.getFirst()))
                 .append(group.size() == 1 ? " " : " (and " + (group.size() - 1) + " more like it) ")
                 .append(entry.activity).append('\n');
-        entry.frames.forEach(frame -> text.append("    at ").append(frame).append('\n'));
+        entry.frames().forEach(frame -> text.append("    at ").append(frame).append('\n'));
     }
 
     private Entry entryOf(SimThread thread) {
@@ -194,15 +206,58 @@ final class ThreadSummary {
         List<Entry> chain = Stream.iterate(entries.values().stream().findFirst(), Optional::isPresent,
                 last -> last.flatMap(Entry::awaited).map(entries::get)).limit(MAX_THREADS).flatMap(Optional::stream)
                 .toList();
-        return Stream.concat(chain.stream().limit(1).flatMap(entry -> entry.frames.stream()),
-                chain.stream().skip(1).flatMap(entry -> entry.frames.stream()).map(ThreadSummary::withoutLine))
+        return Stream.concat(chain.stream().limit(1).flatMap(entry -> entry.frames().stream()),
+                chain.stream().skip(1).flatMap(entry -> entry.frames().stream()).map(ThreadSummary::withoutLine))
                 .toList();
+    }
+
+    /**
+     * Returns the places that tell one hang from another, whichever threads the test waits for: those of the cycles, or else of all stuck threads.
+     * A thread with a timeout may be anywhere in a loop, and one that joins others may be at any of its joins, so these get no lines.
+     */
+    List<List<StackTraceElement>> stuckPlaces(long now) {
+        Stream<SimThread> stuck = findCycles().isEmpty()
+                ? entries.keySet().stream().filter(thread -> isStuck(thread, now)) : inCycle.stream();
+        return stuck
+                .map(thread -> entryOf(thread).place.stream().filter(ProgramFrames::isOfProgram)
+                        .map(frame -> waitsForever(thread) && !joinsAnother(thread) ? frame
+                                : withoutLine(frame))
+                        .toList())
+                .filter(place -> !place.isEmpty()).distinct().toList();
+    }
+
+    /** Leaves out what is a matter of chance: the queue behind a busy thread's lock, a periodic task that is running, and a library's work. */
+    private boolean isStuck(SimThread thread, long now) {
+        Entry entry = entryOf(thread);
+        SimThread owner = locks.ownerOf(snapshotOf(thread).waitsFor());
+        if (entry.rank == Rank.IDLE
+                || (owner != null && entry.awaited.isPresent() && waitsForever(thread)
+                        && entryOf(owner).rank != Rank.IDLE)) {
+            return false;
+        }
+        boolean isDormant = now - thread.lastRan() >= now / DORMANT_DIVISOR;
+        return entry.rank == Rank.IN_LIBRARY ? isDormant && waitsForever(thread)
+                : isDormant || Stream.of(snapshotOf(thread).stack())
+                        .noneMatch(frame -> RUNS_PERIODIC_TASK.matcher(Whereabouts.method(frame)).matches());
+    }
+
+    private boolean joinsAnother(SimThread thread) {
+        return entryOf(thread).awaited.isPresent() && locks.ownerOf(snapshotOf(thread).waitsFor()) == null;
+    }
+
+    private boolean waitsForever(SimThread thread) {
+        Thread.State state = snapshotOf(thread).state();
+        return !thread.state.isReady() && (state == Thread.State.WAITING || state == Thread.State.BLOCKED);
+    }
+
+    private Snapshot snapshotOf(SimThread thread) {
+        return Objects.requireNonNull(locks.snapshots().get(thread));
     }
 
     /** At a monitor, the interpreter reports another line than compiled code does. Such a thread therefore starts with a frame without a line. */
     private List<StackTraceElement> waitingFrames(SimThread thread) {
-        List<StackTraceElement> frames = entryOf(thread).frames;
-        boolean isBlocked = Objects.requireNonNull(locks.snapshots().get(thread)).state() == Thread.State.BLOCKED;
+        List<StackTraceElement> frames = entryOf(thread).frames();
+        boolean isBlocked = snapshotOf(thread).state() == Thread.State.BLOCKED;
         return Stream.concat(frames.stream().limit(isBlocked ? 1 : 0).map(ThreadSummary::withoutLine), frames.stream())
                 .toList();
     }

@@ -42,7 +42,7 @@ public final class Threads {
     }
 
     /** Their world, as the JVM sees it. */
-    DetsimWorld world() {
+    public DetsimWorld world() {
         return world;
     }
 

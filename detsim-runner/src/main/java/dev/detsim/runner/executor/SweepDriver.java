@@ -28,6 +28,7 @@ final class SweepDriver implements Sweep.Control, Listener {
     private final Listener next;
     private final TimeShare time;
     private long admitted;
+    private long known;
     private boolean hasUnsaved;
 
     SweepDriver(Runs runs, SeedRules rules) {
@@ -45,6 +46,7 @@ final class SweepDriver implements Sweep.Control, Listener {
         try (var _ = LastWords.of(() -> runs.trial().print(progress.line() + "; the JVM was shut down"))) {
             var result = new Sweep(plan, clocks, this).run(runner, runs.trial().body(), this);
             result.tally().addCountedElsewhere(runs.context().counted());
+            result.tally().addKnown(known);
             return result;
         }
     }
@@ -63,7 +65,11 @@ final class SweepDriver implements Sweep.Control, Listener {
         if (!LostSeed.is(run)) {
             rules.observer().accept(run);
         }
-        return runs.addSeed(runs.trial().plan().options(run.seed()), run).run();
+        var outcome = runs.addSeed(runs.trial().plan().options(run.seed()), run);
+        if (outcome.kind() == RunOutcome.Kind.KNOWN && Tally.isAborted(outcome.run())) {
+            known++;
+        }
+        return outcome.run();
     }
 
     @Override

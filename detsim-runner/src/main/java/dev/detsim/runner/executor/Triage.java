@@ -17,6 +17,7 @@ import dev.detsim.runner.sweep.Sweep;
 import dev.detsim.runner.verdict.Finding;
 import dev.detsim.runner.verdict.KnownFailure;
 import dev.detsim.runner.verdict.TestRecord;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -165,18 +166,28 @@ public record Triage(Subject selection, Baseline baseline, FailureIdentity ident
         private Throwable excused(String id, Throwable thrown) {
             String name = name(id);
             boolean isKnown = canBeExcused(raw) && !rules.baseline.entriesFor(name).isEmpty();
+            var excused = new LinkedHashMap<BaselineEntry, List<FailurePart>>();
             for (var part : isKnown ? rules.identity.parts(name, id, thrown, raw.of(id).recording().symptoms())
                     : List.<FailurePart>of()) {
                 var entries = rules.excusing(name, thrown, part);
-                entries.forEach(entry -> known
-                        .add(new KnownFailure(entry.toString(), id, part.id(), !entry.id().equals(part.entry().id()))));
+                entries.forEach(entry -> excused.computeIfAbsent(entry, _ -> new ArrayList<>()).add(part));
                 isKnown &= !entries.isEmpty();
             }
+            excused.forEach((entry, parts) -> known.add(knownFailure(entry, id, parts)));
             if (isKnown) {
                 return new TestAbortedException("a known failure from detsim.baseline: " + StatedFailure.of(thrown));
             }
             failures.put(id, thrown);
             return thrown;
+        }
+
+        private static KnownFailure knownFailure(BaselineEntry entry, String test, List<FailurePart> parts) {
+            var broad = parts.stream().filter(part -> !entry.id().equals(part.entry().id())).toList();
+            return new KnownFailure(entry.toString(), test, parts.stream().map(FailurePart::id).distinct().toList(),
+                    !broad.isEmpty(),
+                    broad.stream().filter(_ -> entry.id().isPresent()).map(part -> part.entry().toString()).toList(),
+                    parts.stream().filter(part -> !part.isShownBy(entry)).map(FailurePart::message).distinct()
+                            .toList());
         }
 
         private String name(String id) {

@@ -8,13 +8,11 @@ import dev.detsim.core.trace.ProgramFrames;
 import dev.detsim.core.trace.ThreadStack;
 import dev.detsim.runner.baseline.BaselineEntry;
 import dev.detsim.runner.summary.CommonCause;
-import dev.detsim.runner.sweep.FileNames;
 import dev.detsim.runner.sweep.Subject;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Decides whether two failures of a test class are the same. Each use needs another strength:
@@ -65,7 +63,7 @@ public final class FailureIdentity {
     }
 
     /** The cause of a workload's failure is what a client saw last. That is a matter of chance if a server is down. */
-    private static boolean isExplained(Throwable thrown, Symptoms symptoms) {
+    static boolean isExplained(Throwable thrown, Symptoms symptoms) {
         return !symptoms.causes().isEmpty() && ProgramFrames.isTooFewOperations(thrown);
     }
 
@@ -97,32 +95,7 @@ public final class FailureIdentity {
 
     /** Returns the parts of a failure, which the baseline must all excuse. */
     public List<FailurePart> parts(String testName, String testId, Throwable thrown, Symptoms symptoms) {
-        var entries = ids.entries(testName, testId, thrown);
-        var main = entries.getFirst();
-        var base = isExplained(thrown, symptoms)
-                ? new BaselineEntry(main.test(), main.symptom(), Optional.of(ids.withoutCauses(testId, thrown))) : main;
-        return Stream
-                .concat(withCauses(base, symptoms).map(entry -> new FailurePart(entry, main.id().orElseThrow(), false)),
-                        entries.stream().skip(1).map(entry -> new FailurePart(entry, entry.id().orElseThrow(), true)))
-                .toList();
-    }
-
-    /** If all nodes were in service, the identifier says so. Otherwise its entry would excuse a later crash loop too. */
-    private static Stream<BaselineEntry> withCauses(BaselineEntry main, Symptoms symptoms) {
-        var causes = ServerCauses.of(symptoms);
-        if (causes.isEmpty()) {
-            return Stream.of(symptoms.hasNodes() ? withCause(main, main.symptom(), "none") : main);
-        }
-        var stated = main.symptom();
-        return causes.keySet().stream().map(cause -> withCause(main,
-                new StatedFailure(stated.type(), stated.method(),
-                        BaselineEntry.printable(stated.message() + " (server: " + cause + ")")),
-                cause));
-    }
-
-    private static BaselineEntry withCause(BaselineEntry main, StatedFailure stated, String cause) {
-        return new BaselineEntry(main.test(), stated,
-                Optional.of(FileNames.hash(main.id().orElseThrow() + " " + cause)));
+        return new FailureParts(ids, BaselineEntry.printable(testName), testId, symptoms).of(thrown);
     }
 
     /** Returns one symptom for each distinct reason why nodes were out of service at a run's failure. */
@@ -132,7 +105,7 @@ public final class FailureIdentity {
 
     /** Returns whether an entry of a test excuses one of the {@linkplain #parts parts} of what that test has thrown. */
     public static boolean excuses(BaselineEntry entry, Throwable thrown, FailurePart part) {
-        return entry.id().map(id -> id.equals(part.id()) || id.equals(part.broadId()))
+        return entry.id().map(id -> id.equals(part.id()) || part.olderIds().contains(id))
                 .orElseGet(() -> matches(entry.symptom(), thrown));
     }
 

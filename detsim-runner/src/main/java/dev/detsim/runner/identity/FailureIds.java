@@ -1,17 +1,18 @@
 package dev.detsim.runner.identity;
 
 import dev.detsim.core.plan.StatedFailure;
+import dev.detsim.core.run.TrimmedFrames;
 import dev.detsim.core.trace.ProgramFrames;
-import dev.detsim.runner.baseline.BaselineEntry;
 import dev.detsim.runner.field.SourceLines;
 import dev.detsim.runner.sweep.DataRaceError;
 import dev.detsim.runner.sweep.FailureKind;
 import dev.detsim.runner.sweep.FileNames;
 import dev.detsim.runner.sweep.LeakedThreadsError;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,15 +30,57 @@ final class FailureIds {
         testClasses = FileNames.lineage(test).map(type -> topLevel(type.getName())).collect(Collectors.toSet());
     }
 
-    synchronized List<BaselineEntry> entries(String test, String id, Throwable thrown) {
+    /** Returns an exception, followed by the others that {@code inner} finds in it and its causes, at any depth. */
+    static List<Throwable> withInner(Throwable thrown, Function<Throwable, Stream<Throwable>> inner) {
         var parts = new ArrayList<>(List.of(thrown));
         for (int index = 0; index < parts.size(); index++) {
-            FailureKeys.chain(parts.get(index)).flatMap(each -> Stream.of(each.getSuppressed()))
+            FailureKeys.chain(parts.get(index)).flatMap(inner)
                     .filter(each -> !StatedFailure.isAssumption(each) && !parts.contains(each)).forEach(parts::add);
         }
-        return parts.stream().map(part -> new BaselineEntry(BaselineEntry.printable(test), StatedFailure.of(part),
-                Optional.of(FileNames.hash(id + FailureKeys.chain(part).map(this::describe).toList().toString()))))
+        return parts;
+    }
+
+    synchronized String of(String id, Throwable thrown) {
+        return FileNames.hash(id + FailureKeys.chain(thrown).map(this::describe).toList().toString());
+    }
+
+    /**
+     * Returns the identifiers of the failures that an exception has collected. Its own message quotes them, so only its classes and lines count.
+     * Failures that have no code of their own, and the same words, are told apart by their order.
+     */
+    synchronized List<String> ofCollected(String id, Throwable collector, List<Throwable> failures) {
+        String common = id + FailureKeys.chain(collector)
+                .map(each -> StatedFailure.typeOf(each) + frames(each).map(lines::identify).distinct().toList())
                 .toList();
+        var counts = new HashMap<String, Integer>();
+        var ids = new ArrayList<String>();
+        for (var failure : failures) {
+            String own = withTrimmedFrames(of(common, failure), failure);
+            ids.add(failure instanceof CollectedFailures.Line ? FileNames.hash(own + counts.merge(own, 1, Integer::sum))
+                    : own);
+        }
+        return ids;
+    }
+
+    /** Returns the identifier of a hang, given that of its exception. */
+    synchronized String withWaits(String id, List<List<StackTraceElement>> waits) {
+        return withPlaces(id, waits.stream().map(place -> place.stream().map(lines::identifyWait)));
+    }
+
+    /** Returns the identifier of TestNG's list of failed assertions, given that of its exception and the program's frames of each. */
+    synchronized String withAssertions(String id, List<List<StackTraceElement>> assertions) {
+        return withPlaces(id, assertions.stream().map(place -> frames(place).map(lines::identify)));
+    }
+
+    /** Adds the code that JUnit has removed from the stack traces of an exception and its causes, if there is any. */
+    synchronized String withTrimmedFrames(String id, Throwable thrown) {
+        var places = FailureKeys.chain(thrown).map(TrimmedFrames::of).filter(place -> !place.isEmpty()).toList();
+        return places.isEmpty() ? id : withAssertions(id, places);
+    }
+
+    private static String withPlaces(String id, Stream<Stream<String>> places) {
+        return FileNames.hash(id + " at " + places
+                .map(place -> place.filter(code -> !code.isEmpty()).toList().toString()).distinct().sorted().toList());
     }
 
     synchronized String withoutCauses(String id, Throwable thrown) {
@@ -57,16 +100,18 @@ final class FailureIds {
                     .toList().toString();
         }
         // TestNG's soft assertions list their failures in one message, and suppress none.
-        if (Stream.of(thrown.getStackTrace())
-                .anyMatch(frame -> frame.getClassName().equals("org.testng.asserts.SoftAssert"))) {
+        if (ProgramFrames.isSoftAssert(thrown)) {
             return thrown.toString().lines().map(AssertionError::new).map(StatedFailure::patternOf).toList().toString();
         }
         return StatedFailure.patternOf(thrown) + (thrown instanceof DataRaceError race ? race.identity() : "");
     }
 
-    /** Leaves out the libraries between the test and the innermost frames, so that an upgrade rarely changes an identifier. */
     private Stream<StackTraceElement> frames(Throwable thrown) {
-        var frames = ProgramFrames.of(thrown).toList();
+        return frames(ProgramFrames.of(thrown).toList());
+    }
+
+    /** Leaves out the libraries between the test and the innermost frames, so that an upgrade rarely changes an identifier. */
+    private Stream<StackTraceElement> frames(List<StackTraceElement> frames) {
         return Stream.concat(frames.stream().takeWhile(frame -> !isOfTest(frame)).limit(FailureKeys.INNERMOST_FRAMES),
                 frames.stream().filter(this::isOfTest));
     }

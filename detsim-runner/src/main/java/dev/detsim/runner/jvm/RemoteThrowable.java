@@ -2,7 +2,10 @@ package dev.detsim.runner.jvm;
 
 import dev.detsim.core.plan.StatedFailure;
 import dev.detsim.runner.sweep.FailureKind;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.opentest4j.MultipleFailuresError;
 
 /** An exception from another JVM. It looks the same, but has a type that nobody can catch. */
 public final class RemoteThrowable extends Throwable implements FailureKind.StandIn, StatedFailure.StandIn {
@@ -12,6 +15,7 @@ public final class RemoteThrowable extends Throwable implements FailureKind.Stan
     private final String text;
     private final @Nullable String originalMessage;
     private final FailureKind kind;
+    private Throwable[] collected = {};
 
     RemoteThrowable(String type, String text, @Nullable String originalMessage, FailureKind kind) {
         super(text);
@@ -24,6 +28,19 @@ public final class RemoteThrowable extends Throwable implements FailureKind.Stan
     /** Returns the message of an exception from this JVM or another, without the class name. */
     public static @Nullable String messageOf(Throwable thrown) {
         return thrown instanceof RemoteThrowable remote ? remote.originalMessage : thrown.getMessage();
+    }
+
+    /** Returns the failures that a {@link MultipleFailuresError} from this JVM or another holds, but does not suppress. */
+    public static List<Throwable> collectedBy(Throwable thrown) {
+        if (thrown instanceof MultipleFailuresError several) {
+            var suppressed = List.of(thrown.getSuppressed());
+            return several.getFailures().stream().filter(failure -> !suppressed.contains(failure)).toList();
+        }
+        return thrown instanceof RemoteThrowable remote ? List.of(remote.collected) : List.of();
+    }
+
+    void setCollected(Throwable[] failures) {
+        collected = Stream.of(failures).flatMap(Stream::ofNullable).toArray(Throwable[]::new);
     }
 
     @Override

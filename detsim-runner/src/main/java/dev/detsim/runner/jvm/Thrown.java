@@ -1,7 +1,9 @@
 package dev.detsim.runner.jvm;
 
 import dev.detsim.core.plan.StatedFailure;
+import dev.detsim.core.run.TrimmedFrames;
 import dev.detsim.runner.sweep.FailureKind;
+import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opentest4j.AssertionFailedError;
@@ -28,13 +30,16 @@ record Thrown(String type, String text, @Nullable String message, @Nullable Comp
     record Compared(String expected, String actual) implements Codec.Part {
     }
 
-    /** Stack, cause and what was suppressed. */
-    record Around(StackTraceElement[] frames, @Nullable Throwable cause, Throwable[] suppressed) implements Codec.Part {
+    /** Stack, cause, what was suppressed, collected failures and trimmed frames. The last two are null in an older result file. */
+    record Around(StackTraceElement[] frames, @Nullable Throwable cause, Throwable[] suppressed,
+            Throwable @Nullable [] collected, StackTraceElement @Nullable [] trimmed) implements Codec.Part {
     }
 
     static Thrown of(Throwable thrown) {
         return new Thrown(StatedFailure.typeOf(thrown), thrown.toString(), RemoteThrowable.messageOf(thrown),
-                compared(thrown), new Around(thrown.getStackTrace(), thrown.getCause(), thrown.getSuppressed()),
+                compared(thrown), new Around(thrown.getStackTrace(), thrown.getCause(), thrown.getSuppressed(),
+                        RemoteThrowable.collectedBy(thrown).toArray(Throwable[]::new),
+                        TrimmedFrames.of(thrown).toArray(StackTraceElement[]::new)),
                 FailureKind.of(thrown));
     }
 
@@ -51,10 +56,16 @@ record Thrown(String type, String text, @Nullable String message, @Nullable Comp
     public Object value() {
         var thrown = bare();
         thrown.setStackTrace(around.frames);
+        if (around.trimmed != null) {
+            TrimmedFrames.learn(thrown, List.of(around.trimmed));
+        }
         if (around.cause != null) {
             thrown.initCause(around.cause);
         }
         Stream.of(around.suppressed).flatMap(Stream::ofNullable).forEach(thrown::addSuppressed);
+        if (thrown instanceof RemoteThrowable remote && around.collected != null) {
+            remote.setCollected(around.collected);
+        }
         return thrown;
     }
 

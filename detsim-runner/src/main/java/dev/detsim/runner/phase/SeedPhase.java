@@ -11,6 +11,7 @@ import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.sweep.StopReason;
 import dev.detsim.runner.sweep.Sweep;
 import dev.detsim.runner.sweep.SweepResult;
+import dev.detsim.runner.sweep.Tally;
 import dev.detsim.runner.trial.Trial;
 import dev.detsim.runner.verdict.Check;
 import dev.detsim.runner.verdict.Coverage;
@@ -90,7 +91,10 @@ public final class SeedPhase implements Phase {
             var result = source.sweep(own,
                     rules.needing(soFar -> time.endsSweep(runs.deadline(), soFar)
                             && (allowsOvertime(initial) || allowsOvertime(runs.deadline()))
-                            && NeverHeld.needsMoreSeeds(soFar, trial.subject().type(), planned)));
+                            && needsMoreSeeds(soFar, runs.record(), planned)));
+            if (result.passed()) {
+                NeverHeld.expect(result.tally(), trial.subject().type(), UnreachedConditions.due(runs.record()));
+            }
             swept = Optional.of(new Swept(trial, result));
             if (!trial.isSingleSeed() && !trial.isFlakySearch() && runs.record().refusal().isEmpty()) {
                 printSummary(trial, result,
@@ -107,6 +111,11 @@ public final class SeedPhase implements Phase {
                     .formatted(result.tally().seeds(), planned, result.passed() ? ", none of which failed" : ""))
                     : runs.coverage();
         }
+    }
+
+    private static boolean needsMoreSeeds(Tally soFar, TestRecord record, int planned) {
+        return NeverHeld.needsMoreSeeds(soFar, record.subject().type(), planned) || (NeverHeld.isShort(soFar, planned)
+                && !soFar.everCounted().containsAll(UnreachedConditions.due(record)));
     }
 
     private static boolean allowsOvertime(Deadline deadline) {
@@ -129,6 +138,11 @@ public final class SeedPhase implements Phase {
 
     @Override
     public void conclude(TestRecord record) {
-        swept.ifPresent(sweep -> NeverHeld.note(sweep.result().tally()));
+        swept.map(Swept::result).ifPresent(sweep -> {
+            NeverHeld.note(sweep.tally());
+            if (sweep.passed()) {
+                UnreachedConditions.note(record, sweep.tally());
+            }
+        });
     }
 }

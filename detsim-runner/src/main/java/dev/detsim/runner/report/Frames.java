@@ -76,7 +76,7 @@ final class Frames {
 
     private static void prune(Throwable failure, Set<Throwable> seen) {
         if (seen.add(failure)) {
-            failure.setStackTrace(pruned(failure.getStackTrace()));
+            failure.setStackTrace(pruned(failure));
             if (failure.getCause() != null) {
                 prune(failure.getCause(), seen);
             }
@@ -84,10 +84,15 @@ final class Frames {
         }
     }
 
-    /** A trace that is all ours stays as it is: there is nothing else to look at. */
-    private static StackTraceElement[] pruned(StackTraceElement[] frames) {
-        var users = Arrays.stream(frames).filter(frame -> !ProgramFrames.isDetsim(frame))
-                .toArray(StackTraceElement[]::new);
-        return users.length == 0 ? frames : users;
+    /**
+     * A trace that is all ours stays as it is: there is nothing else to look at. The failure of a workload keeps its first frame, on which its
+     * baseline entries depend.
+     */
+    private static StackTraceElement[] pruned(Throwable failure) {
+        var frames = failure.getStackTrace();
+        var users = Arrays.stream(frames).filter(frame -> !ProgramFrames.isDetsim(frame)).toList();
+        int kept = ProgramFrames.isAnomaly(failure) || ProgramFrames.isTooFewOperations(failure) ? 1 : 0;
+        return users.isEmpty() ? frames
+                : Stream.concat(Arrays.stream(frames, 0, kept), users.stream()).toArray(StackTraceElement[]::new);
     }
 }

@@ -60,8 +60,10 @@ public final class Summary {
     }
 
     private static String aborted(SweepResult result) {
-        var aborted = result.tally().aborted();
-        return aborted == 0 ? "" : ", %s ended in a failed assumption".formatted(Figures.count(aborted));
+        var known = result.tally().known();
+        var assumed = result.tally().aborted() - known;
+        return (known == 0 ? "" : ", %s had a known failure".formatted(Figures.count(known)))
+                + (assumed == 0 ? "" : ", %s ended in a failed assumption".formatted(Figures.count(assumed)));
     }
 
     private static String lost(SweepResult result) {

@@ -215,7 +215,7 @@ final class FindingReports {
                         && trial.plan().each().plan().settings().get(PlanSettings.Option.MEMORY).isPresent());
         var ids = setup.triage().identity()
                 .parts(finding.nameOf(test), test, finding.failureOf(test), finding.symptomsOf(test)).stream()
-                .flatMap(part -> Stream.of(part.id(), part.broadId())).distinct().toList();
+                .flatMap(part -> Stream.concat(Stream.of(part.id()), part.olderIds().stream())).distinct().toList();
         return data.foundBy(finding.check(), ids, !needsPlan ? Optional.empty()
                 : Optional.of(report.map(ReportedFailure::plan).orElseGet(() -> finding.planFor(test))));
     }

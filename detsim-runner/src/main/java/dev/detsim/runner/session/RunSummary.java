@@ -8,6 +8,7 @@ import dev.detsim.runner.executor.Triage;
 import dev.detsim.runner.phase.SeedPhase;
 import dev.detsim.runner.report.Figures;
 import dev.detsim.runner.report.NoticeText;
+import dev.detsim.runner.report.Plain;
 import dev.detsim.runner.summary.ClosingTable;
 import dev.detsim.runner.summary.SummaryRow;
 import dev.detsim.runner.summary.SummaryRow.Section;
@@ -20,6 +21,7 @@ import dev.detsim.runner.verdict.TestRecord;
 import dev.detsim.runner.verdict.TestResult;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -34,6 +36,8 @@ import java.util.stream.Stream;
 public final class RunSummary {
     /** Maximum number of failures of one test for which baseline entries are computed. */
     private static final int MOST_FINDINGS = 1000;
+    /** Maximum number of messages that are shown for one entry of the baseline and one check. */
+    private static final int MOST_MESSAGES = 5;
 
     /** The factor by which an extrapolated time is raised, because the runs of a check differ. */
     private static final double MARGIN = 2;
@@ -141,14 +145,21 @@ public final class RunSummary {
     private void addKnown(TestRecord record) {
         for (var check : Check.values()) {
             var runs = new LinkedHashMap<String, Long>();
+            var outdated = new HashSet<String>();
             record.known(check).forEach((known, count) -> {
                 runs.merge(known.entry(), count, Long::sum);
+                known.replacements().forEach(entry -> {
+                    outdated.add(known.entry());
+                    rows.putIfAbsent(Section.REPLACEMENT + entry.substring(entry.lastIndexOf(' ')),
+                            new SummaryRow(Section.REPLACEMENT, entry, 0, ""));
+                });
                 if (!known.test().equals(TestRecord.WHOLE) || !record.subject().isOrdinary()) {
                     simulated.add(idOf(record, known.test()));
                 }
                 var failures = excused.computeIfAbsent(known.entry(), _ -> new HashSet<>());
-                if (failures.add(idOf(record, known.test()) + known.failure()) && failures.size() == 2
-                        && known.isBroad()) {
+                int before = failures.size();
+                known.failures().forEach(failure -> failures.add(idOf(record, known.test()) + failure));
+                if (before < 2 && failures.size() >= 2 && known.isBroad()) {
                     console.accept(
                             ("detsim: warning: the entry [%s] of %s covers several failures, so it can hide a new bug. Remove it, and add"
                                     + " the entries that detsim then prints")
@@ -156,8 +167,32 @@ public final class RunSummary {
                 }
             });
             runs.forEach((entry, count) -> put(new SummaryRow(Section.KNOWN, entry, 0,
-                    share(Math.min(count, record.runs(check)), record, check))));
+                    share(Math.min(count, record.runs(check)), record, check)
+                            + (outdated.contains(entry) ? "; outdated" : ""))));
+            addMessages(record, check);
         }
+    }
+
+    /** An entry excuses its assertion with any value, so only the reader can tell whether another value is another bug. */
+    private void addMessages(TestRecord record, Check check) {
+        var byEntry = new LinkedHashMap<String, Map<String, Long>>();
+        record.known(check).forEach((known, count) -> known.messages().forEach(message -> byEntry
+                .computeIfAbsent(known.entry(), _ -> new LinkedHashMap<>()).merge(message, count, Long::sum)));
+        byEntry.forEach((entry, counts) -> {
+            var texts = new ArrayList<>(counts.entrySet().stream()
+                    .sorted(Map.Entry.<String, Long>comparingByValue().reversed()).limit(MOST_MESSAGES)
+                    .map(each -> share(Math.min(each.getValue(), record.runs(check)), record, check) + "  "
+                            + Plain.text(each.getKey()))
+                    .toList());
+            if (counts.size() > MOST_MESSAGES) {
+                texts.add("and " + Figures.count(counts.size() - MOST_MESSAGES, "other message"));
+            }
+            for (int index = 0; index < texts.size(); index++) {
+                String rank = entry + " " + check + index;
+                rows.putIfAbsent(Section.KNOWN_MESSAGE + rank, new SummaryRow(Section.KNOWN_MESSAGE, rank,
+                        entry.replaceFirst("\\s+::\\s.*", ""), 0, texts.get(index)));
+            }
+        });
     }
 
     /** Lists the entries that the baseline lacks, and those that a sweep could have matched. */

@@ -40,6 +40,9 @@ public record ClosingTable(List<SummaryRow> rows) {
         add(lines, "Seeds within detsim.budget:", seeds());
         add(lines, "Not simulated:", Section.UNSIMULATED);
         addEntries(lines, "Known failures from the baseline:", Section.KNOWN);
+        add(lines, "Messages of known failures that their entries do not show; check that each is the known bug:",
+                Section.KNOWN_MESSAGE);
+        addEntries(lines, "The outdated entries can hide new bugs. Replace them by these lines:", Section.REPLACEMENT);
         addEntries(lines, "Baseline entries that no longer fail; remove them if their bugs are fixed:", Section.STALE);
         add(lines, "Baseline entries that name no test; correct or remove them:", Section.MISSING);
         addEntries(lines, "To accept the new failures, add these lines to the baseline:", Section.NEW_ENTRY);

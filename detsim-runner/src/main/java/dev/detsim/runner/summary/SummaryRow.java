@@ -38,7 +38,11 @@ public record SummaryRow(Section section, String rank, String subject, long test
         OUT_OF_TIME,
         /** The budget with which the check that its rank names would finish. It holds seconds in place of a number of tests. */
         ENOUGH_BUDGET,
-        UNSIMULATED, KNOWN, STALE,
+        UNSIMULATED, KNOWN,
+        /** A message of a known failure that its entry does not show. */
+        KNOWN_MESSAGE,
+        /** An entry that is more precise than one from an earlier release. */
+        REPLACEMENT, STALE,
         /** A test that the baseline names, and that one module does not have. */
         MISSING,
         /** A test that the baseline names, and that one module has. It is not printed. */

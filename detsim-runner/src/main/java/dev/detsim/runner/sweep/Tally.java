@@ -20,6 +20,7 @@ public final class Tally {
     private final SortedMap<String, Outcomes> strategies = new TreeMap<>();
     private long seeds;
     private long aborted;
+    private long known;
     private long steps;
     private long nanos;
 
@@ -78,9 +79,25 @@ public final class Tally {
         return seeds;
     }
 
-    /** How many of them ended in a failed assumption. */
+    /** How many of them ended in a failed assumption, or in a known failure. */
     public long aborted() {
         return aborted;
+    }
+
+    /** Notes that some of the aborted seeds have ended in a known failure. */
+    public void addKnown(long count) {
+        known += count;
+    }
+
+    /** Returns the number of those seeds. */
+    public long known() {
+        return known;
+    }
+
+    /** Adds a counter with 0 for all seeds, unless a seed has used it. */
+    public void expect(String counter) {
+        var spread = counters.computeIfAbsent(counter, _ -> new Spread());
+        spread.add(0, seeds - spread.size());
     }
 
     /** Steps of all seeds. */

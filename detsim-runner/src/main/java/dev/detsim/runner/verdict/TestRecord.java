@@ -37,6 +37,8 @@ public final class TestRecord {
     private static final int MOST_NOTICES = 100;
     /** Far more are kept, because those that the user ignores must not displace the others. */
     private static final int MOST_KEPT_NOTICES = 10_000;
+    /** Maximum number of a check's distinct known failures whose messages are kept. */
+    private static final int MOST_KNOWN = 10_000;
 
     private final Subject subject;
     private final boolean isShard;
@@ -120,7 +122,9 @@ public final class TestRecord {
 
     /** Counts runs of a check that had a known failure. */
     public synchronized void add(Check check, KnownFailure failure, long runs) {
-        known.computeIfAbsent(check, _ -> new LinkedHashMap<>()).merge(failure, runs, Long::sum);
+        var counts = known.computeIfAbsent(check, _ -> new LinkedHashMap<>());
+        counts.merge(counts.size() < MOST_KNOWN || counts.containsKey(failure) ? failure : failure.withoutMessages(),
+                runs, Long::sum);
     }
 
     /** Adds a data race, unless another seed has shown it. */

@@ -85,7 +85,8 @@ class JudgeTest {
                 case PASS -> pass(record, "a", 1);
                 case ABORT -> abort(record, "a");
                 case FINDING -> record.add(finding(Check.SEEDS, 0, "a", bug));
-                case KNOWN -> record.add(Check.SEEDS, new KnownFailure("entry", "a", "id", false), 1);
+                case KNOWN -> record.add(Check.SEEDS,
+                        new KnownFailure("entry", "a", List.of("id"), false, List.of(), List.of()), 1);
                 case REFUSAL -> record.add(new Refusal("a process", Optional.empty()));
                 case OUT_OF_TIME -> record.add(ended(Check.SEEDS, StopReason.OUT_OF_TIME));
                 case CANCELED -> record.request(Check.RACES);
@@ -234,7 +235,7 @@ class JudgeTest {
     @Test
     void theRecordKeepsKnownFailuresRacesAndCounts() {
         var record = new TestRecord(SIMULATION, false);
-        var known = new KnownFailure("entry", WHOLE, "id", false);
+        var known = new KnownFailure("entry", WHOLE, List.of("id"), false, List.of(), List.of());
         var write = new Race.Access("main", "Hits.hit(Hits.java:7)", true);
         for (int seed = 0; seed < 2; seed++) {
             record.countRun(Check.SEEDS);

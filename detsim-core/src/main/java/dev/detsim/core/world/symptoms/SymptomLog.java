@@ -3,6 +3,7 @@ package dev.detsim.core.world.symptoms;
 import dev.detsim.DeadlockError;
 import dev.detsim.InvariantViolation;
 import dev.detsim.SymptomError;
+import dev.detsim.TimeLimitError;
 import dev.detsim.UncaughtError;
 import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.schedule.Throttle;
@@ -11,8 +12,10 @@ import dev.detsim.core.symptom.PrintedTrouble;
 import dev.detsim.core.symptom.Symptom;
 import dev.detsim.core.symptom.Symptoms;
 import dev.detsim.core.time.Clock;
+import dev.detsim.core.trace.ProgramFrames;
 import dev.detsim.core.vm.Deadlocks;
 import dev.detsim.core.vm.SimThread;
+import dev.detsim.core.vm.ThreadReport;
 import dev.detsim.core.vm.Threads;
 import java.util.Comparator;
 import java.util.List;
@@ -36,6 +39,7 @@ public final class SymptomLog {
     final LikelyBugs bugs;
 
     private final Clock clock;
+    private final Threads threads;
     private final SymptomTable table = new SymptomTable();
     private final BlockedLocks locks;
     private final Listener listener;
@@ -54,6 +58,7 @@ public final class SymptomLog {
     /** Creates an empty record. */
     public SymptomLog(PlanSettings settings, Clock clock, Threads threads, FaultHistory faults, Listener listener) {
         this.clock = clock;
+        this.threads = threads;
         this.faults = faults;
         this.listener = listener;
         bugs = new LikelyBugs(settings);
@@ -188,6 +193,7 @@ public final class SymptomLog {
     /** Notes the start of one of several tests. */
     public void testStarts() {
         table.testStarts();
+        threads.world().assertions.clear();
     }
 
     /** Notes the end of that test. */
@@ -217,6 +223,17 @@ public final class SymptomLog {
         }
         return new Symptoms(table.recent(),
                 causes.stream().sorted(Comparator.comparingLong(cause -> cause.first().nanos())).toList(),
-                bugs.all(), nodes.all().findAny().isPresent());
+                bugs.all(), nodes.all().findAny().isPresent(), places(failure));
+    }
+
+    /** TestNG lists only the messages of the soft assertions that have failed. */
+    private List<List<StackTraceElement>> places(Throwable failure) {
+        if (failure instanceof DeadlockError || failure instanceof TimeLimitError) {
+            return ThreadReport.stuckPlaces(threads.list(), clock.now());
+        }
+        return ProgramFrames.chain(failure, ProgramFrames.MOST_CAUSES).noneMatch(ProgramFrames::isSoftAssert)
+                ? List.of()
+                : threads.world().assertions.list().stream().filter(ProgramFrames::isSoftAssert)
+                        .map(error -> ProgramFrames.of(error).toList()).distinct().toList();
     }
 }

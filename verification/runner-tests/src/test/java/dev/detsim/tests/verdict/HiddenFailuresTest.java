@@ -193,7 +193,15 @@ class HiddenFailuresTest {
     void identifiersStayTheSameInEveryRelease() throws Exception {
         assertThat(plain(Broken.class, HangsInTheFirstRow.class).withBaseline(List.of()).run().newEntries())
                 .map(entry -> entry.substring(entry.lastIndexOf(' ') + 1))
-                .containsExactly("1cb03e27b2c4", "123e1a4fa91a");
+                .containsExactly("1cb03e27b2c4", "ce928b3ba09d");
+    }
+
+    @Test
+    void theIdentifierThatEarlierReleasesGaveAHangStillExcusesIt() throws Exception {
+        var build = plain(HangsInTheFirstRow.class);
+        String entry = build.withBaseline(List.of()).run().newEntries().getFirst();
+
+        build.withBaseline(List.of(entry.replaceFirst("\\S+$", "123e1a4fa91a"))).run().expectStatus(0);
     }
 
     private static void failsOnlyAfterTheEdit(Build build) throws Exception {
