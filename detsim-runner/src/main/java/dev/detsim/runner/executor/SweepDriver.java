@@ -33,6 +33,7 @@ final class SweepDriver implements Sweep.Control, Listener {
     /** The deadline of the sweep, for its workers. */
     private volatile Deadline deadline;
     private long admitted;
+    private long known;
     private boolean hasUnsaved;
 
     SweepDriver(Runs runs, SeedRules rules) {
@@ -51,6 +52,7 @@ final class SweepDriver implements Sweep.Control, Listener {
         try (var _ = LastWords.of(() -> runs.trial().print(progress.line() + "; the JVM was shut down"))) {
             var result = new Sweep(plan, clocks, this).run(limited(plan, runner), runs.trial().body(), this);
             result.tally().addCountedElsewhere(runs.context().counted());
+            result.tally().addKnown(known);
             return result;
         }
     }
@@ -82,6 +84,9 @@ final class SweepDriver implements Sweep.Control, Listener {
         var options = runs.trial().plan().options(run.seed());
         var outcome = runs.addSeed(options, run);
         runs.reportCutOff(outcome, "seed " + run.seed(), () -> Optional.of(new Finding.Seed(options.plan())));
+        if (outcome.kind() == RunOutcome.Kind.KNOWN && Tally.isAborted(outcome.run())) {
+            known++;
+        }
         return outcome.run();
     }
 
