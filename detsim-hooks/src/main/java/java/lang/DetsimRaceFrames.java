@@ -10,7 +10,7 @@ public final class DetsimRaceFrames {
 
     /** Classes with caches and other shared state of their own. No race is reported while one of their methods runs. */
     private static final String[] TRUSTED = {"com.sun.jmx.", "com.sun.jndi.", "com.sun.management.", "com.sun.net.",
-        "java.io.File", "java.lang.", "java.math.", "java.net.", "java.nio.channels.",
+        "java.io.ClassCache", "java.io.File", "java.lang.", "java.math.", "java.net.", "java.nio.channels.",
         "java.nio.charset.", "java.nio.file.", "java.rmi.", "java.security.Provider", "java.security.SecureRandom",
         "java.security.Security", "java.security.cert.", "java.time.", "java.util.Currency", "java.util.Locale",
         "java.util.ResourceBundle", "java.util.ServiceLoader", "java.util.Timer", "java.util.jar.JarFile",

@@ -67,15 +67,16 @@ final class CalleeHooks {
         return method.name.equals("<init>");
     }
 
-    private boolean watches(boolean isReference) {
-        return watched == RaceHooks.Watched.JDK || (watched == RaceHooks.Watched.PRIMITIVES && !isReference);
+    private boolean watches(boolean isReferenceOrFlag) {
+        return watched == RaceHooks.Watched.JDK || (watched == RaceHooks.Watched.NUMBERS && !isReferenceOrFlag);
     }
 
     /** Static fields are not watched: the caller has not chosen to share them. */
     private void insert(FieldInsnNode field) {
         int opcode = field.getOpcode();
         boolean isReference = Type.getType(field.desc).getSort() >= Type.ARRAY;
-        boolean isWatched = watches(isReference) && !field.owner.endsWith(DetsimClasses.HOLDER);
+        boolean isWatched =
+                watches(isReference || field.desc.equals("Z")) && !field.owner.endsWith(DetsimClasses.HOLDER);
         if (opcode == Opcodes.GETSTATIC || (opcode == Opcodes.PUTFIELD && constructs())
                 || (opcode == Opcodes.GETFIELD && !isWatched)) {
             return;

@@ -11,7 +11,7 @@ import org.objectweb.asm.tree.MethodNode;
 
 /**
  * Recognizes methods that only fill a cache, such as {@code HashMap.keySet}. All their writes to fields are in a branch that runs if a field is
- * unset, and that sets this field. None of them updates a value that the method has used. Unset means null, 0, false or -1.
+ * unset, and that sets this field. None of them updates another field that the method has read. Unset means null, 0, false or -1.
  */
 final class LazyInitializers {
     private static final Set<Integer> ON_THE_WAY = Set.of(Opcodes.DUP, Opcodes.ISTORE, Opcodes.ILOAD, Opcodes.ASTORE,
@@ -22,12 +22,13 @@ final class LazyInitializers {
 
     static boolean includes(MethodNode method) {
         Set<AbstractInsnNode> lazy = new HashSet<>(); // never iterated
+        Set<String> tested = new HashSet<>(); // never iterated
         Set<String> used = new HashSet<>(); // never iterated
         for (AbstractInsnNode i : method.instructions) {
-            if (i instanceof FieldInsnNode field && field.getOpcode() == Opcodes.GETFIELD && !addBranch(field, lazy)) {
-                used.add(field.name);
+            if (i instanceof FieldInsnNode field && field.getOpcode() == Opcodes.GETFIELD) {
+                (addBranch(field, lazy) ? tested : used).add(field.name);
             } else if (i instanceof FieldInsnNode field && field.getOpcode() == Opcodes.PUTFIELD
-                    && (!lazy.contains(field) || used.contains(field.name))) {
+                    && (!lazy.contains(field) || (used.contains(field.name) && !tested.contains(field.name)))) {
                 return false;
             }
         }

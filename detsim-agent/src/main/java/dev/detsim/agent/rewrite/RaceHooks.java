@@ -31,8 +31,8 @@ public final class RaceHooks {
         NOTHING,
         /** None, but it notices stored references. For a library class that synchronizes, and so may have races on purpose. */
         PUBLICATIONS,
-        /** Also those to primitive fields and elements. For other library classes, in which references are often caches. */
-        PRIMITIVES,
+        /** Also those to numeric fields and elements. For other library classes, in which references and flags are often caches. */
+        NUMBERS,
         /** All but those to static fields and caches, under the line of the checked code that has called it. */
         JDK,
         /** All, under its own lines. This is checked code. */

@@ -51,6 +51,6 @@ final class ClassRaceHooks {
         }
         return level == AccessLevel.KEPT || fallbacks.of(method.name, method.desc) != Fallbacks.Step.FULL
                 ? Watched.NOTHING
-                : synchronizes ? Watched.PUBLICATIONS : Watched.PRIMITIVES;
+                : synchronizes ? Watched.PUBLICATIONS : Watched.NUMBERS;
     }
 }
