@@ -105,7 +105,7 @@ public final class DetsimCalleeAccesses {
         DetsimRaceCall call = thread.call;
         thread.call = null;
         try {
-            DetsimRaceClock me = o == null ? null : DetsimRaceAccesses.accessor();
+            DetsimRaceClock me = o == null ? null : DetsimRaceAccesses.accessor(call);
             if (me != null) {
                 call.count(thread);
                 record(o, key, length, call.access(me, writes));

@@ -40,7 +40,7 @@ final class DetsimRaceAccess {
         if (clock == later.clock || !(writes || later.writes)) {
             return false;
         }
-        clock.thread.world.races.noteSharing(place, later.place);
+        clock.thread.world.races.sharing.add(place.hashCode() * 31L + later.place.hashCode());
         return later.clock.racesWith(clock, time) && (later.writes || !initializes());
     }
 

@@ -37,7 +37,7 @@ public final class DetsimRaceAccesses {
     }
 
     private static void initialWrite(Object o, int key, String field, String place) {
-        DetsimRaceClock me = o == null ? null : accessor();
+        DetsimRaceClock me = o == null ? null : accessor(null);
         if (me != null && me.thread.world.races.draws != null) {
             DetsimShadowMemory shadows = me.thread.world.races.memory;
             DetsimLastWrite.write(shadows.cell(shadows.of(o), key), me, place, true);
@@ -78,7 +78,7 @@ public final class DetsimRaceAccesses {
 
     /** The simulator's own calls of the JDK, for example for a hash code, must not be recorded in the middle of this. */
     private static void access(Object o, String memory, int key, String place, boolean writes, Object cached) {
-        DetsimRaceClock me = o == null ? null : accessor();
+        DetsimRaceClock me = o == null ? null : accessor(null);
         if (me == null) {
             return;
         }
@@ -102,9 +102,9 @@ public final class DetsimRaceAccesses {
 
     /**
      * Returns the calling thread if its accesses are checked, or null. They are not checked in an initialiser that the JVM runs itself, such as that
-     * of a shared class: it happens before every use of its class, and those uses have no hook.
+     * of a shared class: it happens before every use of its class, and those uses have no hook. The call is null for an access by checked code.
      */
-    static DetsimRaceClock accessor() {
+    static DetsimRaceClock accessor(DetsimRaceCall call) {
         DetsimRaceClock me = DetsimRaces.me();
         if (me == null) {
             return null;
@@ -113,9 +113,7 @@ public final class DetsimRaceAccesses {
             me.overwrites = DetsimStaleReads.NONE;
             return null;
         }
-        if (me.isUnordered) {
-            DetsimUnorderedCalls.expose(me);
-        }
+        DetsimUnorderedCalls.beforeAccess(me, call);
         return me;
     }
 

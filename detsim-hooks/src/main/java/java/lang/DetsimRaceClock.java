@@ -60,7 +60,7 @@ final class DetsimRaceClock {
 
     /** Whether another thread of its process did something at that time that it does not know of. */
     boolean racesWith(DetsimRaceClock other, int then) {
-        return then > known(other.slot) && process == other.process;
+        return then > known(other.slot) && then > at(unpromised, other.slot) && process == other.process;
     }
 
     boolean knows(int[] others) {

@@ -6,7 +6,8 @@ public final class DetsimRaceFrames {
     private static final String[] THREAD_SAFE = {"java.io.ObjectStreamClass", "java.io.Piped", "java.io.PrintStream",
         "java.lang.Appendable",
         "java.lang.CharSequence", "java.lang.DetsimCallbackHooks", "java.lang.DetsimHashHooks", "java.lang.Iterable",
-        "java.lang.String", "java.util.ImmutableCollections", "java.util.concurrent.", "java.util.stream."};
+        "java.lang.String", "java.nio.file.Files", "java.util.ImmutableCollections", "java.util.concurrent.",
+        "java.util.stream."};
 
     /** Classes with caches and other shared state of their own. No race is reported while one of their methods runs. */
     private static final String[] TRUSTED = {"com.sun.jmx.", "com.sun.jndi.", "com.sun.management.", "com.sun.net.",
@@ -19,7 +20,8 @@ public final class DetsimRaceFrames {
 
     /** The exceptions to that. All classes that no list names are watched too. */
     private static final String[] WATCHED = {"java.lang.AbstractStringBuilder", "java.nio.charset.CharsetDecoder",
-        "java.nio.charset.CharsetEncoder", "jdk.internal.util.ArraysSupport", "sun.security.provider.Digest",
+        "java.nio.charset.CharsetEncoder", "jdk.internal.util.ArraysSupport", "sun.security.ec.ECDSASignature",
+        "sun.security.rsa.RSASignature", "sun.security.provider.Digest",
         "sun.security.provider.MD", "sun.security.provider.SHA"};
 
     private DetsimRaceFrames() {
@@ -27,7 +29,13 @@ public final class DetsimRaceFrames {
 
     /** Returns whether the accesses of the JDK class with this binary name are recorded. */
     public static boolean isWatched(String name) {
-        return has(WATCHED, name) || !(has(THREAD_SAFE, name) || has(TRUSTED, name));
+        return isForOneThread(name) || !(has(THREAD_SAFE, name) || has(TRUSTED, name));
+    }
+
+    /** No builder is thread-safe. Those of the JVM's own infrastructure must not call hooks. */
+    private static boolean isForOneThread(String name) {
+        return has(WATCHED, name) || (name.endsWith("Builder") || name.endsWith("BuilderImpl"))
+                && (name.startsWith("java.") && !name.startsWith("java.lang.") || name.startsWith("jdk.internal.net."));
     }
 
     private static boolean has(String[] prefixes, String name) {
@@ -48,7 +56,9 @@ public final class DetsimRaceFrames {
         for (StackTraceElement frame : new Throwable().getStackTrace()) {
             String name = frame.getClassName();
             isInHook &= name.startsWith("java.lang.Detsim");
-            if (place.startsWith(name) && place.startsWith("." + frame.getMethodName() + "(", name.length())) {
+            // The lambda that stands for a method reference has the place of that reference.
+            String method = frame.getMethodName().startsWith("lambda$$") ? "." : "." + frame.getMethodName() + "(";
+            if (place.startsWith(name) && place.startsWith(method, name.length())) {
                 return true;
             }
             if (!isInHook && isTrusted(frame)) {
@@ -60,7 +70,7 @@ public final class DetsimRaceFrames {
 
     private static boolean isTrusted(StackTraceElement frame) {
         String name = frame.getClassName();
-        if (has(WATCHED, name) || has(THREAD_SAFE, name) || name.equals("java.lang.reflect.Method")
+        if (isForOneThread(name) || has(THREAD_SAFE, name) || name.equals("java.lang.reflect.Method")
                 || name.startsWith("jdk.internal.reflect.")) {
             return false;
         }

@@ -14,8 +14,12 @@ final class DetsimRaceReports {
 
     /** Reports a race on an object, unless the race is null. */
     static void report(Object o, DetsimShadow shadow, DetsimRaceCell.@Nullable Conflict race) {
-        DetsimRaceCall call = race == null ? null : race.second().call;
-        if (race == null || call != null && race.first().place.equals(call.reportedWith)) {
+        if (race == null) {
+            return;
+        }
+        DetsimRaceCall call = race.second().call;
+        DetsimRaceTable races = race.second().clock.thread.world.races;
+        if (call != null && (race.first().place.equals(call.reportedWith) || races.reported.has(key(o, race)))) {
             return;
         }
         DetsimMode.enterReal();
@@ -30,11 +34,18 @@ final class DetsimRaceReports {
             var found = new DetsimRace(name(o, race), race.first().describe(), race.second().describe());
             DetsimOptimisticRead read = (race.first().writes ? race.second() : race.first()).optimistic;
             if (read == null || !read.explains(found)) {
-                race.second().clock.thread.world.races.witness.saw(found);
+                races.reported.add(key(o, race));
+                races.witness.saw(found);
             }
         } finally {
             DetsimMode.exitReal();
         }
+    }
+
+    /** A loop can repeat a race very often, and each report of a call walks the stack. */
+    private static long key(Object o, DetsimRaceCell.Conflict race) {
+        return (race.first().place.hashCode() * 31L + race.second().place.hashCode()) * 31
+                + o.getClass().getName().hashCode();
     }
 
     /** Returns whether the JDK shares the object by itself, as it does with a placeholder for results that nobody reads. */
@@ -58,7 +69,10 @@ final class DetsimRaceReports {
                     : (second == null ? race.second() : race.first()).memory;
         }
         DetsimRaceCall writer = race.first().writes ? first : second;
-        Class<?> type = writer.usesReceiver || first.receiver == second.receiver ? publicForm(writer.receiver) : null;
+        boolean isOfReceiver = first.receiver == second.receiver
+                ? writer.receiver != null && DetsimRaceFrames.isWatched(writer.receiver.getName())
+                : writer.usesReceiver && (!o.getClass().isArray() || o instanceof Object[]);
+        Class<?> type = isOfReceiver ? publicForm(writer.receiver) : null;
         if (type == null && !o.getClass().isArray()) {
             type = publicForm(o.getClass());
             type = type == null ? o.getClass().getNestHost() : type;

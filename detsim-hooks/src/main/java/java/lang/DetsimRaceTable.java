@@ -22,7 +22,6 @@ final class DetsimRaceTable {
     private static final int SLOTS = 1 << 10;
     private static final int TASK_SLOTS = 64;
     private static final int STALE_READS = 4;
-    private static final int SHARING_BITS = 1 << 14;
 
     /** Who is told of what is found. */
     final DetsimRace.Witness witness;
@@ -31,8 +30,10 @@ final class DetsimRaceTable {
     final DetsimShadowMemory memory = new DetsimShadowMemory();
     final DetsimFieldOffsets offsets = new DetsimFieldOffsets();
     final DetsimRaceCall.Quotas quotas = new DetsimRaceCall.Quotas();
-    /** One bit for each pair of lines that have accessed the same memory from different threads or tasks, by its hash code. */
-    final long[] sharing = new long[SHARING_BITS / Long.SIZE];
+    /** The pairs of lines that have accessed the same memory from different threads or tasks, in their order. */
+    final DetsimHashedSet sharing = new DetsimHashedSet(1 << 14);
+    /** The races that the witness knows. */
+    final DetsimHashedSet reported = new DetsimHashedSet(1 << 17);
     /** The optimistic reads that have had a race, the latest first. */
     DetsimOptimisticRead doubtful;
     private DetsimShadowTable synchronizers = new DetsimShadowTable();
@@ -163,12 +164,6 @@ final class DetsimRaceTable {
         } else {
             by.learn(told);
         }
-    }
-
-    /** Notes that two lines have accessed the same memory in this order, from different threads or tasks. */
-    void noteSharing(String first, String second) {
-        int bit = DetsimHashes.positive(first.hashCode() * 31L + second.hashCode()) & SHARING_BITS - 1;
-        sharing[bit / Long.SIZE] |= 1L << bit;
     }
 
     /** Returns null for an object that has never been released. One without a hash is not given one for nothing. */

@@ -35,7 +35,7 @@ public final class DetsimRaces {
             return new long[0];
         }
         DetsimOptimisticRead.abandonAll(world.races);
-        return world.races.sharing;
+        return world.races.sharing.words;
     }
 
     /** Such a world is over. */
@@ -214,7 +214,7 @@ public final class DetsimRaces {
     public static void lockStream(Object monitor) {
         DetsimRaceClock me = looking == 0 ? null : me();
         if (me != null && monitor instanceof PrintStream stream && me.thread.world.streams.isStandard(stream)) {
-            DetsimUnorderedCalls.enter(me, true).stream = stream;
+            DetsimUnorderedCalls.enterPrint(me, stream);
         }
         lock(monitor);
     }

@@ -37,11 +37,17 @@ public final class DetsimUnorderedCalls {
     }
 
     /** Begins a call whose accesses are not recorded. */
-    static Frame enter(DetsimRaceClock me, boolean isUnordered) {
+    private static Frame enter(DetsimRaceClock me, boolean isUnordered) {
         me.frame = new Frame(me);
         me.thread.call = null;
         me.isUnordered |= isUnordered;
         return me.frame;
+    }
+
+    /** Begins a print on a standard stream. Its accesses are recorded, because it may format the program's objects. */
+    static void enterPrint(DetsimRaceClock me, Object stream) {
+        enter(me, true).stream = stream;
+        me.thread.call = me.frame.call;
     }
 
     /** Begins such a call. A stale read must be possible in this very run, so a world with stale reads counts all order. */
@@ -85,8 +91,15 @@ public final class DetsimUnorderedCalls {
         }
     }
 
+    /** Precedes an access by checked code, or by code that it has called. If that code runs inside an unordered call, all order counts. */
+    static void beforeAccess(DetsimRaceClock me, @Nullable DetsimRaceCall call) {
+        if (me.isUnordered && (call == null || call != me.frame.call)) {
+            expose(me);
+        }
+    }
+
     /** Makes all order count for the rest of the current calls. */
-    static void expose(DetsimRaceClock me) {
+    private static void expose(DetsimRaceClock me) {
         me.learn(me.unpromised);
         me.unpromised = DetsimRaceClock.NOTHING;
         me.isUnordered = false;

@@ -70,6 +70,8 @@ final class LazyInitializers {
             if (i instanceof FieldInsnNode write && write.getOpcode() == Opcodes.PUTFIELD) {
                 writes.add(write);
                 setsField |= write.name.equals(read.name);
+            } else if (!setsField && i instanceof FieldInsnNode other && other.name.equals(read.name)) {
+                return false; // As in count++.
             }
         }
         if (setsField) {

@@ -25,9 +25,15 @@ public final class MethodReferences {
     private static final String FACTORY = "java/lang/invoke/LambdaMetafactory";
     /** The compiler puts the name of a method between the two. */
     private static final String NAME = "lambda$$";
+    /** The prefix of the methods that only the race detector's JVM has. {@code ProgramFrames} leaves out their frames. */
+    private static final String CHECKED = NAME + "checked";
     private final ClassNode type;
-    private final Map<String, Integer> lines = new HashMap<>(); // never iterated
+    private final Map<String, Origin> origins = new HashMap<>(); // never iterated
     private int count;
+
+    /** The name of a method, and a line in it or 0. */
+    public record Origin(String method, int line) {
+    }
 
     /** Those of a class. */
     public MethodReferences(ClassNode type) {
@@ -37,7 +43,7 @@ public final class MethodReferences {
     /** Turns them; true if there are any. */
     public boolean rewrite() {
         for (MethodNode method : type.methods.toArray(MethodNode[]::new)) {
-            rewrite(method, called -> called.getTag() != Opcodes.H_INVOKESPECIAL
+            rewrite(method, NAME, called -> called.getTag() != Opcodes.H_INVOKESPECIAL
                     && SharedCalls.PRODUCT.when(called.getOwner(), called.getName()) != SharedCalls.When.NEVER);
         }
         return count > 0;
@@ -46,19 +52,19 @@ public final class MethodReferences {
     /** Turns the other references of a method, so that the race detector sees their calls. Returns the new methods. */
     public List<MethodNode> rewriteRest(MethodNode method) {
         int before = type.methods.size();
-        rewrite(method,
+        rewrite(method, CHECKED,
                 called -> called.getTag() != Opcodes.H_INVOKESPECIAL && called.getTag() != Opcodes.H_NEWINVOKESPECIAL
                         && !called.getOwner().equals(type.name)
                         && MemoryHooks.mayAccessSharedMemory(called.getOwner(), called.getName(), called.getDesc()));
         return List.copyOf(type.methods.subList(before, type.methods.size()));
     }
 
-    /** Returns the line of the reference that a method stands for, or 0 for any other method. */
-    public int lineOf(MethodNode method) {
-        return lines.getOrDefault(method.name, 0);
+    /** Returns where the reference is that a method stands for. Any other method is its own origin. */
+    public Origin originOf(MethodNode method) {
+        return origins.getOrDefault(method.name, new Origin(method.name, 0));
     }
 
-    private void rewrite(MethodNode method, Predicate<Handle> isWanted) {
+    private void rewrite(MethodNode method, String prefix, Predicate<Handle> isWanted) {
         int line = 0;
         for (AbstractInsnNode i : method.instructions) {
             if (i instanceof LineNumberNode number) {
@@ -66,20 +72,20 @@ public final class MethodReferences {
             } else if (i instanceof InvokeDynamicInsnNode site && site.bsm.getOwner().equals(FACTORY)
                     && site.bsm.getName().equals("metafactory") && site.bsmArgs[1] instanceof Handle called
                     && isWanted.test(called)) {
-                Handle lambda = lambda(called, Type.getArgumentTypes(site.desc));
-                lines.put(lambda.getName(), line);
+                Handle lambda = lambda(prefix, called, Type.getArgumentTypes(site.desc));
+                origins.put(lambda.getName(), new Origin(method.name, line));
                 site.bsmArgs[1] = lambda;
             }
         }
     }
 
     /** A method that makes the call; an object that the reference holds comes with its own type, or the lambda does not link. */
-    private Handle lambda(Handle called, Type[] held) {
+    private Handle lambda(String prefix, Handle called, Type[] held) {
         boolean isStatic = called.getTag() == Opcodes.H_INVOKESTATIC;
         Type object = held.length > 0 ? held[0] : Type.getObjectType(called.getOwner());
         String arguments = called.getDesc().substring(1);
         MethodNode method = new MethodNode(Opcodes.ASM9,
-                Opcodes.ACC_PRIVATE | Opcodes.ACC_STATIC | Opcodes.ACC_SYNTHETIC, NAME + count++,
+                Opcodes.ACC_PRIVATE | Opcodes.ACC_STATIC | Opcodes.ACC_SYNTHETIC, prefix + count++,
                 isStatic ? called.getDesc() : "(" + object.getDescriptor() + arguments, null, null);
         for (Type parameter : Type.getArgumentTypes(method.desc)) {
             method.instructions.add(new VarInsnNode(parameter.getOpcode(Opcodes.ILOAD), method.maxLocals));

@@ -66,8 +66,8 @@ public final class RaceHooks {
         return JdkFields.find(isOwn ? type.superName : field.owner, field.name).orElse(declared);
     }
 
-    /** Inserts them; true if there are any. A method without line numbers stands for the given line. */
-    public boolean insert(int firstLine) {
+    /** Inserts them; true if there are any. Its accesses appear under the origin, until it has a line number. */
+    public boolean insert(MethodReferences.Origin origin) {
         AbstractInsnNode[] instructions = method.instructions.toArray();
         MemoryHooks memory = watched == Watched.ALL ? new MemoryHooks(method, code, this::withInherited) : null;
         CalleeHooks callee = watched == Watched.ALL || watched == Watched.NOTHING ? null
@@ -81,10 +81,10 @@ public final class RaceHooks {
         }
         new OrderHooks(type, method, code, this::withInherited).insert(instructions);
         int constructed = constructs ? Constructors.afterSuper(instructions) : 0;
-        String place = place(firstLine);
+        String place = place(origin.method(), origin.line());
         for (int i = 0; i < instructions.length; i++) {
             if (instructions[i] instanceof LineNumberNode line) {
-                place = memory == null ? place : place(line.line);
+                place = memory == null ? place : place(origin.method(), line.line);
             } else if (memory != null && !isProbe.test(instructions[i])) {
                 insert(memory, instructions[i], place, i >= constructed);
             } else if (callee != null && i >= constructed && !isProbe.test(instructions[i])) {
@@ -94,8 +94,8 @@ public final class RaceHooks {
         return code.isChanged();
     }
 
-    private String place(int line) {
-        return type.name.replace('/', '.') + '.' + method.name + '(' + type.sourceFile + ':' + line + ')';
+    private String place(String name, int line) {
+        return type.name.replace('/', '.') + '.' + name + '(' + type.sourceFile + ':' + line + ')';
     }
 
     private void insert(MemoryHooks memory, AbstractInsnNode i, String place, boolean hasObject) {

@@ -93,7 +93,7 @@ final class ClassPoints {
             if (method.instructions.size() > 0 && hasRoom(method) && !method.name.equals(Names.CLINIT)
                     && !method.name.equals(Names.GET)) {
                 changed |= new RaceHooks(site.node(), method, RaceHooks.Watched.NOTHING, site::declaration, _ -> false)
-                        .insert(0);
+                        .insert(new MethodReferences.Origin(method.name, 0));
             }
         }
         return changed;

@@ -42,7 +42,7 @@ final class ClassRaceHooks {
 
     private boolean insert(MethodNode method, Watched watched, Predicate<AbstractInsnNode> isProbe) {
         return new RaceHooks(site.node(), method, watched, site::declaration, isProbe)
-                .insert(references.lineOf(method));
+                .insert(references.originOf(method));
     }
 
     private Watched watched(MethodNode method, AccessLevel level) {

@@ -16,7 +16,7 @@ public record Location(Optional<String> jdkCall, Optional<StackTraceElement> fra
     public static final Location UNKNOWN = new Location(Optional.empty(), Optional.empty(), Optional.empty());
 
     /** The methods that the agent adds to a class, and that have no counterpart in its source. */
-    private static final Pattern ADDED = Pattern.compile("\\$sh|\\$access\\d+|lambda\\$\\$\\d+");
+    private static final Pattern ADDED = Pattern.compile("\\$sh|\\$access\\d+|lambda\\$\\$(checked)?\\d+");
 
     /** Returns whether a frame means something to users, unlike those of detsim. */
     public static boolean isShown(StackTraceElement frame) {

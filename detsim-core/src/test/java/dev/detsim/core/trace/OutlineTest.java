@@ -2,6 +2,8 @@ package dev.detsim.core.trace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.BitSet;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,5 +27,21 @@ class OutlineTest {
         assertThat(outline.size()).isLessThan(LIMIT);
         assertThat(outline.difference(differingFrom(EVENTS + 1))).contains(new Outline.Range(from, to));
         assertThat(outline.event(to)).contains(new Outline.Event(0, 0, Kind.DRAW));
+    }
+
+    private static BitSet switchesOf(long... threads) {
+        var outline = new Outline(LIMIT);
+        for (long thread : threads) {
+            outline.step(thread);
+            outline.add(Kind.DRAW, 0);
+        }
+        return outline.switches();
+    }
+
+    @Test
+    void switchesDependOnTheOrderOfThreadsAndNotOnTheirSteps() {
+        assertThat(switchesOf(0, 1, 1, 1, 2, 0)).isEqualTo(switchesOf(0, 0, 1, 2, 0))
+                .isNotEqualTo(switchesOf(0, 2, 1, 0));
+        assertThat(switchesOf(0, 0).isEmpty()).isTrue();
     }
 }

@@ -40,7 +40,11 @@ public final class RacePhase implements Phase {
         this.seeds = seeds;
         this.isRequested = isRequested;
         choice = new RaceSeeds(isRequested);
-        seeds.observe(choice::addSwept);
+        seeds.observe(run -> {
+            if (run.passed()) {
+                choice.addSwept(run.seed(), run.recording().folds().outline()::switches);
+            }
+        });
     }
 
     @Override
@@ -132,7 +136,7 @@ public final class RacePhase implements Phase {
             }
             var options = trial.plan().options(seed.getAsLong()).shown(Printing.NOTHING).racing(trial.races());
             var run = jvm.run(trial.subject(), options);
-            choice.addExamined(run);
+            choice.addExamined(run.seed(), run.recording().evidence().sharing());
             run.races().forEach(runs.record()::add);
             var outcome = runs.classify(options, run);
             if (outcome.hasFailed() && !(outcome.run().failure().orElse(null) instanceof DataRaceError)) {

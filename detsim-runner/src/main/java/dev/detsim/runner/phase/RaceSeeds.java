@@ -1,11 +1,11 @@
 package dev.detsim.runner.phase;
 
-import dev.detsim.core.trace.CounterNames;
-import dev.detsim.RunResult;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Chooses the seeds for the race detector. Each next seed is the one whose threads have switched in the most ways that no earlier choice has. The
@@ -14,13 +14,16 @@ import java.util.TreeMap;
 final class RaceSeeds {
     /** Only the first seeds of a sweep are candidates. */
     private static final int CANDIDATES = 200;
-    /** Nearly all races show in any run, so a test gets another seed for each so many. */
-    private static final int SWEPT_PER_SEED = 20;
+    /** Nearly all races show in any run, so only a sweep of at least this many seeds gets a second one. */
+    private static final int MANY_SEEDS = 20;
+    /** A run of the detector costs about two of the sweep, so it gets one seed for each so many. */
+    private static final int SWEPT_PER_SEED = 14;
+    /** The maximum number of seeds, by default and if races fail the test. */
     private static final int MOST = 8;
-    /** The limit if races fail the test. */
     private static final int MOST_IF_REQUESTED = 32;
-    /** The number of seeds in a row that must show nothing new if races fail the test. Otherwise, one is enough. */
-    private static final int PATIENCE_IF_REQUESTED = 4;
+    /** The number of seeds in a row that end the search if they show nothing new. A lock often orders two accesses in most seeds. */
+    private static final int PATIENCE = 4;
+    private static final int PATIENCE_IF_REQUESTED = 12;
 
     private final boolean isRequested;
     private final Map<Long, BitSet> candidates = new TreeMap<>();
@@ -34,33 +37,33 @@ final class RaceSeeds {
         this.isRequested = isRequested;
     }
 
-    /** Adds a run of the sweep. */
-    void addSwept(RunResult run) {
-        if (swept++ < CANDIDATES && run.passed() && !run.counters().containsKey(CounterNames.CUT_OFF)) {
-            candidates.put(run.seed(), run.recording().folds().outline().switches());
+    /** Adds a passing seed of the sweep, with the hash codes of its thread switches. */
+    void addSwept(long seed, Supplier<BitSet> ownSwitches) {
+        if (swept++ < CANDIDATES) {
+            candidates.put(seed, ownSwitches.get());
         }
     }
 
-    /** Adds a run of the detector. */
-    void addExamined(RunResult run) {
-        if (candidates.remove(run.seed()) instanceof BitSet own) {
+    /** Adds a seed that the detector has run, with the hash codes of the pairs of lines that have shared memory. */
+    void addExamined(long seed, List<Integer> ownSharing) {
+        if (candidates.remove(seed) instanceof BitSet own) {
             switches.or(own);
         }
         int known = sharing.cardinality();
-        run.recording().evidence().sharing().forEach(sharing::set);
+        ownSharing.forEach(sharing::set);
         withoutNews = examined++ > 0 && sharing.cardinality() == known ? withoutNews + 1 : 0;
     }
 
     /** Returns whether a sweep of so many seeds gets another one even if its time is over. */
     boolean isBelowMinimum(int planned) {
-        return examined < (planned < SWEPT_PER_SEED ? 1 : 2);
+        return examined < (planned < MANY_SEEDS ? 1 : 2);
     }
 
     /** Returns the next seed, or empty if the search is complete. */
     OptionalLong next(int planned) {
         int limit = isRequested ? MOST_IF_REQUESTED : Math.min(MOST, 1 + swept / SWEPT_PER_SEED);
-        if (!isBelowMinimum(planned)
-                && (examined >= limit || withoutNews >= (isRequested ? PATIENCE_IF_REQUESTED : 1))) {
+        int patience = isRequested ? PATIENCE_IF_REQUESTED : sharing.isEmpty() ? 1 : PATIENCE;
+        if (!isBelowMinimum(planned) && (examined >= limit || withoutNews >= patience)) {
             return OptionalLong.empty();
         }
         OptionalLong best = OptionalLong.empty();

@@ -8,6 +8,7 @@ import dev.detsim.Race;
 import java.io.File;
 import java.math.BigDecimal;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -103,6 +104,15 @@ class HarmlessRaces {
                 assertThat(map.values()).isNotNull();
             }, () -> assertThat(map.values().iterator().hasNext()).isEqualTo(racy));
         });
+    }
+
+    @Test
+    void aMethodReferenceIsReportedAtItsLine() {
+        assertThat(Runs.races(_ -> {
+            var buffer = ByteBuffer.allocate(8);
+            Runs.both(buffer::getInt, buffer::getInt);
+        })).singleElement().extracting(race -> race.second().place()).asString()
+                .matches(".*HarmlessRaces.aMethodReferenceIsReportedAtItsLine\\(HarmlessRaces.java:[1-9]\\d+\\)");
     }
 
     private static final class Names extends HashSet<String> {

@@ -18,8 +18,11 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 class RacesTest {
     @Test
     void wrongProgramsAreNamedAndRightOnesAreNot() throws Exception {
-        var options = Stream.concat(AnotherJvm.agent(), Stream.of("-Xmx1g", "-Ddev.detsim.seesRaces=true")).toList();
-        assertThat(AnotherJvm.run(options, RacesTest.class, List.of()).succeeded()).last().asString()
+        var options = Stream.concat(AnotherJvm.agent(), Stream.of("-Xmx1g", "-Ddev.detsim.seesRaces=true",
+                "-D" + RaceOracle.ALL + "=" + Boolean.getBoolean(RaceOracle.ALL))).toList();
+        var lines = AnotherJvm.run(options, RacesTest.class, List.of()).succeeded();
+        lines.stream().filter(line -> line.matches("(found|missed).*")).forEach(System.out::println);
+        assertThat(lines).last().asString()
                 .matches("[1-9]\\d+ programs, 0 failed");
     }
 
@@ -31,7 +34,8 @@ class RacesTest {
                         selectClass(OrderOfInitializers.class), selectClass(MixedAccesses.class),
                         selectClass(DistinctElements.class), selectClass(OrderAroundWait.class),
                         selectClass(OrderOfTasks.class), selectClass(OrderOfLocks.class),
-                        selectClass(HarmlessRaces.class), selectClass(RaceOracle.class))
+                        selectClass(HarmlessRaces.class), selectClass(ConcurrentIdioms.class),
+                        selectClass(RaceOracle.class))
                 .build();
         var listener = new SummaryGeneratingListener();
         LauncherFactory.create().execute(programs, listener);

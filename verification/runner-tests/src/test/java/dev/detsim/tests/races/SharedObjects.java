@@ -97,6 +97,7 @@ final class SharedObjects {
     private static <T> Usage usage(String name, boolean touchOnlyReads, Callable<T> create, Operation<T> change,
             Operation<T> touch) {
         return new Usage(name, touchOnlyReads, () -> {
+            use(name); // Otherwise a task would initialize this class, which orders it before the other one.
             T object = create.call();
             return new Operations(() -> change.run(object), () -> touch.run(object));
         });
@@ -285,6 +286,9 @@ final class SharedObjects {
                         list -> use(list.getFirst())),
                 usage("Date", true, () -> new Date(0), date -> date.setTime(1), date -> use(date.toInstant())),
                 twice("SplittableRandom", () -> new SplittableRandom(1), random -> use(random.nextInt())),
+                twice("builder", Stream::builder, builder -> builder.add(1)),
+                usage("printf", true, () -> new ArrayList<>(NUMBERS), list -> list.add(4),
+                        list -> System.out.printf("%.0s", list)),
                 twice("statistics", IntSummaryStatistics::new, statistics -> statistics.accept(1)),
                 twice("DOM",
                         () -> DocumentBuilderFactory.newInstance().newDocumentBuilder().newDocument()
