@@ -43,7 +43,8 @@ public final class DetsimCalleeAccesses {
     /** Ends a call. One that throws stays in progress until an outer call returns. */
     @ForceInline
     public static void returned(@Nullable Object outer) {
-        if (DetsimRaces.looking != 0 && DetsimCarrier.running() instanceof DetsimContinuation thread) {
+        DetsimContinuation thread = DetsimRaces.looking == 0 ? null : DetsimCarrier.running();
+        if (thread != null) {
             thread.call = (DetsimRaceCall) outer;
         }
     }
@@ -51,27 +52,30 @@ public final class DetsimCalleeAccesses {
     /** Returns the calling thread if it records accesses, or else null. */
     @ForceInline
     private static @Nullable DetsimContinuation recorder() {
-        return DetsimRaces.looking != 0 && DetsimCarrier.running() instanceof DetsimContinuation thread
-                && thread.call != null && !thread.call.isSpent ? thread : null;
+        DetsimContinuation thread = DetsimRaces.looking == 0 ? null : DetsimCarrier.running();
+        return thread != null && thread.call != null && !thread.call.isSpent ? thread : null;
     }
 
     /** Reads a field, or an element of an array. */
     public static void read(Object o, int key) {
-        if (recorder() instanceof DetsimContinuation thread) {
+        DetsimContinuation thread = recorder();
+        if (thread != null) {
             access(thread, o, key, 0, false);
         }
     }
 
     /** Writes a field, or an element of an array. */
     public static void write(Object o, int key) {
-        if (recorder() instanceof DetsimContinuation thread) {
+        DetsimContinuation thread = recorder();
+        if (thread != null) {
             access(thread, o, key, 0, true);
         }
     }
 
     /** Stores a reference that other threads may use without synchronization. What the call has written before may be its content. */
     public static void publish() {
-        if (DetsimRaces.looking != 0 && DetsimCarrier.running() instanceof DetsimContinuation thread
+        DetsimContinuation thread = DetsimRaces.looking == 0 ? null : DetsimCarrier.running();
+        if (thread != null
                 && thread.call != null) {
             thread.call.publications++;
         }
@@ -79,7 +83,8 @@ public final class DetsimCalleeAccesses {
 
     /** Precedes {@code System.arraycopy}. */
     public static void copy(Object source, int from, @Nullable Object target, int to, int length) {
-        if (length > 0 && recorder() instanceof DetsimContinuation thread) {
+        DetsimContinuation thread = recorder();
+        if (length > 0 && thread != null) {
             access(thread, source, from, length, false);
             access(thread, target, to, length, true);
         }
@@ -94,7 +99,8 @@ public final class DetsimCalleeAccesses {
 
     /** Precedes an access of a buffer to its memory. Without an array, that memory counts as fields of the buffer. */
     public static void buffer(@Nullable Object array, long offset, Object buffer, boolean writes) {
-        if (recorder() instanceof DetsimContinuation thread) {
+        DetsimContinuation thread = recorder();
+        if (thread != null) {
             access(thread, array == null ? buffer : array,
                     (int) (array == null ? offset : offset - Unsafe.ARRAY_BYTE_BASE_OFFSET), 0, writes);
         }
@@ -106,7 +112,7 @@ public final class DetsimCalleeAccesses {
         thread.call = null;
         try {
             DetsimRaceClock me = o == null ? null : DetsimRaceAccesses.accessor(call);
-            if (me != null) {
+            if (o != null && me != null) {
                 call.count(thread);
                 record(o, key, length, call.access(me, writes));
             }

@@ -38,7 +38,7 @@ public final class DetsimOptimisticRead {
     public static void validate(Object lock) {
         DetsimRaceClock me = DetsimRaces.looking == 0 ? null : DetsimRaces.me();
         DetsimOptimisticRead read = me == null ? null : me.optimistic;
-        if (read == null || read.lock != lock) {
+        if (me == null || read == null || read.lock != lock) {
             return;
         }
         DetsimRaceTable races = me.thread.world.races;

@@ -114,7 +114,8 @@ final class DetsimRaceTable {
 
     /** The caller learns what others did before they released the object. */
     void acquire(DetsimRaceClock by, Object o, int variable) {
-        if (findSynchronizer(o) instanceof DetsimShadow shadow) {
+        DetsimShadow shadow = findSynchronizer(o);
+        if (shadow != null) {
             shadow.acquire(by, variable);
         }
     }

@@ -29,13 +29,14 @@ public final class DetsimRaceTasks {
 
     /** Returns the caller's clock, unless its world has no tasks. With stale reads, only the order of this very run counts. */
     private static @Nullable DetsimRaceClock me() {
-        return DetsimRaces.looking != 0 && DetsimRaces.me() instanceof DetsimRaceClock me
-                && me.thread.world.races.draws == null ? me : null;
+        DetsimRaceClock me = DetsimRaces.looking == 0 ? null : DetsimRaces.me();
+        return me != null && me.thread.world.races.draws == null ? me : null;
     }
 
     /** Precedes the submission of a task. */
     public static void submit(@Nullable Object task) {
-        if (task != null && me() instanceof DetsimRaceClock me) {
+        DetsimRaceClock me = me();
+        if (task != null && me != null) {
             DetsimShadow shadow = me.thread.world.races.synchronizer(task);
             int[] unpromised = me.unpromised;
             me.unpromised = DetsimRaceClock.NOTHING;
@@ -49,7 +50,8 @@ public final class DetsimRaceTasks {
 
     /** Begins a task of a {@code ThreadPoolExecutor}. One with a single core thread and a real queue never grows in normal use. */
     public static void beginPooled(Object task, Object pool) {
-        if (me() instanceof DetsimRaceClock me) {
+        DetsimRaceClock me = me();
+        if (me != null) {
             begin(me, task, Pools.U.getInt(pool, Pools.MAXIMUM) == 1
                     || Pools.U.getInt(pool, Pools.CORE) <= 1 && Pools.U.getInt(pool, Pools.LARGEST) == 1
                             && !(Pools.U.getReference(pool, Pools.QUEUE) instanceof SynchronousQueue) ? pool : null);
@@ -58,7 +60,8 @@ public final class DetsimRaceTasks {
 
     /** Begins a {@code ForkJoinTask}, unless the program invokes it directly. The common pool has no prefix, and its size depends on the machine. */
     public static void beginForked(Object task) {
-        if (me() instanceof DetsimRaceClock me && me.frame != null) {
+        DetsimRaceClock me = me();
+        if (me != null && me.frame != null) {
             Object pool = me.thread.visible() instanceof ForkJoinWorkerThread worker
                     ? Pools.U.getReference(worker, Pools.POOL) : null;
             begin(me, task, pool != null && Pools.U.getInt(pool, Pools.PARALLELISM) == 1
@@ -68,7 +71,8 @@ public final class DetsimRaceTasks {
 
     /** Begins a task of a {@code Timer}. */
     public static void beginTimed(Object task) {
-        if (me() instanceof DetsimRaceClock me) {
+        DetsimRaceClock me = me();
+        if (me != null) {
             begin(me, task, me.thread);
         }
     }
@@ -93,7 +97,8 @@ public final class DetsimRaceTasks {
 
     /** Ends the current task, if it is this one or the argument is null. */
     public static void end(@Nullable Object task) {
-        if (!(me() instanceof DetsimRaceClock me) || me.outer == null || task != null && task != me.task) {
+        DetsimRaceClock me = me();
+        if (me == null || me.outer == null || (task != null && task != me.task)) {
             return;
         }
         DetsimOptimisticRead.abandon(me);
@@ -128,7 +133,8 @@ public final class DetsimRaceTasks {
 
     /** Precedes a use of the current thread. The task then follows the earlier ones of its thread that did so. */
     public static void useThread() {
-        if (me() instanceof DetsimRaceClock me && !me.usesThread) {
+        DetsimRaceClock me = me();
+        if (me != null && !me.usesThread) {
             for (DetsimRaceClock task = me; task.outer != null; task = task.outer) {
                 task.usesThread = true;
                 me.learn(task.outer);

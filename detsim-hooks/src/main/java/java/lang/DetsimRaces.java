@@ -120,7 +120,8 @@ public final class DetsimRaces {
     }
 
     private static void field(Object o, String field, int hash, boolean writes) {
-        if (o != null && (writes || DetsimHashes.stored(o) != 0) && me() instanceof DetsimRaceClock me) {
+        DetsimRaceClock me = o != null && (writes || DetsimHashes.stored(o) != 0) ? me() : null;
+        if (me != null) {
             hand(o, me.thread.world.races.offsets.of(o.getClass(), field, hash), !writes, writes);
         }
     }

@@ -144,8 +144,8 @@ final class DetsimShadow extends WeakReference<Object> {
             race = cell == null || cell.key < from || cell.key >= to ? null : cell.check(access);
         }
         // Adjacent accesses of one call, as in a loop that fills a buffer, become one range.
-        boolean extendsLast = ranges != null && ranges.access == access && ranges.from <= to && from <= ranges.to;
-        ranges = extendsLast ? new Range(Math.min(from, ranges.from), Math.max(to, ranges.to), access, ranges.next)
+        ranges = ranges != null && ranges.access == access && ranges.from <= to && from <= ranges.to
+                ? new Range(Math.min(from, ranges.from), Math.max(to, ranges.to), access, ranges.next)
                 : new Range(from, to, access, ranges);
         Range last = ranges;
         for (int count = 1; count < MOST_RANGES && last.next != null; count++) {

@@ -23,17 +23,19 @@ final class DetsimShadowTable {
     /** Removes and returns the shadow of an object; null if it has none. */
     @Nullable
     DetsimShadow remove(Object o, int hash) {
-        DetsimShadow found = find(o, hash);
-        DetsimShadow previous = slots[hash & slots.length - 1];
-        if (found != null && previous == found) {
-            slots[hash & slots.length - 1] = found.next;
-        } else if (found != null) {
-            while (previous.next != found) {
-                previous = previous.next;
+        DetsimShadow previous = null;
+        for (DetsimShadow shadow = slots[hash & slots.length - 1]; shadow != null; shadow = shadow.next) {
+            if (shadow.hash == hash && shadow.refersTo(o)) {
+                if (previous == null) {
+                    slots[hash & slots.length - 1] = shadow.next;
+                } else {
+                    previous.next = shadow.next;
+                }
+                return shadow;
             }
-            previous.next = found.next;
+            previous = shadow;
         }
-        return found;
+        return null;
     }
 
     void add(DetsimShadow shadow) {

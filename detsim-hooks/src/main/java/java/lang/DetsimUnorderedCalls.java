@@ -52,29 +52,34 @@ public final class DetsimUnorderedCalls {
 
     /** Begins such a call. A stale read must be possible in this very run, so a world with stale reads counts all order. */
     public static void enter() {
-        if (DetsimRaces.looking != 0 && DetsimRaces.me() instanceof DetsimRaceClock me) {
+        DetsimRaceClock me = DetsimRaces.looking == 0 ? null : DetsimRaces.me();
+        if (me != null) {
             enter(me, me.thread.world.races.draws == null);
         }
     }
 
     /** Begins the loop of a worker. */
     public static void enterWorker() {
-        if (DetsimRaces.looking != 0 && DetsimRaces.me() instanceof DetsimRaceClock me) {
+        DetsimRaceClock me = DetsimRaces.looking == 0 ? null : DetsimRaces.me();
+        if (me != null) {
             enter(me, me.thread.world.races.draws == null).isWorker = true;
         }
     }
 
     /** Begins a static initializer of the JDK. It happens before every use of its class, but those uses have no hook. */
     public static void enterInitializer() {
-        if (DetsimRaces.looking != 0 && DetsimRaces.me() instanceof DetsimRaceClock me) {
+        DetsimRaceClock me = DetsimRaces.looking == 0 ? null : DetsimRaces.me();
+        if (me != null) {
             enter(me, false);
         }
     }
 
     /** Ends a call or an initializer. */
     public static void exit() {
-        if (DetsimRaces.looking != 0 && DetsimRaces.me() instanceof DetsimRaceClock me
-                && me.frame instanceof Frame frame) {
+        DetsimRaceClock me = DetsimRaces.looking == 0 ? null : DetsimRaces.me();
+        if (me != null
+                && me.frame != null) {
+            Frame frame = me.frame;
             me.frame = frame.outer;
             me.thread.call = frame.call;
             me.isUnordered = frame.wasUnordered;
@@ -84,9 +89,10 @@ public final class DetsimUnorderedCalls {
 
     /** Ends the loop of a worker. The end of its thread happens after all its tasks. */
     public static void exitWorker() {
-        if (DetsimRaces.looking != 0 && DetsimRaces.me() != null) {
-            DetsimRaceTasks.end(null);
-            expose(DetsimRaces.me());
+        DetsimRaceTasks.end(null);
+        DetsimRaceClock me = DetsimRaces.looking == 0 ? null : DetsimRaces.me();
+        if (me != null) {
+            expose(me);
             exit();
         }
     }

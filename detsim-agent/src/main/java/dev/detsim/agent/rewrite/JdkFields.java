@@ -30,7 +30,8 @@ final class JdkFields {
                 fields = read(owner);
                 CLASSES.put(owner, fields);
             }
-            if (fields.access.get(name) instanceof Integer access) {
+            Integer access = fields.access.get(name);
+            if (access != null) {
                 return Optional.of(new DeclaredField(owner, name, access));
             }
             owner = fields.superclass;

@@ -46,7 +46,8 @@ final class RaceSeeds {
 
     /** Adds a seed that the detector has run, with the hash codes of the pairs of lines that have shared memory. */
     void addExamined(long seed, List<Integer> ownSharing) {
-        if (candidates.remove(seed) instanceof BitSet own) {
+        BitSet own = candidates.remove(seed);
+        if (own != null) {
             switches.or(own);
         }
         int known = sharing.cardinality();
