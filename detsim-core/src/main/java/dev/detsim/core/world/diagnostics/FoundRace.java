@@ -17,7 +17,7 @@ final class FoundRace {
     private static Race.Access access(DetsimRace.Access access, DetsimRace.Access other) {
         SimThread t = (SimThread) access.thread();
         String place = access.place().replaceFirst("\\.lambda\\$(\\w+)\\$\\d+\\(", ".$1(");
-        String task = access.task() > 0 && t.equals(other.thread()) ? " (task " + access.task() + ")" : "";
+        String task = access.task() > 0 && t.number == other.thread().number ? " (task " + access.task() + ")" : "";
         return new Race.Access(t.process.host().name() + '/' + t.name() + task, place, access.writes());
     }
 }

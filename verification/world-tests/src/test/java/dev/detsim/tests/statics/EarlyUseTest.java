@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A static initializer hands code of its own class to another thread. That thread waits exactly where the JVM would make it wait. */
+@SuppressWarnings({"ClassInitializationDeadlock", "ThreadPriorityCheck"}) // The deadlocks and the yields are the subject.
 class EarlyUseTest {
     static <T> T inAnotherThread(Callable<T> task) {
         var future = new FutureTask<>(task);
