@@ -5,7 +5,7 @@ package dev.detsim;
  * another machine, or in another run, either may see what the other does in part, late, or never.
  *
  * @param seed   the seed of a run that shows it
- * @param memory what they accessed: a field with its class, a class of the JDK that is made for one thread, or an element of an array
+ * @param memory what they accessed: a field with its class, the class of an object that is made for one thread, or an element of an array
  * @param first  the access that came first in that run
  * @param second the other
  */

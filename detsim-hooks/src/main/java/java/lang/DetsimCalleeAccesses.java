@@ -111,9 +111,10 @@ public final class DetsimCalleeAccesses {
         DetsimRaceCall call = thread.call;
         thread.call = null;
         try {
-            DetsimRaceClock me = o == null ? null : DetsimRaceAccesses.accessor(call);
-            if (o != null && me != null) {
-                call.count(thread);
+            call.count(thread);
+            DetsimRaceClock me = DetsimRaces.me();
+            if (o != null && me != null && thread.wholeSteps == 0 && !thread.world.runtime.isInSharedInitializer()) {
+                DetsimUnorderedCalls.beforeAccess(me, call);
                 record(o, key, length, call.access(me, writes));
             }
         } finally {

@@ -37,7 +37,7 @@ public final class DetsimRaceAccesses {
     }
 
     private static void initialWrite(Object o, int key, String field, String place) {
-        DetsimRaceClock me = o == null ? null : accessor(null);
+        DetsimRaceClock me = o == null ? null : accessor();
         if (me != null && me.thread.world.races.draws != null) {
             DetsimShadowMemory shadows = me.thread.world.races.memory;
             DetsimLastWrite.write(shadows.cell(shadows.of(o), key), me, place, true);
@@ -78,7 +78,7 @@ public final class DetsimRaceAccesses {
 
     /** The simulator's own calls of the JDK, for example for a hash code, must not be recorded in the middle of this. */
     private static void access(Object o, String memory, int key, String place, boolean writes, Object cached) {
-        DetsimRaceClock me = o == null ? null : accessor(null);
+        DetsimRaceClock me = o == null ? null : accessor();
         if (me == null) {
             return;
         }
@@ -102,9 +102,9 @@ public final class DetsimRaceAccesses {
 
     /**
      * Returns the calling thread if its accesses are checked, or null. They are not checked in an initialiser that the JVM runs itself, such as that
-     * of a shared class: it happens before every use of its class, and those uses have no hook. The call is null for an access by checked code.
+     * of a shared class: it happens before every use of its class, and those uses have no hook.
      */
-    static DetsimRaceClock accessor(DetsimRaceCall call) {
+    private static DetsimRaceClock accessor() {
         DetsimRaceClock me = DetsimRaces.me();
         if (me == null) {
             return null;
@@ -113,7 +113,7 @@ public final class DetsimRaceAccesses {
             me.overwrites = DetsimStaleReads.NONE;
             return null;
         }
-        DetsimUnorderedCalls.beforeAccess(me, call);
+        DetsimUnorderedCalls.beforeAccess(me, null);
         return me;
     }
 

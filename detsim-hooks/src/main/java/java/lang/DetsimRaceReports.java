@@ -22,9 +22,11 @@ final class DetsimRaceReports {
         if (call != null && (race.first().place.equals(call.reportedWith) || races.reported.has(key(o, race)))) {
             return;
         }
+        // The JVM holds the lock of a class loader without a hook. This question is too slow to ask at each access.
+        boolean loadsClass = call != null && race.second().clock.thread.world.isInitializing();
         DetsimMode.enterReal();
         try {
-            if (call != null && (!DetsimRaceFrames.leadTo(call.place) || isSingletonOfJdk(o))) {
+            if (call != null && (loadsClass || !DetsimRaceFrames.leadTo(call.place) || isSingletonOfJdk(o))) {
                 shadow.isInternal = true;
                 return;
             }

@@ -9,7 +9,7 @@ import jdk.internal.misc.Unsafe;
 import jdk.internal.vm.annotation.ForceInline;
 
 /**
- * Looks for data races. Rewritten code tells it what orders threads; {@link DetsimRaceAccesses} hears of accesses to plain memory. All of that
+ * Looks for data races. Rewritten code tells it what orders threads; {@link DetsimRaceAccesses} and {@link DetsimCalleeAccesses} hear of accesses to plain memory. All of that
  * costs a test of one static field while no running world looks for races.
  */
 public final class DetsimRaces {

@@ -82,7 +82,13 @@ public final class LoadingLocks {
 
     /** Returns whether a thread runs and holds one of the monitors. */
     boolean isAnyHeldBy(SimThread thread) {
-        return areInUse && threads.running() == thread && holdsAny(thread);
+        if (!areInUse || threads.running() != thread) {
+            return false;
+        }
+        Object recording = thread.suspendRecording(); // The lists can be long.
+        boolean holdsAny = holdsAny(thread);
+        thread.resumeRecording(recording);
+        return holdsAny;
     }
 
     private boolean holdsAny(SimThread thread) {

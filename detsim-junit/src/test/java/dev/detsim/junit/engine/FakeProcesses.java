@@ -2,7 +2,9 @@ package dev.detsim.junit.engine;
 
 import dev.detsim.Race;
 import dev.detsim.RunResult;
+import dev.detsim.StuckError;
 import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.Recording;
 import dev.detsim.runner.jvm.Conditions;
 import dev.detsim.runner.jvm.ProcessDied;
@@ -40,7 +42,10 @@ class FakeProcesses implements SeedProcesses {
 
     private RunResult look(RunOptions options) throws ProcessDied {
         long seed = options.seed();
-        return new RunResult(seed, failure(options), 1, 1, 1, Recording.NONE, new TreeMap<>(), List.of(), races(seed),
+        var failure = failure(options);
+        var counters = options.cutOff().isPresent() && failure.orElse(null) instanceof StuckError
+                ? Map.of(CounterNames.CUT_OFF, 1L) : Map.<String, Long>of();
+        return new RunResult(seed, failure, 1, 1, 1, Recording.NONE, new TreeMap<>(counters), List.of(), races(seed),
                 Map.of(), List.of());
     }
 

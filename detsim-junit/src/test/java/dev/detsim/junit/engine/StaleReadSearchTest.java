@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
 import dev.detsim.Race;
+import dev.detsim.StuckError;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.race.RaceRules.Mode;
 import dev.detsim.runner.jvm.ProcessDied;
@@ -68,6 +69,20 @@ class StaleReadSearchTest {
             }
             return false;
         })).contains("1 data race", "The search with stale reads stopped at seed 0: status 134");
+    }
+
+    @Test
+    void aSeedThatNeverEndsIsCutOff() {
+        thrown = new StuckError("test/main is running");
+        assertThat(output((seed, isStale) -> isStale && seed == 2)).doesNotContain("can fail this test")
+                .containsPattern("stopped at seed 2: it took too long.*-Ddetsim.seed=2 .*-Ddetsim.races=stale");
+    }
+
+    @Test
+    void aRaceInsideAnObjectHasNoStaleReads() {
+        races = List.of(new Race(0, "java.util.HashMap", WRITE, WRITE));
+        assertThat(output((_, isStale) -> isStale)).contains("1 data race").doesNotContainIgnoringCase("stale");
+        assertThat(staleSeeds).isEmpty();
     }
 
     @Test

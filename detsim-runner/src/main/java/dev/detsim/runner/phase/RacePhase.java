@@ -114,7 +114,7 @@ public final class RacePhase implements Phase {
             // Only the reads of fields can be stale.
             if (obstacle.isEmpty() && runs.record().races().stream().anyMatch(Races::isOfField)
                     && !trial.isSingleSeed()) {
-                new StaleReadSearch(runs, trial, jvm).run()
+                new StaleReadSearch(runs, trial, jvm, Duration.ofNanos(nanosPerSeed)).run()
                         .ifPresent(isRequested && runs.hasFailed() ? runs.record()::addEffectOfRaces : trial::print);
             }
             return obstacle;

@@ -4,6 +4,8 @@ import dev.detsim.RunResult;
 import dev.detsim.core.plan.Printing;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.race.RaceRules;
+import dev.detsim.runner.executor.Overruns;
+import dev.detsim.runner.executor.RunOutcome;
 import dev.detsim.runner.executor.Runs;
 import dev.detsim.runner.jvm.ProcessDied;
 import dev.detsim.runner.jvm.SeedProcess;
@@ -24,13 +26,18 @@ final class StaleReadSearch {
     /** No further seed starts after this much CPU time. */
     private static final Duration BUDGET = Duration.ofSeconds(5);
 
+    /** The factor by which a seed is slower in the detector's JVM. */
+    private static final int SLOWDOWN = 2;
+
     private final Runs runs;
     private final Trial trial;
     private final SeedProcess jvm;
     private final RaceRules stale;
+    private final Duration usual;
 
-    /** Creates a search in a JVM whose classes report their memory accesses. */
-    StaleReadSearch(Runs runs, Trial trial, SeedProcess jvm) {
+    /** Creates a search in a JVM whose classes report their memory accesses, given the time that a seed has taken in the sweep. */
+    StaleReadSearch(Runs runs, Trial trial, SeedProcess jvm, Duration usual) {
+        this.usual = usual;
         this.runs = runs;
         this.trial = trial;
         this.jvm = jvm;
@@ -48,13 +55,18 @@ final class StaleReadSearch {
             long seed = trial.plan().seeds().at(0) + tried++;
             var options = trial.plan().options(seed).shown(Printing.NOTHING);
             try {
-                var outcome = runs.classify(options.racing(stale), jvm.run(trial.subject(), options.racing(stale)));
-                if (outcome.hasFailed()) {
+                // A stale read can make a loop endless.
+                var limited = Overruns.limited(options.racing(stale), deadline, usual.multipliedBy(SLOWDOWN));
+                var outcome = runs.classify(limited, jvm.run(trial.subject(), limited));
+                if (outcome.kind() == RunOutcome.Kind.CUT_OFF) {
+                    return Optional.of(
+                            RaceNotice.undecided(seed, "it took too long. To repeat it: " + command(outcome.run())));
+                } else if (outcome.hasFailed()) {
                     return failsWithoutStaleReads(options) ? Optional.empty()
                             : Optional.of(RaceNotice.harmful(outcome.run(), command(outcome.run())));
                 }
             } catch (ProcessDied died) {
-                return Optional.of(RaceNotice.undecided(seed, died));
+                return Optional.of(RaceNotice.undecided(seed, String.valueOf(died.getMessage())));
             }
         } while (tried < MOST_SEEDS && !deadline.isOver() && !runs.deadline().isOver());
         return Optional.of(RaceNotice.notShownHarmful(tried));

@@ -39,9 +39,9 @@ public final class RaceNotice {
                 .formatted(Figures.count(tried, "seed"));
     }
 
-    /** Returns the line about a seed whose JVM ended during the search for a failure with stale reads. */
-    public static String undecided(long seed, Exception cause) {
-        return "  The search with stale reads stopped at seed %d: %s".formatted(seed, cause.getMessage());
+    /** Returns the line about a seed that had no result in the search for a failure with stale reads. */
+    public static String undecided(long seed, String reason) {
+        return "  The search with stale reads stopped at seed %d: %s".formatted(seed, reason);
     }
 
     /** Returns the short section of a failure report; empty if there are no races. */

@@ -117,6 +117,10 @@ final class SharedObjects {
         return map;
     }
 
+    private static <K> Map<K, Integer> weakMap() {
+        return new WeakHashMap<>(); // The small keys are never collected.
+    }
+
     private static final class OwnList extends ArrayList<Integer> {
         private static final long serialVersionUID = 1;
     }
@@ -178,7 +182,7 @@ final class SharedObjects {
                 new Named<>("empty HashMap", HashMap::new),
                 new Named<>("LinkedHashMap", () -> filled(new LinkedHashMap<>())),
                 new Named<>("TreeMap", () -> filled(new TreeMap<>())),
-                new Named<>("WeakHashMap", () -> filled(new WeakHashMap<>())),
+                new Named<>("WeakHashMap", () -> filled(weakMap())),
                 new Named<>("IdentityHashMap", () -> filled(new IdentityHashMap<>())),
                 new Named<>("subclass in access order", () -> filled(new Lru())),
                 new Named<>("descending view", () -> new TreeMap<>(Map.of(1, 1)).descendingMap()));
