@@ -4,6 +4,7 @@ import dev.detsim.hooks.Nullable;
 import java.lang.reflect.Array;
 import java.util.AbstractMap;
 import jdk.internal.misc.Unsafe;
+import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 
 /**
@@ -13,22 +14,24 @@ public final class DetsimCalleeAccesses {
     /** The key of a map's size. The JDK asks for synchronization around each change of it, so every access to the map reads it. */
     public static final int SIZE_OF_MAP = Integer.MIN_VALUE;
 
+    /** The number of running worlds that record calls. Only fields of checked code have stale reads, so a world with stale reads records none. */
+    static int worlds;
+
     private DetsimCalleeAccesses() {
     }
 
     /** Begins a call from checked code, and returns the argument for {@link #returned}. */
     @ForceInline
     public static @Nullable Object call(@Nullable Object receiver, String place) {
-        return DetsimRaces.looking == 0 ? null : begin(receiver, place, false);
+        return worlds == 0 ? null : begin(receiver, place, false);
     }
 
     /** Begins a call of a constructor, or from a constructor. */
     @ForceInline
     public static @Nullable Object construct(@Nullable Object receiver, String place) {
-        return DetsimRaces.looking == 0 ? null : begin(receiver, place, true);
+        return worlds == 0 ? null : begin(receiver, place, true);
     }
 
-    /** Only fields of checked code have stale reads, so a world with stale reads records no call. */
     private static @Nullable Object begin(@Nullable Object receiver, String place, boolean constructs) {
         DetsimContinuation thread = DetsimCarrier.running();
         DetsimRaceTable races = thread == null ? null : thread.world.races;
@@ -43,7 +46,7 @@ public final class DetsimCalleeAccesses {
     /** Ends a call. One that throws stays in progress until an outer call returns. */
     @ForceInline
     public static void returned(@Nullable Object outer) {
-        DetsimContinuation thread = DetsimRaces.looking == 0 ? null : DetsimCarrier.running();
+        DetsimContinuation thread = worlds == 0 ? null : DetsimCarrier.running();
         if (thread != null) {
             thread.call = (DetsimRaceCall) outer;
         }
@@ -52,29 +55,37 @@ public final class DetsimCalleeAccesses {
     /** Returns the calling thread if it records accesses, or else null. */
     @ForceInline
     private static @Nullable DetsimContinuation recorder() {
-        DetsimContinuation thread = DetsimRaces.looking == 0 ? null : DetsimCarrier.running();
+        DetsimContinuation thread = worlds == 0 ? null : DetsimCarrier.running();
         return thread != null && thread.call != null && !thread.call.isSpent ? thread : null;
     }
 
     /** Reads a field, or an element of an array. */
+    @ForceInline
     public static void read(Object o, int key) {
-        DetsimContinuation thread = recorder();
-        if (thread != null) {
-            access(thread, o, key, 0, false);
+        if (worlds != 0) {
+            single(o, key, false);
         }
     }
 
     /** Writes a field, or an element of an array. */
+    @ForceInline
     public static void write(Object o, int key) {
+        if (worlds != 0) {
+            single(o, key, true);
+        }
+    }
+
+    @DontInline
+    private static void single(Object o, int key, boolean writes) {
         DetsimContinuation thread = recorder();
         if (thread != null) {
-            access(thread, o, key, 0, true);
+            access(thread, o, key, 0, writes);
         }
     }
 
     /** Stores a reference that other threads may use without synchronization. What the call has written before may be its content. */
     public static void publish() {
-        DetsimContinuation thread = DetsimRaces.looking == 0 ? null : DetsimCarrier.running();
+        DetsimContinuation thread = worlds == 0 ? null : DetsimCarrier.running();
         if (thread != null
                 && thread.call != null) {
             thread.call.publications++;

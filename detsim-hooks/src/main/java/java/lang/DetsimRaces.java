@@ -23,6 +23,7 @@ public final class DetsimRaces {
     public static synchronized void begin(DetsimWorld world, DetsimRace.Witness witness, LongSupplier draws) {
         world.races = new DetsimRaceTable(witness, draws);
         DetsimStaleReads.worlds += draws == null ? 0 : 1;
+        DetsimCalleeAccesses.worlds += draws == null ? 1 : 0;
         looking++;
     }
 
@@ -42,6 +43,7 @@ public final class DetsimRaces {
     public static synchronized void end(DetsimWorld world) {
         if (world.races != null) {
             DetsimStaleReads.worlds -= world.races.draws == null ? 0 : 1;
+            DetsimCalleeAccesses.worlds -= world.races.draws == null ? 1 : 0;
             looking--;
         }
     }

@@ -23,6 +23,9 @@ public final class LoadingLocks {
     private final List<WeakReference<ClassLoader>> loaders = new ArrayList<>();
     /** The locks for class names that threads have asked for, and may still hold. */
     private final List<Claim> claims = new ArrayList<>();
+    /** Copies of both lists. Every scheduling point reads them, and the race detector would record each use of a JDK collection. */
+    private Object[] loaderArray = {};
+    private Object[] claimArray = {};
     /** Whether either list has ever had an element. Every scheduling point asks. */
     private boolean areInUse;
 
@@ -43,6 +46,7 @@ public final class LoadingLocks {
             loaders.removeIf(known -> known.refersTo(null));
             areInUse = true;
             loaders.add(new WeakReference<>(loader));
+            loaderArray = loaders.toArray();
         } finally {
             DetsimMode.exitReal();
         }
@@ -62,6 +66,7 @@ public final class LoadingLocks {
         claims.removeIf(claim -> !claim.thread.linked || (claim.thread == running && !holds(claim.lock)));
         areInUse = true;
         claims.add(new Claim(running, loader, lock));
+        claimArray = claims.toArray();
     }
 
     /** Returns whether the running thread holds a loader's own lock. That of a child loader does not count: other threads can bypass it. */
@@ -82,23 +87,17 @@ public final class LoadingLocks {
 
     /** Returns whether a thread runs and holds one of the monitors. */
     boolean isAnyHeldBy(SimThread thread) {
-        if (!areInUse || threads.running() != thread) {
-            return false;
-        }
-        Object recording = thread.suspendRecording(); // The lists can be long.
-        boolean holdsAny = holdsAny(thread);
-        thread.resumeRecording(recording);
-        return holdsAny;
+        return areInUse && threads.running() == thread && holdsAny(thread);
     }
 
     private boolean holdsAny(SimThread thread) {
-        for (Claim claim : claims) {
-            if (claim.thread == thread && holds(claim.lock)) {
+        for (Object each : claimArray) {
+            if (each instanceof Claim claim && claim.thread == thread && holds(claim.lock)) {
                 return true;
             }
         }
-        for (WeakReference<ClassLoader> reference : loaders) {
-            ClassLoader loader = reference.get();
+        for (Object reference : loaderArray) {
+            Object loader = ((WeakReference<?>) reference).get();
             if (loader != null && holds(loader)) {
                 return true;
             }
@@ -109,6 +108,7 @@ public final class LoadingLocks {
     /** Forgets the threads that have ended, so that their memory can be freed. */
     void forgetEnded() {
         claims.removeIf(claim -> !claim.thread.linked);
+        claimArray = claims.toArray();
     }
 
     private static boolean holds(Object lock) {
