@@ -41,7 +41,7 @@ class ProjectOptionsTest {
         @Simulation(seeds = 2, races = "off")
         void fails(Sim sim) throws IOException {
             Path file = Files.createFile(Files.createTempDirectory("names").resolve("grüße.txt"));
-            assertThat(file.getParent().toFile().list()).containsExactly("grüße.txt");
+            assertThat(file.resolveSibling(".").toFile().list()).containsExactly("grüße.txt");
             sim.command("ls", _ -> Command.output(file.toRealPath().toString()));
             assertThat(new ProcessBuilder("ls").start().inputReader().readLine()).endsWith("/grüße.txt");
             throw new AssertionError("the editor is intact: " + "Jürgen".equals(System.getProperty("editor")));

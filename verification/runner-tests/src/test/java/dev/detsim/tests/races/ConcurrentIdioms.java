@@ -169,6 +169,7 @@ class ConcurrentIdioms {
     }
 
     @Test
+    @SuppressWarnings("LockNotBeforeTry") // An exception fails the test anyway.
     void locks() {
         assertSilent(list -> {
             var lock = new ReentrantLock();

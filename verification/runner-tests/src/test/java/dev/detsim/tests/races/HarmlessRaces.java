@@ -39,6 +39,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 
 /** The JDK's caches race on purpose, and are not reported. The mutable objects behind them are. */
+@SuppressWarnings({"JavaUtilDate", "ModifiedButNotUsed"}) // Only the accesses matter.
 class HarmlessRaces {
     private static <T> void assertShareable(Callable<T> create, Function<T, ?> use) {
         for (int seed = 0; seed < 2; seed++) {

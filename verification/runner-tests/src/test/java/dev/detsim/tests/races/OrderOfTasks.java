@@ -37,6 +37,7 @@ class OrderOfTasks {
     }
 
     @Test
+    @SuppressWarnings("ErroneousThreadPoolConstructorChecker") // That this pool never grows is the subject.
     void aPoolWithOneThreadRunsItsTasksInOrder() {
         List.<Supplier<ExecutorService>>of(Executors::newSingleThreadExecutor,
                 () -> Executors.newScheduledThreadPool(1),

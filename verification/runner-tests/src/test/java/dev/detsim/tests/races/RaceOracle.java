@@ -121,6 +121,7 @@ class RaceOracle {
             };
         }
 
+        @SuppressWarnings("ThreadLocalUsage") // Each program has its own.
         private static Operations confined(Callable<Operations> create) {
             var local = new ThreadLocal<Operations>();
             Callable<Operations> own = () -> {

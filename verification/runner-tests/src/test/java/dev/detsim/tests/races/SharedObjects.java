@@ -55,7 +55,7 @@ import org.assertj.core.util.Lists;
 import org.jspecify.annotations.Nullable;
 
 /** The objects of the {@link RaceOracle}, which are not thread-safe, and the ways to touch them. */
-@SuppressWarnings({"JdkObsolete", "JavaUtilDate"}) // Programs share the old classes too.
+@SuppressWarnings({"JdkObsolete", "JavaUtilDate", "IdentityHashMapBoxing"}) // Programs share the old classes too. Small boxes are unique.
 final class SharedObjects {
     private static final List<Integer> NUMBERS = List.of(1, 2, 3);
     private static final SecretKeySpec KEY = new SecretKeySpec(new byte[16], "AES");

@@ -17,6 +17,7 @@ class IdleWorkloadTest {
     static class Sample {
         /** {@code pop} throws only while the deque is empty. */
         @Simulation(seeds = 4)
+        @SuppressWarnings("NullAway") // The operation is meant to throw.
         void addsNull(Sim sim) throws Exception {
             new ObjectWorkload<Deque<Integer>>(new LinkedBlockingDeque<>(), ArrayDeque::new)
                     .action("add", (deque, element) -> deque.add(element)).operation("pop", deque -> deque.pop())

@@ -36,7 +36,8 @@ class SecondBugSamples {
     /** The periodic task turns each hang into an exceeded time limit. In some seeds, it is running at that limit. */
     private static void serve(Sim sim, Node.Main newBug) throws InterruptedException {
         sim.node("server").main(() -> {
-            Executors.newScheduledThreadPool(1).scheduleAtFixedRate(() -> LockSupport.parkNanos(15_000_000_000L),
+            var _ = Executors.newScheduledThreadPool(1).scheduleAtFixedRate(
+                    () -> LockSupport.parkNanos(15_000_000_000L),
                     sim.seed() * 10, 30, TimeUnit.SECONDS);
             if (isNew(sim)) {
                 newBug.run();
@@ -138,6 +139,7 @@ class SecondBugSamples {
 
     /** Imitates TestNG's {@code SoftAssert}, whose exception has only the messages of the failed assertions. */
     @Simulation(seeds = 2)
+    @SuppressWarnings("DuplicateBranches") // Only their lines tell the two assertions apart.
     void listsLikeTestNg(Sim sim) {
         String failure = "expected [true] but found [false]";
         if (isNew(sim)) {
