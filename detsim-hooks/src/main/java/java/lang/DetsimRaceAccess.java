@@ -45,7 +45,7 @@ final class DetsimRaceAccess {
     }
 
     /** A thread can read what a constructor or a lazy initializer has written only through a reference, for which it races if at all. */
-    private boolean initializes() {
+    boolean initializes() {
         return call != null && (call.constructs || publications < call.publications);
     }
 

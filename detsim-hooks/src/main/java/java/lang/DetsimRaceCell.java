@@ -34,7 +34,8 @@ final class DetsimRaceCell {
 
     /** Returns whether the same kind of access is recorded already, and nothing has synchronized since. */
     boolean repeats(DetsimRaceClock by, boolean writes) {
-        return writes ? reads == null && !isCache && writer.isCurrent(by) : reads != null && reads.access.isCurrent(by);
+        return writes ? reads == null && !isCache && writer.isCurrent(by) && !writer.initializes()
+                : reads != null && reads.access.isCurrent(by);
     }
 
     /** Records an access, and returns the race that it shows, or null. A write has a {@code value} if it is what a cache keeps. */

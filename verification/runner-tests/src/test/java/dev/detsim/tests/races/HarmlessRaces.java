@@ -116,6 +116,23 @@ class HarmlessRaces {
                 .matches(".*HarmlessRaces.aMethodReferenceIsReportedAtItsLine\\(HarmlessRaces.java:[1-9]\\d+\\)");
     }
 
+    private static final class Member {
+        Member(List<Object> club) {
+            club.add(this);
+        }
+    }
+
+    @Test
+    void aChangeByAConstructorHidesNoLaterOne() {
+        assertOnlyRacyIsReported("java.util.ArrayList", racy -> {
+            var club = new ArrayList<Object>(9);
+            inTurn(() -> {
+                var own = racy ? club : new ArrayList<Object>();
+                own.add(new Member(own));
+            }, () -> assertThat(club.size()).isNotNegative());
+        });
+    }
+
     private static final class Names extends HashSet<String> {
         private static final long serialVersionUID = 1;
     }
