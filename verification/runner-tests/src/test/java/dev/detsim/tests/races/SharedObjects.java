@@ -85,12 +85,13 @@ final class SharedObjects {
                 .toList();
     }
 
-    /** A touch whose name starts with "change" is not read-only. */
+    /** A touch whose name starts with "change" is not read-only. Neither is any touch of a range view, whose {@code size} counts in a field. */
     private static <T> Stream<Usage> product(List<Named<Supplier<T>>> objects, List<Named<Operation<T>>> touches,
             Operation<T> change) {
         return objects.stream().flatMap(object -> touches.stream()
                 .map(touch -> usage(object.name + ", " + touch.name,
-                        !touch.name.startsWith("change") && !object.name.contains("access order"), object.value::get,
+                        !touch.name.startsWith("change") && !object.name.matches(".*access order|tailSet"),
+                        object.value::get,
                         change, touch.value)));
     }
 
