@@ -65,13 +65,13 @@ class ProjectsTest {
         var project = builds.project("containers");
         String[] arguments = {GOAL + "test", "-Dtest=BillingTest", "-Ddetsim.enumerate=faults,error-replies",
             "-Ddetsim.seeds=1", "-Ddetsim.explain=0", "-Ddetsim.races=off"};
-        assertThat(builds.maven(project, arguments)).contains("6 cases, 8 runs: 3 failed",
+        assertThat(builds.maven(project, arguments)).contains("7 cases, 9 runs: 4 failed",
                 "a stub's reply to Billing.send(",
                 "BUILD FAILURE");
 
         var billing = project.resolve("src/main/java/shop/Billing.java");
         Files.writeString(billing, Files.readString(billing).replace("UUID.randomUUID().toString()", "order"));
-        assertThat(builds.maven(project, arguments)).contains("6 cases, 8 runs: all pass", "BUILD SUCCESS");
+        assertThat(builds.maven(project, arguments)).contains("7 cases, 9 runs: all pass", "BUILD SUCCESS");
     }
 
     @Test
