@@ -136,7 +136,7 @@ public final class DetsimCalleeAccesses {
     private static void record(Object o, int key, int length, DetsimRaceAccess access) {
         DetsimShadowMemory memory = access.clock.thread.world.races.memory;
         DetsimShadow shadow = memory.ofCallee(o);
-        if (shadow.isInternal) {
+        if (shadow.trusts(access.place)) {
             return;
         }
         if (!o.getClass().isArray()) {
@@ -155,8 +155,7 @@ public final class DetsimCalleeAccesses {
 
     private static void add(Object o, DetsimShadow shadow, DetsimRaceCell cell, DetsimRaceAccess access) {
         if (!cell.repeats(access.clock, access.writes)) {
-            DetsimRaceReports.report(o, shadow, cell.add(access, null));
-            DetsimRaceReports.report(o, shadow, shadow.checkRanges(cell.key, cell.key + 1, access));
+            shadow.add(o, cell, access, null);
         }
     }
 }

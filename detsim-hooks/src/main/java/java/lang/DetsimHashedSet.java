@@ -14,8 +14,5 @@ final class DetsimHashedSet {
         words[bit / Long.SIZE & words.length - 1] |= 1L << bit;
     }
 
-    boolean has(long key) {
-        int bit = DetsimHashes.positive(key);
-        return (words[bit / Long.SIZE & words.length - 1] & 1L << bit) != 0;
-    }
+    
 }

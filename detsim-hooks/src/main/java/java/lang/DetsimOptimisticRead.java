@@ -13,10 +13,13 @@ public final class DetsimOptimisticRead {
     private final long stamp;
     private boolean hasFailedValidation;
     private boolean isAbandoned;
-    /** The first race since the latest validation, or null. */
-    private @Nullable DetsimRace race;
+    /** The distinct races since the latest validation, or null. */
+    private @Nullable Pending races;
     private boolean isListed;
     private @Nullable DetsimOptimisticRead next;
+
+    private record Pending(DetsimRace race, long key, @Nullable Pending earlier) {
+    }
 
     private DetsimOptimisticRead(DetsimRaceClock reader, StampedLock lock, long stamp) {
         this.reader = reader;
@@ -42,13 +45,21 @@ public final class DetsimOptimisticRead {
             return;
         }
         DetsimRaceTable races = me.thread.world.races;
-        read.race = null;
+        read.races = null;
         if (read.isValid()) {
             races.tell(me, races.synchronizer(lock).news(DetsimRaceTable.VOLATILES, true));
         } else {
             read.hasFailedValidation = true;
             me.optimistic = null;
             races.tick(me);
+        }
+    }
+
+    /** Precedes a validation whose result checked code discards. */
+    public static void discard() {
+        DetsimRaceClock me = DetsimRaces.looking == 0 ? null : DetsimRaces.me();
+        if (me != null) {
+            abandon(me);
         }
     }
 
@@ -62,11 +73,15 @@ public final class DetsimOptimisticRead {
     }
 
     /** Returns whether a race with one of its reads is harmless, or may still turn out to be. With a valid stamp, the writer has no lock. */
-    boolean explains(DetsimRace found) {
+    boolean explains(DetsimRace found, long key) {
         if (hasFailedValidation || isAbandoned || isValid()) {
             return hasFailedValidation;
         }
-        race = race == null ? found : race;
+        Pending same = races;
+        while (same != null && same.key != key) {
+            same = same.earlier;
+        }
+        races = same == null ? new Pending(found, key, races) : races;
         if (!isListed) {
             isListed = true;
             next = reader.thread.world.races.doubtful;
@@ -81,8 +96,8 @@ public final class DetsimOptimisticRead {
         clock.optimistic = null;
         if (read != null) {
             read.isAbandoned = true;
-            if (read.race != null) {
-                DetsimRaceAccesses.report(clock, read.race);
+            for (Pending each = read.races; each != null; each = each.earlier) {
+                DetsimRaceAccesses.report(clock, each.race);
             }
         }
     }

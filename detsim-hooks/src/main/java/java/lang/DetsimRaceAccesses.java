@@ -93,9 +93,7 @@ public final class DetsimRaceAccesses {
             cell.lastWrite.read(o, memory, me, place);
         }
         if (!cell.repeats(me, writes)) {
-            var access = new DetsimRaceAccess(me, place, writes, memory, null);
-            DetsimRaceReports.report(o, shadow, cell.add(access, cached));
-            DetsimRaceReports.report(o, shadow, shadow.checkRanges(key, key + 1, access));
+            shadow.add(o, cell, new DetsimRaceAccess(me, place, writes, memory, null), cached);
         }
         me.thread.call = call;
     }

@@ -8,7 +8,7 @@ final class DetsimRaceCall {
     private static final int FREE_ACCESSES = 32;
     /** The number of further accesses that all calls of one thread from one line record. */
     private static final int QUOTA = 20_000;
-    private static final int QUOTAS = 1 << 13;
+    private static final int BUCKETS = 32;
 
     final String place;
     /** The class of the receiver; null for a static method or a constructor. */
@@ -28,12 +28,20 @@ final class DetsimRaceCall {
     @Nullable
     String reportedWith;
     private int accesses;
+    private @Nullable Quota quota;
     private @Nullable DetsimRaceAccess read;
     private @Nullable DetsimRaceAccess write;
 
-    /** The used quotas of a world, by the hash code of line and thread. */
-    static final class Quotas {
-        private final int[] used = new int[QUOTAS];
+    /** The used quota of one thread and line, in a hash table with chaining. */
+    static final class Quota {
+        private final String place;
+        private final @Nullable Quota next;
+        private int used;
+
+        private Quota(String place, @Nullable Quota next) {
+            this.place = place;
+            this.next = next;
+        }
     }
 
     DetsimRaceCall(String place, @Nullable Class<?> receiver, boolean constructs) {
@@ -45,11 +53,26 @@ final class DetsimRaceCall {
     /** Counts an access. */
     void count(DetsimContinuation thread) {
         if (++accesses > FREE_ACCESSES) {
-            int index = place.hashCode() + thread.number * 0x9E3779B9 & QUOTAS - 1;
-            int[] used = thread.world.races.quotas.used;
-            isSpent = used[index] == QUOTA;
-            used[index] += isSpent ? 0 : 1;
+            quota = quota == null ? quotaOf(thread) : quota;
+            isSpent = quota.used == QUOTA;
+            quota.used += isSpent ? 0 : 1;
         }
+    }
+
+    private Quota quotaOf(DetsimContinuation thread) {
+        if (thread.quotas == null) {
+            thread.quotas = new Quota[BUCKETS];
+        }
+        int bucket = place.hashCode() & BUCKETS - 1;
+        Quota found = thread.quotas[bucket];
+        while (found != null && !found.place.equals(place)) {
+            found = found.next;
+        }
+        if (found == null) {
+            found = new Quota(place, thread.quotas[bucket]);
+            thread.quotas[bucket] = found;
+        }
+        return found;
     }
 
     /** Returns the record of an access that it makes now. */

@@ -7,6 +7,8 @@ final class DetsimRaceCell {
     /** The latest write, if the world has stale reads; otherwise null. */
     DetsimLastWrite lastWrite;
     private DetsimRaceAccess writer;
+    /** The latest earlier write that initialized nothing. A read still races with it if {@link #writer} initializes. */
+    private DetsimRaceAccess overwritten;
     private Read reads;
     /** What it caches, if all writes were those of a cache. */
     private Object cached;
@@ -45,6 +47,7 @@ final class DetsimRaceCell {
             isCache &= value != null && (cached == null || cached.equals(value));
             cached = isCache ? value : null;
             reads = null;
+            overwritten = writer == null || writer.initializes() ? overwritten : writer;
             writer = access;
         } else {
             remember(access);
@@ -58,6 +61,9 @@ final class DetsimRaceCell {
     Conflict check(DetsimRaceAccess access) {
         if (writer != null && writer.racesWith(access)) {
             return new Conflict(writer, access);
+        }
+        if (overwritten != null && !access.writes && writer.initializes() && overwritten.racesWith(access)) {
+            return new Conflict(overwritten, access);
         }
         for (Read r = access.writes ? reads : null; r != null; r = r.next) {
             if (r.access.racesWith(access)) {

@@ -9,45 +9,50 @@ import jdk.internal.misc.Unsafe;
 
 /** Decides whether a race is the program's, names its object, and passes it to the world's witness. */
 final class DetsimRaceReports {
+    private static final long GOLDEN = 0x9E3779B97F4A7C15L;
+
     private DetsimRaceReports() {
     }
 
     /** Reports a race on an object, unless the race is null. */
     static void report(Object o, DetsimShadow shadow, DetsimRaceCell.@Nullable Conflict race) {
-        if (race == null) {
-            return;
-        }
-        DetsimRaceCall call = race.second().call;
-        DetsimRaceTable races = race.second().clock.thread.world.races;
-        if (call != null && (race.first().place.equals(call.reportedWith) || races.reported.has(key(o, race)))) {
+        DetsimRaceCall call = race == null ? null : race.second().call;
+        if (race == null || (call != null && race.first().place.equals(call.reportedWith))) {
             return;
         }
         // The JVM holds the lock of a class loader without a hook. This question is too slow to ask at each access.
         boolean loadsClass = call != null && race.second().clock.thread.world.isInitializing();
         DetsimMode.enterReal();
         try {
-            if (call != null && (loadsClass || !DetsimRaceFrames.leadTo(call.place) || isSingletonOfJdk(o))) {
-                shadow.isInternal = true;
-                return;
-            }
-            if (call != null) {
+            String name = name(o, race);
+            if (call == null) {
+                tell(name, race);
+            } else if (race.second().clock.thread.world.races.reported.contains(key(name, race))) {
+                return; // A loop can repeat a race very often, and the next question walks the stack.
+            } else if (loadsClass || !DetsimRaceFrames.leadTo(call.place) || isSingletonOfJdk(o)) {
+                shadow.trust(call.place);
+            } else if (tell(name, race)) {
                 call.reportedWith = race.first().place;
-            }
-            var found = new DetsimRace(name(o, race), race.first().describe(), race.second().describe());
-            DetsimOptimisticRead read = (race.first().writes ? race.second() : race.first()).optimistic;
-            if (read == null || !read.explains(found)) {
-                races.reported.add(key(o, race));
-                races.witness.saw(found);
             }
         } finally {
             DetsimMode.exitReal();
         }
     }
 
-    /** A loop can repeat a race very often, and each report of a call walks the stack. */
-    private static long key(Object o, DetsimRaceCell.Conflict race) {
-        return (race.first().place.hashCode() * 31L + race.second().place.hashCode()) * 31
-                + o.getClass().getName().hashCode();
+    /** Returns whether the witness has accepted the race, and does not ignore it. */
+    private static boolean tell(String name, DetsimRaceCell.Conflict race) {
+        var found = new DetsimRace(name, race.first().describe(), race.second().describe());
+        DetsimOptimisticRead read = (race.first().writes ? race.second() : race.first()).optimistic;
+        if (read != null && read.explains(found, key(name, race))) {
+            return false;
+        }
+        DetsimRaceTable races = race.second().clock.thread.world.races;
+        races.reported.add(key(name, race));
+        return races.witness.saw(found);
+    }
+
+    private static long key(String name, DetsimRaceCell.Conflict race) {
+        return (race.first().place.hashCode() * GOLDEN + race.second().place.hashCode()) * GOLDEN + name.hashCode();
     }
 
     /** Returns whether the JDK shares the object by itself, as it does with a placeholder for results that nobody reads. */

@@ -29,11 +29,11 @@ final class DetsimRaceTable {
     final LongSupplier draws;
     final DetsimShadowMemory memory = new DetsimShadowMemory();
     final DetsimFieldOffsets offsets = new DetsimFieldOffsets();
-    final DetsimRaceCall.Quotas quotas = new DetsimRaceCall.Quotas();
+    
     /** The pairs of lines that have accessed the same memory from different threads or tasks, in their order. */
     final DetsimHashedSet sharing = new DetsimHashedSet(1 << 14);
     /** The races that the witness knows. */
-    final DetsimHashedSet reported = new DetsimHashedSet(1 << 17);
+    final DetsimLongSet reported = new DetsimLongSet();
     /** The optimistic reads that have had a race, the latest first. */
     DetsimOptimisticRead doubtful;
     private DetsimShadowTable synchronizers = new DetsimShadowTable();

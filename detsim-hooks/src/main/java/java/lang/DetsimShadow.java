@@ -14,8 +14,8 @@ final class DetsimShadow extends WeakReference<Object> {
     final int hash;
     @Nullable
     DetsimShadow next;
-    /** Whether the object belongs to the simulator, or to a part of the JDK that is trusted to synchronize. */
-    boolean isInternal;
+    /** The hash codes of the lines whose calls reach the object through the simulator or a trusted part of the JDK; null if there are none. */
+    private @Nullable DetsimLongSet trustedLines;
     /** Whether the object is a task, and the program's code has run while it was submitted. */
     boolean needsOrderOfQueue;
     /** Open addressing, at most half full. */
@@ -57,6 +57,22 @@ final class DetsimShadow extends WeakReference<Object> {
     DetsimShadow(Object object, int hash) {
         super(object);
         this.hash = hash;
+    }
+
+    /** Stops the recording of the accesses that calls from a line make to the object. */
+    void trust(String place) {
+        trustedLines = trustedLines == null ? new DetsimLongSet() : trustedLines;
+        trustedLines.add(place.hashCode());
+    }
+
+    boolean trusts(String place) {
+        return trustedLines != null && trustedLines.contains(place.hashCode());
+    }
+
+    /** Records a single access, and reports the races that it shows. A write has a {@code value} if it is what a cache keeps. */
+    void add(Object o, DetsimRaceCell cell, DetsimRaceAccess access, @Nullable Object value) {
+        DetsimRaceReports.report(o, this, cell.add(access, value));
+        DetsimRaceReports.report(o, this, checkRanges(cell.key, cell.key + 1, access));
     }
 
     /** Returns the number of cells. */
@@ -126,7 +142,7 @@ final class DetsimShadow extends WeakReference<Object> {
     }
 
     /** Returns the race between an access to these elements and the recorded bulk accesses, or null. */
-    DetsimRaceCell.@Nullable Conflict checkRanges(int from, int to, DetsimRaceAccess access) {
+    private DetsimRaceCell.@Nullable Conflict checkRanges(int from, int to, DetsimRaceAccess access) {
         for (Range range = ranges; range != null; range = range.next) {
             if (range.from < to && from < range.to && range.access.racesWith(access)) {
                 return new DetsimRaceCell.Conflict(range.access, access);

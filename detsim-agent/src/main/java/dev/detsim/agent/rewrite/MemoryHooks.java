@@ -102,6 +102,11 @@ final class MemoryHooks {
 
     /** Makes the accesses of the called code count under this line. */
     void insertCall(MethodInsnNode call, String place, boolean isInConstructor) {
+        if (call.owner.equals("java/util/concurrent/locks/StampedLock") && call.name.equals("validate")
+                && call.getNext().getOpcode() == Opcodes.POP) {
+            code.before(call,
+                    new MethodInsnNode(Opcodes.INVOKESTATIC, "java/lang/DetsimOptimisticRead", "discard", "()V"));
+        }
         if (mayAccessSharedMemory(call.owner, call.name, call.desc)) {
             code.around(call,
                     CalleeHooks.hook(isInConstructor || call.name.equals("<init>") ? "construct" : "call", CALL),

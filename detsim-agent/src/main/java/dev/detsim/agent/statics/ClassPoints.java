@@ -120,7 +120,7 @@ final class ClassPoints {
         }
         LibraryMethods library = new LibraryMethods(site.node());
         MethodReferences references = new MethodReferences(site.node());
-        ClassRaceHooks races = new ClassRaceHooks(site, references, request.fallbacks());
+        ClassRaceHooks races = new ClassRaceHooks(site, references, request.fallbacks(), library.isSynchronizing());
         boolean changed = references.rewrite();
         ClassSites names = new ClassSites(site.node());
         changed |= PointInserter.insert(site, names, method -> assignLevel(method, library), races);

@@ -6,7 +6,7 @@ import dev.detsim.agent.rewrite.MethodReferences;
 import dev.detsim.agent.rewrite.RaceHooks;
 import dev.detsim.agent.rewrite.RaceHooks.Watched;
 import java.util.function.Predicate;
-import org.objectweb.asm.Opcodes;
+
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
@@ -17,14 +17,11 @@ final class ClassRaceHooks {
     private final Fallbacks fallbacks;
     private final boolean synchronizes;
 
-    /** Analyzes a class, which must not have its scheduling points yet. */
-    ClassRaceHooks(Site site, MethodReferences references, Fallbacks fallbacks) {
+    ClassRaceHooks(Site site, MethodReferences references, Fallbacks fallbacks, boolean synchronizes) {
         this.site = site;
         this.references = references;
         this.fallbacks = fallbacks;
-        synchronizes = RaceHooks.ON
-                && (site.node().fields.stream().anyMatch(field -> (field.access & Opcodes.ACC_VOLATILE) != 0)
-                        || site.node().methods.stream().anyMatch(LibraryMethods::synchronizes));
+        this.synchronizes = synchronizes;
     }
 
     /** Inserts the hooks into a method that has its points, and returns whether the class has changed. */

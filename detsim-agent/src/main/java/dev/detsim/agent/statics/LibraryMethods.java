@@ -23,12 +23,18 @@ final class LibraryMethods {
             "Ljava/text/NumberFormat;", "Ljava/text/DecimalFormat;", "Ljava/util/Calendar;",
             "Ljava/util/regex/Matcher;");
 
+    private final boolean synchronizes;
     private final boolean isSuspect;
 
     LibraryMethods(ClassNode type) {
-        isSuspect = type.fields.stream()
-                .anyMatch(field -> (field.access & Opcodes.ACC_VOLATILE) != 0 || UNSAFE_HELPERS.contains(field.desc))
+        synchronizes = type.fields.stream().anyMatch(field -> (field.access & Opcodes.ACC_VOLATILE) != 0)
                 || type.methods.stream().anyMatch(LibraryMethods::synchronizes);
+        isSuspect = synchronizes || type.fields.stream().anyMatch(field -> UNSAFE_HELPERS.contains(field.desc));
+    }
+
+    /** Returns whether the class has a volatile field, or a method that synchronizes. */
+    boolean isSynchronizing() {
+        return synchronizes;
     }
 
     /** Returns whether the method's class synchronizes or keeps an unsafe helper, or the method initializes a field lazily. */

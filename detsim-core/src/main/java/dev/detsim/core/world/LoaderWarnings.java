@@ -1,5 +1,6 @@
 package dev.detsim.core.world;
 
+import org.jspecify.annotations.Nullable;
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.world.diagnostics.RunLog;
 import java.lang.invoke.MethodHandles.Lookup;
@@ -18,6 +19,8 @@ final class LoaderWarnings {
     private static final String LOAD_CLASS = "loadClass";
 
     private final RunLog log;
+    /** The class of the latest loader that does not override {@code loadClass(String)}. The lookup is slow. */
+    private @Nullable Class<?> plainLoader;
 
     LoaderWarnings(RunLog log) {
         this.log = log;
@@ -59,14 +62,15 @@ final class LoaderWarnings {
     }
 
     /** {@code Class.getMethod} would load the classes in the signatures of all public methods, perhaps with another loader of the process. */
-    private static boolean overridesLoadClass(Class<?> loader) {
-        if (loader.getClassLoader() == null) {
+    private boolean overridesLoadClass(Class<?> loader) {
+        if (loader.getClassLoader() == null || loader == plainLoader) {
             return false;
         }
         try {
             var jdk = (Lookup) DetsimModules.open(Lookup.class.getDeclaredField("IMPL_LOOKUP")).get(null);
             var method = jdk.findVirtual(loader, LOAD_CLASS, MethodType.methodType(Class.class, String.class));
-            return jdk.revealDirect(method).getDeclaringClass() != ClassLoader.class;
+            plainLoader = jdk.revealDirect(method).getDeclaringClass() == ClassLoader.class ? loader : null;
+            return plainLoader == null;
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("cannot find loadClass(String) in [" + loader.getName() + "]", e);
         }

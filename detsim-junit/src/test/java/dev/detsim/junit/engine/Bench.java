@@ -32,6 +32,8 @@ final class Bench {
     SeedRunner runner = worlds;
     FakeProcesses jvms = new FakeProcesses(this);
     long tick = 1_000_000;
+    /** The clocks of the latest engine. */
+    TestClocks clocks = new TestClocks(tick);
 
     EngineExecutionResults run(DiscoverySelector... selectors) {
         return kit(selectors).execute();
@@ -82,7 +84,8 @@ final class Bench {
     private Surroundings surroundings() {
         var console = new Surroundings.Console(new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8));
-        return new Surroundings(runner, jvms, new TestClocks(tick), console, environment, system,
+        clocks = new TestClocks(tick);
+        return new Surroundings(runner, jvms, clocks, console, environment, system,
                 () -> new BuildStart(5_000, Instant.now().truncatedTo(ChronoUnit.SECONDS)),
                 Replays.NONE);
     }

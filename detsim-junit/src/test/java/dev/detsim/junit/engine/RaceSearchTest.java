@@ -59,6 +59,22 @@ class RaceSearchTest {
         assertThat(bench.jvms.lookedForRaces).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"notice, 40, false", "fail, 1, false", "fail, 40, true"})
+    void aSearchThatTheBudgetEndsIsIncomplete(String races, int secondsPerSeed, boolean isIncomplete) {
+        bench.parameters.putAll(Map.of("detsim.races", races, "detsim.budget", "60s", "detsim.seeds", "50"));
+        bench.jvms = new FakeProcesses(bench) {
+            @Override
+            List<Race> races(long seed) {
+                bench.clocks.advance(Duration.ofSeconds(secondsPerSeed));
+                return List.of();
+            }
+        };
+        bench.run(selectMethod(Samples.Outcomes.class, "passes", "dev.detsim.Sim")).testEvents()
+                .assertStatistics(all -> all.succeeded(1));
+        assertThat(bench.err().contains("races: out of time after 2 runs")).as(bench.err()).isEqualTo(isIncomplete);
+    }
+
     /** Where a test must have no race, it must be known that it has none. */
     @ParameterizedTest
     @CsvSource({"notice, 0", "fail, 1"})

@@ -128,11 +128,11 @@ public final class RacePhase implements Phase {
         var planned = trial.plan().seeds();
         var passing = runs.record().evidence().values().stream().flatMapToLong(test -> test.passingSeed().stream());
         var first = LongStream.concat(passing, LongStream.of(planned.at(0))).distinct().iterator();
-        while (first.hasNext() || choice.isBelowMinimum(planned.count())
-                || !(runs.hasFailed() || runs.deadline().isOver())) {
+        while (true) {
+            boolean isOptional = !first.hasNext() && !choice.isBelowMinimum(planned.count());
             OptionalLong seed = first.hasNext() ? OptionalLong.of(first.nextLong()) : choice.next(planned.count());
-            if (seed.isEmpty()) {
-                break;
+            if (seed.isEmpty() || (isOptional && (runs.hasFailed() || runs.isOver()))) {
+                return Optional.empty();
             }
             var options = trial.plan().options(seed.getAsLong()).shown(Printing.NOTHING).racing(trial.races());
             var run = jvm.run(trial.subject(), options);
@@ -144,7 +144,6 @@ public final class RacePhase implements Phase {
             }
             runs.addSeed(options, run);
         }
-        return Optional.empty();
     }
 
     /** The test has not asked for the detector's JVM, which is slower and lacks the state of the usual one. */

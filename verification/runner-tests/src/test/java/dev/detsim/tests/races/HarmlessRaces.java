@@ -1,5 +1,12 @@
 package dev.detsim.tests.races;
 
+import dev.detsim.core.run.Worlds;
+import dev.detsim.core.race.RaceRules;
+import dev.detsim.core.plan.RunOptions;
+import java.util.logging.SimpleFormatter;
+import java.util.logging.LogRecord;
+import java.util.logging.Level;
+import java.util.Arrays;
 import static dev.detsim.tests.races.Pairs.assertOnlyRacyIsReported;
 import static dev.detsim.tests.races.Pairs.inTurn;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -130,6 +137,61 @@ class HarmlessRaces {
                 var own = racy ? club : new ArrayList<Object>();
                 own.add(new Member(own));
             }, () -> assertThat(club.size()).isNotNegative());
+        });
+    }
+
+    @Test
+    void aChangeByAConstructorHidesNoEarlierOne() {
+        assertOnlyRacyIsReported("java.util.ArrayList", racy -> {
+            var club = new ArrayList<Object>(9);
+            inTurn(() -> {
+                var own = racy ? club : new ArrayList<Object>();
+                own.add("founder");
+                var _ = new Member(own);
+            }, () -> assertThat(club.size()).isNotNegative());
+        });
+    }
+
+    @Test
+    void aRaceInsideATrustedClassHidesNoLaterOne() {
+        assertOnlyRacyIsReported("java.util.ArrayList", racy -> {
+            var list = new ArrayList<Integer>();
+            var record = new LogRecord(Level.INFO, "{0}");
+            record.setParameters(new Object[] {list});
+            inTurn(() -> list.add(1), () -> {
+                assertThat(new SimpleFormatter().formatMessage(record)).isEqualTo("[1]");
+                (racy ? list : new ArrayList<Integer>()).clear();
+            });
+        });
+    }
+
+    /** Both races are on an {@code Object[]}. */
+    @Test
+    void anIgnoredRaceHidesNoOtherAtTheSameLines() {
+        var rules = RaceRules.parse("notice,-java.util.ArrayList").orElseThrow();
+        assertThat(Worlds.run(RunOptions.of(0).racing(rules), _ -> {
+            List<List<Integer>> lists = List.of(new ArrayList<>(List.of(0)), new Row());
+            Pairs.Work work = () -> lists.forEach(list -> list.set(0, 1));
+            inTurn(work, work);
+        }).races()).extracting(Race::memory).containsExactly("an object of " + Row.class.getName());
+    }
+
+    private static final class Row extends ArrayList<Integer> {
+        private static final long serialVersionUID = 1;
+
+        Row() {
+            super(List.of(0));
+        }
+    }
+
+    @Test
+    void aLineThatHasSpentItsQuotaLeavesThatOfOthers() {
+        assertOnlyRacyIsReported("int[]", racy -> {
+            var shared = new int[1_000];
+            inTurn(() -> {
+                Arrays.fill(new int[30_000], 1);
+                Arrays.fill(shared, 0, racy ? 1_000 : 999, 1);
+            }, () -> shared[999]++);
         });
     }
 

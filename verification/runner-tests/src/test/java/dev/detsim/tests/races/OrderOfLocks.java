@@ -1,5 +1,6 @@
 package dev.detsim.tests.races;
 
+import dev.detsim.Race;
 import static dev.detsim.tests.races.Pairs.assertOnlyRacyIsReported;
 import static dev.detsim.tests.races.Pairs.inTurn;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -96,6 +97,39 @@ class OrderOfLocks {
                 }, point::move);
             });
         }
+    }
+
+    @Test
+    @SuppressWarnings("ReturnValueIgnored")
+    void aValidationCountsOnlyIfItsResultIsUsed() {
+        for (long millis : new long[] {0, 100_000}) {
+            assertOnlyRacyIsReported(BOX, racy -> {
+                var point = new Point();
+                inTurn(() -> {
+                    long stamp = point.lock.tryOptimisticRead();
+                    Thread.sleep(millis);
+                    assertThat(point.box.value).isNotNegative();
+                    if (racy) {
+                        point.lock.validate(stamp);
+                    } else {
+                        assertThat(point.lock.validate(stamp)).isEqualTo(millis == 0);
+                    }
+                }, point::move);
+            });
+        }
+    }
+
+    @Test
+    void anOptimisticReadReportsEachOfItsRaces() {
+        assertThat(Runs.races(_ -> {
+            var point = new Point();
+            inTurn(() -> {
+                var _ = point.lock.tryOptimisticRead();
+                Thread.sleep(100_000);
+                assertThat(point.box.value).isOne();
+                assertThat(point.moves.size()).isOne();
+            }, point::move);
+        })).extracting(Race::memory).hasSize(2).anyMatch(name -> name.endsWith(BOX)).contains("java.util.ArrayList");
     }
 
     @Test

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Generates programs from a shared object, a way to touch it, and a way to run two tasks. Each program has a racy form and a correct twin, so
+ * Generates programs from a shared object, a way to touch it, and a way to run two tasks. Each program has a racy form and a correct one, so
  * the right result is known without the detector. Each form gets one seed, the least that a test gets.
  */
 class RaceOracle {
@@ -168,7 +168,7 @@ class RaceOracle {
     }
 
     @Test
-    void reportsNoTwin() {
+    void reportsNoCorrectForm() {
         assertThat(programs(Form.CORRECT).stream()
                 .flatMap(program -> program.races().stream().limit(1).map(race -> program + ": " + race))).isEmpty();
     }
