@@ -81,7 +81,10 @@ void await_helpers(void);
 void install_statement_hooks(void);
 
 /* aborts.c */
-void abort_if_asked(int is_commit);
+int64_t count_writes(void);
+void abort_statement_if_asked(void *query, int64_t writes_before);
+void abort_commit_if_asked(void);
+void forget_conflict(void);
 
 /* clock.c */
 /* The library's own setting for client_connection_check_interval, in milliseconds. Its timer never rings. */

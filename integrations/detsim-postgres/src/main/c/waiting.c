@@ -110,7 +110,7 @@ REPLACES int select(int count, fd_set *reads, fd_set *writes, fd_set *errors, st
 }
 
 /* The rest of this file interrupts statements. It needs only exported symbols of postgres, and no layouts of its structures. */
-enum { XACT_EVENT_PRE_COMMIT = 5 };
+enum { XACT_EVENT_PRE_COMMIT = 5, XACT_EVENT_PRE_PREPARE = 7 };
 
 static void (*start_executor)(void *query, int flags);
 static void (*run_executor)(void *query, int direction, uint64_t count, _Bool once); /* version 18 ignores the last argument */
@@ -166,17 +166,19 @@ static void delay_statement(void) {
 static void on_run(void *query, int direction, uint64_t count, _Bool once) {
     int counts = now.preemption == INSIDE && !checks_left;
     if (counts) checks_left = now.checks, request_check();
+    int64_t writes = count_writes();
     run_executor(query, direction, count, once);
     if (counts) end_checks();
     if (now.flags & MAY_BE_SLOW) delay_statement();
-    abort_if_asked(0);
+    abort_statement_if_asked(query, writes);
 }
 
 /* A transaction that has written something holds its locks, and its changes are still invisible. */
 static void on_transaction(int event, void *unused) {
     (void)unused;
     end_checks(); /* an error skips the end of on_run */
-    if (event == XACT_EVENT_PRE_COMMIT) abort_if_asked(1);
+    if (event == XACT_EVENT_PRE_COMMIT || event == XACT_EVENT_PRE_PREPARE) abort_commit_if_asked();
+    if (event < XACT_EVENT_PRE_COMMIT) forget_conflict(); /* The transaction has ended. */
     if (event != XACT_EVENT_PRE_COMMIT || now.preemption != BEFORE_COMMIT) return;
     if (((uint32_t(*)(void))postgres_symbol("GetTopTransactionIdIfAny"))()) sleep_for(now.pause);
 }

@@ -1,13 +1,19 @@
-/* Replacements for the vDSO's functions, so that reading a clock needs no system call. exec.c copies them into the shared page. */
+/*
+ * The code that exec.c copies into the shared page. Most of it replaces the vDSO's functions, so that reading a clock needs no system call.
+ */
 #include <asm/errno.h>
 #include <asm/unistd.h>
 #include "page.h"
 
 /* CLOCK_REALTIME, CLOCK_REALTIME_COARSE, CLOCK_REALTIME_ALARM and CLOCK_TAI. */
 #define WALL_CLOCKS 0x921
+/* AF_UNIX and SOCK_DGRAM. */
+#define UNIX_FAMILY 1
+#define DATAGRAM_TYPE 2
 
     .section .rodata
     .globl clock_code, clock_code_end, on_clock_gettime, on_gettimeofday, on_time, on_clock_getres, on_getcpu, on_getrandom
+    .globl injected_call, lend_descriptors
 clock_code:
 
 /* Reads the clock with the ID in r8d. Returns the seconds in rax, and the nanoseconds in rdx. */
@@ -30,8 +36,16 @@ read_clock:
     divq %rcx
     ret
 
+/* The tracer answers for the CPU clocks, whose IDs are 2, 3 or negative. */
 on_clock_gettime:
-    movl %edi, %r8d
+    cmpl $3, %edi
+    jg 1f
+    cmpl $1, %edi
+    jbe 1f
+    movl $__NR_clock_gettime, %eax
+    syscall
+    ret
+1:  movl %edi, %r8d
     call read_clock
     movq %rax, (%rsi)
     movq %rdx, 8(%rsi)
@@ -83,6 +97,26 @@ succeed:
 on_getrandom:
     movq $-ENOSYS, %rax
     ret
+
+injected_call:
+    syscall
+
+/* The loop of a lender. rbx points to its message, and rbp to its results. */
+lend_descriptors:
+    movl $__NR_socket, %eax
+    movl $UNIX_FAMILY, %edi
+    movl $DATAGRAM_TYPE, %esi
+    xorl %edx, %edx
+    syscall
+    movq %rax, (%rbp)
+    movl %eax, %edi
+    movq %rbx, %rsi
+    movl $__NR_sendmsg, %eax
+    syscall
+    movq %rax, 8(%rbp)
+    movl $__NR_close, %eax
+    syscall
+    jmp lend_descriptors
 
 clock_code_end:
     .section .note.GNU-stack, "", @progbits

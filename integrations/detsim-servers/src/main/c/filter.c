@@ -9,7 +9,7 @@
 
 /* These never wait for another thread, and depend only on the process and on the files that it has open. */
 static const int ALLOWED[] = {SYS_close, SYS_pwrite64, SYS_lseek, SYS_mmap, SYS_munmap, SYS_mprotect, SYS_madvise,
-    SYS_epoll_ctl, SYS_rt_sigprocmask, SYS_rt_sigaction, SYS_rt_sigreturn, SYS_rt_sigpending, SYS_sigaltstack, SYS_brk, SYS_mremap,
+    SYS_epoll_ctl, SYS_rt_sigprocmask, SYS_rt_sigaction, SYS_rt_sigreturn, SYS_rt_sigpending, SYS_sigaltstack, SYS_mremap,
     SYS_pwritev, SYS_ftruncate, SYS_fadvise64, SYS_readahead, SYS_dup, SYS_dup2, SYS_dup3, SYS_pipe, SYS_pipe2,
     SYS_socketpair, SYS_shutdown, SYS_epoll_create, SYS_epoll_create1, SYS_eventfd, SYS_eventfd2, SYS_memfd_create, SYS_fchdir,
     SYS_umask, SYS_arch_prctl, SYS_set_robust_list, SYS_sched_get_priority_max, SYS_sched_get_priority_min};

@@ -31,7 +31,7 @@ long checked(long result, const char *action) {
     if (result >= 0) return result;
     bool is_forbidden = errno == EPERM || errno == EACCES || errno == ENOSYS;
     refuse(is_forbidden ? "use Linux 5.6 or later with kernel.yama.ptrace_scope at 0 or 1, and do not run the JVM under strace -f."
-                          " Start a container with --cap-add=SYS_PTRACE --security-opt seccomp=unconfined"
+                          " In a container, use the default seccomp profile, or add --cap-add=SYS_PTRACE --security-opt seccomp=unconfined"
                         : "check the free space in java.io.tmpdir, and the limits on memory, processes and open files",
            "a process on a system where [%s] fails (%m)", action);
 }

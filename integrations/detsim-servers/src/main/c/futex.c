@@ -40,7 +40,8 @@ static long await_wake(Thread *t, bool is_private, bool has_bits) {
         if (GET(t, t->arg[0], int) != (int) t->arg[2]) return -EAGAIN;
         t->wait = (struct wait){.futex = t->arg[0], .futex_bits = has_bits ? (int) t->arg[5] : -1, .futex_order = order++, .is_private = is_private};
         int64_t time = get_time(t, t->arg[3], 1);
-        deadline = has_bits ? on_clock(t->arg[1] & FUTEX_CLOCK_REALTIME ? CLOCK_REALTIME : CLOCK_MONOTONIC, time) : after(time);
+        t->wait.follows_wall_clock = has_bits && t->arg[1] & FUTEX_CLOCK_REALTIME;
+        deadline = has_bits ? on_clock(t->wait.follows_wall_clock ? CLOCK_REALTIME : CLOCK_MONOTONIC, time) : after(time);
     }
     long result = park(t, deadline);
     return t->arg[3] ? result : restartable(t, result);

@@ -3,13 +3,13 @@
 
 #include <linux/capability.h>
 #include <linux/securebits.h>
-#include <sys/personality.h>
+
 #include <sys/prctl.h>
 
 #define TRACE_OPTIONS (PTRACE_O_EXITKILL | PTRACE_O_TRACESECCOMP | PTRACE_O_TRACECLONE | PTRACE_O_TRACEFORK | PTRACE_O_TRACEVFORK \
     | PTRACE_O_TRACEEXEC | PTRACE_O_TRACESYSGOOD)
 
-/* Root gives up its capabilities, unless execve would offer them again. That offer turns address randomization back on. */
+/* Root gives up its capabilities, unless execve would offer them again. */
 static void drop_privileges(void) {
     struct __user_cap_data_struct none[2] = {{0}};
     checked(prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0), "prctl");
@@ -45,10 +45,9 @@ void launch(char **words) {
     while (words[count + 1] && words[count][0] != '/') count++;
     char **variables = memcpy(allocate((count + 1) * sizeof *words), words, count * sizeof *words);
     drop_privileges();
-    checked(personality(ADDR_NO_RANDOMIZE), "personality");
     prctl(PR_SET_CHILD_SUBREAPER, 1);
     sigprocmask(SIG_SETMASK, &(sigset_t){0}, NULL);
-    set_limit(RLIMIT_STACK, 8 << 20); /* It determines the addresses of mappings. */
+    set_limit(RLIMIT_STACK, STACK_BYTES); /* Without a limit, the kernel would place mappings from the bottom up. */
     set_limit(RLIMIT_CORE, 0);
     set_limit(RLIMIT_NOFILE, RLIM_INFINITY);
     int output = open_output(), status;

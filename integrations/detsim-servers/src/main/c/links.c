@@ -1,6 +1,6 @@
 /*
  * The tracer's ends of the program's sockets. They move bytes to and from the JVM, and give a socket the readiness that TCP would: a
- * listener has one unread byte for each waiting client, and a connecting socket has a full send buffer.
+ * listener has an unread byte while a client waits, and a connecting socket has a full send buffer.
  */
 #include "sockets.h"
 
@@ -63,6 +63,8 @@ void attach(Socket *s, Process *process, int fd) {
     checked(connect(copy, (const struct sockaddr *) &RENDEZVOUS, sizeof RENDEZVOUS), "connect");
     s->end = checked(accept4(rendezvous, NULL, NULL, SOCK_NONBLOCK), "accept");
     s->inode = file.st_ino;
+    s->process = process;
+    s->fd = fd;
     setsockopt(copy, SOL_SOCKET, SO_SNDBUF, &size, sizeof size);
     setsockopt(s->end, SOL_SOCKET, SO_SNDBUF, &size, sizeof size);
     close(copy);
@@ -77,8 +79,9 @@ void begin_connecting(Socket *s, int copy) {
     send_options(s);
 }
 
-int take_error(Socket *s) {
-    int error = s->error;
+int take_error(Socket *s, int copy) {
+    int error = s->error, pending;
+    if (error) getsockopt(copy, SOL_SOCKET, SO_ERROR, &pending, &(socklen_t){sizeof pending}); /* ends POLLERR */
     s->error = 0;
     return error;
 }
@@ -87,11 +90,20 @@ static void discard_output(Socket *s) {
     while (read(s->end, buffer, sizeof buffer) > 0) continue;
 }
 
+/* A Unix socket gets POLLERR if its peer closes with unread bytes. */
+static void leave_unread_byte(Socket *s) {
+    struct stat file;
+    int copy = s->process->is_dead ? -1 : borrow(s->process, s->fd);
+    if (!fstat(copy, &file) && file.st_ino == s->inode) send(copy, "", 1, MSG_DONTWAIT);
+    close(copy);
+}
+
 static void detach(Socket *s) {
     Socket **link = &open_sockets;
     while (*link != s) link = &(*link)->next;
     *link = s->next; /* A loop over the list can still continue from `s`. */
     discard_output(s);
+    if (s->error && s->end >= 0) leave_unread_byte(s);
     close(s->end);
     free(s->input);
     s->end = -1;
@@ -116,8 +128,10 @@ void append_input(Socket *s, const void *bytes, size_t length) {
 static void add_client(const struct frame *frame) {
     Socket *listener = socket_with_id(frame->c), *s = APPEND(open_sockets);
     *s = (Socket){.state = CONNECTED, .id = frame->id, .end = -1, .listener = frame->c, .peer = frame->a, .local = frame->b};
-    if (listener) append_input(listener, "", 1);
-    else report_closed(s, true);
+    if (!listener) report_closed(s, true);
+    EACH(t, threads) {
+        if (t->is_in_call && (t->call == SYS_accept || t->call == SYS_accept4)) t->is_parked = false;
+    }
 }
 
 void receive_link_frame(const struct frame *frame, const char *bytes) {
@@ -126,6 +140,7 @@ void receive_link_frame(const struct frame *frame, const char *bytes) {
     if (!s) return;
     switch (frame->kind) {
     case DATA: append_input(s, bytes, frame->length); break;
+    case WAITING: append_input(s, "", 1); break;
     case END_OF_DATA: s->ends_input = true; break;
     case CLOSE:
         s->error = frame->a;

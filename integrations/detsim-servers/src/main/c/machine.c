@@ -11,7 +11,7 @@
 void set_default_limits(Process *process) {
     for (int i = 0; i < RLIM_NLIMITS; i++) process->limits[i] = (struct rlimit){RLIM_INFINITY, RLIM_INFINITY};
     process->limits[RLIMIT_NOFILE] = (struct rlimit){65536, 65536};
-    process->limits[RLIMIT_STACK].rlim_cur = 8 << 20;
+    process->limits[RLIMIT_STACK].rlim_cur = STACK_BYTES;
     process->limits[RLIMIT_CORE].rlim_cur = 0;
 }
 

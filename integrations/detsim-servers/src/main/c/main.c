@@ -19,7 +19,7 @@ static void stay_on_this_core(void) {
 
 static void serve_step(int64_t now, int64_t wall) {
     if (now > PAGE->now) PAGE->now = now;
-    PAGE->wall_offset = wall - now;
+    set_wall_offset(wall - now);
     PAGE->limit = now + MAX_LEAD;
     int64_t deadline = step();
     send_output();
@@ -62,6 +62,7 @@ int main(int count, char **arguments) {
     host_address = ntohl(inet_addr(arguments[3]));
     set_directories(arguments[4]);
     create_page();
+    prepare_borrowing();
     open_links();
     launch(arguments + 5);
     trap_own_instructions();

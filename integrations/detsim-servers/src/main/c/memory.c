@@ -1,4 +1,4 @@
-/* Access to the program's memory and file descriptors, and the tracer's own allocations. */
+/* Access to the program's memory, and the tracer's own allocations. */
 #include "tracer.h"
 
 #include <sys/uio.h>
@@ -38,18 +38,4 @@ long get_path(Thread *t, long address, char path[PATH_MAX]) {
         length += part;
     }
     return -ENAMETOOLONG;
-}
-
-/* Returns a copy of one of the program's descriptors, which the caller must close, or -1 if it is not open. */
-int borrow(Process *process, int fd) {
-    int copy = syscall(SYS_pidfd_getfd, process->pidfd, fd, 0);
-    return copy < 0 && errno == EBADF ? -1 : checked(copy, "pidfd_getfd");
-}
-
-/* Returns -EBADF if the descriptor is closed, or only names a path. */
-long stat_open_file(Process *process, int fd, struct stat *file) {
-    int copy = borrow(process, fd);
-    bool is_open = !fstat(copy, file) && !(fcntl(copy, F_GETFL) & O_PATH);
-    close(copy);
-    return is_open ? 0 : -EBADF;
 }

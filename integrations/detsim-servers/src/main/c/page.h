@@ -7,12 +7,22 @@
 #define CLOCK_NANOS 200
 
 #ifndef __ASSEMBLER__
+/* The request to a lender, and its answer. See borrowing.c. */
+struct loan {
+    struct msghdr message;
+    struct sockaddr_un target;
+    union { struct cmsghdr head; char bytes[CMSG_SPACE(sizeof(int))]; } control;
+    struct { int64_t socket, sendmsg; } results;
+};
+
 struct page {
     int64_t now;         /* the monotonic clock, in nanoseconds */
     int64_t wall_offset; /* the wall clock minus the monotonic clock */
     int64_t limit;       /* the time after which the simulation must catch up */
     char paths[2][PATH_MAX];
+    struct loan loan;
     _Alignas(4096) char code[4096];
+    char vdso[8 * 4096]; /* a copy of the kernel's, whose functions jump to the code */
 };
 #define PAGE ((struct page *) PAGE_ADDRESS)
 #endif

@@ -87,7 +87,7 @@ static long end_thread(Thread *t) {
             unsupported("a main thread that ends before its process");
         }
     }
-    resume(t, PTRACE_SYSCALL, 0);
+    begin_call(t, t->tid == t->process->pid ? SYS_exit_group : t->call, t->arg); /* A lender must end too. */
     return RESUMED;
 }
 

@@ -12,7 +12,7 @@
 uint64_t call_digest;
 
 static long (*const HANDLERS[])(Thread *) = {futex_call, polling_call, stream_call, time_call, socket_call, metadata_call, file_call,
-    descriptor_call, process_call, signal_call, timer_call, machine_call, exec_call};
+    descriptor_call, process_call, signal_call, timer_call, machine_call, exec_call, heap_call};
 
 /* Returns PARKED, or the reason why the wait is over: -EINTR or -ETIMEDOUT. Only the first deadline of a call counts. */
 long park(Thread *t, int64_t deadline) {
@@ -60,16 +60,30 @@ static bool lets_others_run(Thread *t, long result) {
     return t->call == SYS_sched_yield || (result > 0 && (t->call == SYS_futex || t->call == SYS_clone));
 }
 
+/* A thread's CPU time is the virtual time that passes while it runs. */
+static void charge(Thread *t, int64_t *since) {
+    t->cpu_time += PAGE->now - *since;
+    t->process->cpu_time += PAGE->now - *since;
+    *since = PAGE->now;
+}
+
 /* A call that is left to the kernel must follow at once: after another thread has run, it could block. */
-static void run(Thread *t) {
+static void run_calls(Thread *t, int64_t *since) {
     if (!t->is_in_call && !run_to_next_call(t)) return;
     do {
+        charge(t, since);
         unwatch(t);
         long result = handle(t);
         if (result == PARKED || t->is_dead) return;
         finish_call(t, result);
         if (t->is_parked || lets_others_run(t, result)) return;
     } while (run_to_next_call(t) && PAGE->now <= PAGE->limit && next_random() % CALLS_PER_PREEMPTION);
+}
+
+static void run(Thread *t) {
+    int64_t since = PAGE->now;
+    run_calls(t, &since);
+    charge(t, &since);
 }
 
 static void wake_threads(void) {

@@ -45,10 +45,25 @@ static long set_other(Thread *t, Socket *s, int level, int name) {
     return name == SO_RCVTIMEO || name == SO_SNDTIMEO || name == SO_REUSEADDR || name == SO_LINGER ? KERNEL : 0;
 }
 
-static long get_other(Thread *t, Socket *s, int level, int name) {
+/* Only the state and the segment size are known. */
+static long put_info(Thread *t, Socket *s, int copy) {
+    enum { SEGMENT_BYTES = 1448 };
+    struct pollfd ended = {.fd = copy, .events = POLLRDHUP};
+    poll(&ended, 1, 0);
+    struct tcp_info info = {.tcpi_state = TCP_CLOSE, .tcpi_snd_mss = SEGMENT_BYTES, .tcpi_rcv_mss = SEGMENT_BYTES};
+    if (s->state == LISTENING) info.tcpi_state = TCP_LISTEN;
+    if (s->state == CONNECTING) info.tcpi_state = TCP_SYN_SENT;
+    if (s->state == CONNECTED && !(ended.revents & POLLHUP)) {
+        info.tcpi_state = ended.revents ? TCP_CLOSE_WAIT : s->has_ended_output ? TCP_FIN_WAIT2 : TCP_ESTABLISHED;
+    }
+    return put_address(t, t->arg[3], t->arg[4], &info, MIN(sizeof info, GET(t, t->arg[4], socklen_t)));
+}
+
+static long get_other(Thread *t, Socket *s, int copy, int level, int name) {
+    if (level == IPPROTO_TCP && name == TCP_INFO) return put_info(t, s, copy);
     if (level != SOL_SOCKET) return -ENOPROTOOPT;
     switch (name) {
-    case SO_ERROR: return put_number(t, take_error(s));
+    case SO_ERROR: return put_number(t, take_error(s, copy));
     case SO_DOMAIN: return put_number(t, AF_INET);
     case SO_PROTOCOL: return put_number(t, IPPROTO_TCP);
     case SO_ACCEPTCONN: return put_number(t, s->state == LISTENING);
@@ -59,7 +74,7 @@ static long get_other(Thread *t, Socket *s, int level, int name) {
 }
 
 /* `s` is NULL for a Unix socket. */
-long option_call(Thread *t, Socket *s) {
+long option_call(Thread *t, Socket *s, int copy) {
     int level = t->arg[1], name = t->arg[2];
     bool sets = t->call == SYS_setsockopt;
     if (!sets && level == SOL_SOCKET && name == SO_PEERCRED) {
@@ -70,5 +85,5 @@ long option_call(Thread *t, Socket *s) {
         if (OPTIONS[option].level != level || OPTIONS[option].name != name) continue;
         return sets ? set_relayed(t, s, option) : put_number(t, s->options[option] ?: OPTIONS[option].initial);
     }
-    return sets ? set_other(t, s, level, name) : get_other(t, s, level, name);
+    return sets ? set_other(t, s, level, name) : get_other(t, s, copy, level, name);
 }

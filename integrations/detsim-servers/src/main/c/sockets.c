@@ -77,15 +77,26 @@ static long listen_on(Socket *s, int backlog) {
     return 0;
 }
 
-static long accept_client(Thread *t, Socket *listener, int copy) {
-    if (listener->state != LISTENING || listener->end < 0) return -EINVAL;
+/* Clients stay in the simulated backlog until the program accepts them. Returns 0 once the JVM has been asked for one. */
+static long request_client(Thread *t, Socket *listener, int copy) {
     flush_links();
     long result = await_ready(t, POLLIN);
     if (result != KERNEL) return result;
     char mark;
     if ((result = recv(copy, &mark, 1, MSG_DONTWAIT)) != 1) return result ? -EAGAIN : -EINVAL;
+    send_frame((struct frame){ACCEPT, .id = listener->id}, NULL);
+    unwatch(t);
+    t->wait = (struct wait){.progress = 1, .ignores_signals = true};
+    return 0;
+}
+
+static long accept_client(Thread *t, Socket *listener, int copy) {
+    if (listener->state != LISTENING || listener->end < 0) return -EINVAL;
+    long result = t->wait.progress ? 0 : request_client(t, listener, copy);
+    if (result) return result;
     Socket *s = open_sockets;
-    while (s->listener != listener->id) s = s->next;
+    while (s && s->listener != listener->id) s = s->next;
+    if (!s) return park(t, NEVER);
     long fd = EXECUTE(t, SYS_socket, AF_UNIX, SOCK_STREAM | (t->call == SYS_accept4 ? t->arg[3] & TYPE_FLAGS : 0));
     errno = -fd;
     attach(s, t->process, checked(fd, "socket"));
@@ -106,7 +117,7 @@ static long connect_to(Thread *t, Socket *s, int copy) {
         if (s->state == UDP) return 0;
         begin_connecting(s, copy);
     }
-    if (s->state == FAILED) return -(take_error(s) ?: ECONNABORTED);
+    if (s->state == FAILED) return -(take_error(s, copy) ?: ECONNABORTED);
     if (s->state != CONNECTING) return t->wait.has_begun ? 0 : -EISCONN;
     long result = await_ready(t, POLLOUT);
     return result == KERNEL ? (is_first ? -EINPROGRESS : -EALREADY) : result == -EAGAIN ? -EINPROGRESS : result;
@@ -135,7 +146,7 @@ static long name_unix_socket(Thread *t, int copy) {
 }
 
 static long use_socket(Thread *t, Socket *s, int copy) {
-    if (t->call == SYS_setsockopt || t->call == SYS_getsockopt) return option_call(t, s);
+    if (t->call == SYS_setsockopt || t->call == SYS_getsockopt) return option_call(t, s, copy);
     if (s && s->state == NETLINK) return netlink_call(t, s);
     switch (t->call) {
     case SYS_bind: return s ? bind_to(s, get_endpoint(t, t->arg[1])) : name_unix_socket(t, copy);

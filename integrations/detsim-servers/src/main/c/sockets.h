@@ -2,7 +2,7 @@
 #include "tracer.h"
 
 #include <arpa/inet.h>
-#include <sys/un.h>
+
 
 /* An IPv4 address in the upper bits, and a port in the lowest 16. */
 typedef int64_t Endpoint;
@@ -17,7 +17,8 @@ typedef struct Socket {
     struct Socket *next;
     enum { FRESH, LISTENING, CONNECTING, CONNECTED, FAILED, UDP, NETLINK } state;
     ino_t inode;
-    int id, end; /* `end` is the tracer's descriptor, or -1 */
+    Process *process;
+    int id, fd, end; /* `fd` is the descriptor that the process got, and `end` is the tracer's, or -1 */
     int listener; /* the ID of the socket that has yet to accept this one, or 0 */
     int error, options[OPTION_COUNT];
     Endpoint local, peer;
@@ -33,11 +34,11 @@ void attach(Socket *, Process *, int fd);
 Socket *socket_with_inode(ino_t);
 void begin_connecting(Socket *, int copy);
 void append_input(Socket *, const void *bytes, size_t length);
-int take_error(Socket *);
+int take_error(Socket *, int copy);
 
 /* socket_options.c */
 void send_options(Socket *);
-long option_call(Thread *, Socket *);
+long option_call(Thread *, Socket *, int copy);
 
 /* sockets.c, interfaces.c */
 long put_address(Thread *, long address, long length_address, const void *value, socklen_t length);

@@ -106,7 +106,11 @@ static long check_socket(Thread *t, const Stream *stream) {
     if (s->state == CONNECTING) return -EAGAIN;
     int unread = 0;
     if (s->error && stream->events == POLLIN) ioctl(stream->copy, FIONREAD, &unread);
-    return s->error && !unread ? t->wait.progress ?: -take_error(s) : UNHANDLED;
+    if (!s->error || unread) return UNHANDLED;
+    if (s->error == EPIPE && stream->events == POLLIN) return t->wait.progress; /* The peer had ended its data before the reset. */
+    if (t->wait.progress) return t->wait.progress;
+    int error = take_error(s, stream->copy);
+    return error == EPIPE ? UNHANDLED : -error; /* The kernel adds the signal. */
 }
 
 static long use_stream(Thread *t, const Stream *stream) {

@@ -26,9 +26,34 @@ int64_t after(int64_t nanos) {
     return nanos > NEVER - PAGE->now ? NEVER : PAGE->now + nanos;
 }
 
+bool is_wall_clock(int clock) {
+    return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_REALTIME_ALARM || clock == CLOCK_TAI;
+}
+
 static int64_t offset_of(int clock) {
-    bool is_wall = clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_REALTIME_ALARM || clock == CLOCK_TAI;
-    return is_wall ? PAGE->wall_offset : 0;
+    return is_wall_clock(clock) ? PAGE->wall_offset : 0;
+}
+
+/* A wait until a time of the wall clock ends when that clock shows the time, even after a jump. */
+void set_wall_offset(int64_t offset) {
+    int64_t jump = offset - PAGE->wall_offset;
+    PAGE->wall_offset = offset;
+    EACH(t, threads) {
+        if (t->wait.follows_wall_clock && t->wait.deadline != NEVER) t->wait.deadline -= jump;
+    }
+    shift_wall_timers(-jump);
+}
+
+/* A negative ID names a thread or a process, as pthread_getcpuclockid and clock_getcpuclockid encode it. */
+static long read_clock(Thread *t, int clock) {
+    enum { OF_THREAD = 4 };
+    if (clock >= 0 && clock != CLOCK_PROCESS_CPUTIME_ID && clock != CLOCK_THREAD_CPUTIME_ID) {
+        return put_time(t, t->arg[1], PAGE->now + offset_of(clock), 1);
+    }
+    Thread *owner = clock < 0 && ~(clock >> 3) ? thread_with_id(~(clock >> 3)) : t;
+    if (!owner) return -EINVAL;
+    bool is_of_thread = clock < 0 ? clock & OF_THREAD : clock == CLOCK_THREAD_CPUTIME_ID;
+    return put_time(t, t->arg[1], is_of_thread ? owner->cpu_time : owner->process->cpu_time, 1);
 }
 
 /* Converts a time of any clock to the monotonic clock. */
@@ -38,6 +63,11 @@ int64_t on_clock(int clock, int64_t time) {
 
 long on_timeout(long result, long replacement) {
     return result == -ETIMEDOUT ? replacement : result;
+}
+
+static long sleep_until(Thread *t, int clock, int64_t time) {
+    t->wait.follows_wall_clock = is_wall_clock(clock);
+    return on_timeout(park(t, on_clock(clock, time)), 0);
 }
 
 static long sleep_for(Thread *t, long duration, long remainder) {
@@ -70,13 +100,13 @@ long time_call(Thread *t) {
     long *arg = t->arg;
     int64_t wall = PAGE->now + PAGE->wall_offset;
     switch (t->call) {
-    case SYS_clock_gettime: return put_time(t, arg[1], PAGE->now + offset_of(arg[0]), 1);
+    case SYS_clock_gettime: return read_clock(t, arg[0]);
     case SYS_clock_getres: return put_time(t, arg[1], 1, 1);
     case SYS_gettimeofday: return put_time(t, arg[0], wall, MICROSECOND) ?: PUT(t, arg[1], 0L);
     case SYS_time: return PUT(t, arg[0], wall / SECOND) ?: wall / SECOND;
     case SYS_nanosleep: return sleep_for(t, arg[0], arg[1]);
     case SYS_clock_nanosleep:
-        return arg[1] & TIMER_ABSTIME ? on_timeout(park(t, on_clock(arg[0], get_time(t, arg[2], 1))), 0) : sleep_for(t, arg[2], arg[3]);
+        return arg[1] & TIMER_ABSTIME ? sleep_until(t, arg[0], get_time(t, arg[2], 1)) : sleep_for(t, arg[2], arg[3]);
     case SYS_times:
         PAGE->now += CLOCK_TICK / 10;
         return PUT(t, arg[0], (struct tms){0}) ?: PAGE->now / CLOCK_TICK;

@@ -15,6 +15,7 @@ typedef struct Timer {
     struct Timer *next;
     Process *process;
     int key, clock;
+    bool follows_wall_clock;
     int64_t due, period;
     struct sigevent event;
 } Timer;
@@ -95,6 +96,12 @@ void fire_timerfds(void) {
     }
 }
 
+void shift_wall_timers(int64_t nanos) {
+    EACH(timer, timers) {
+        if (timer->follows_wall_clock && timer->due != NEVER) timer->due += nanos;
+    }
+}
+
 static int64_t time_left(Timer *timer) {
     return timer->due == NEVER ? 0 : timer->due - PAGE->now;
 }
@@ -110,6 +117,7 @@ static long set_timer(Thread *t, Timer *timer, const long addresses[2], int64_t 
     int64_t period = get_time(t, addresses[0], unit), first = get_time(t, addresses[0] + sizeof(struct timespec), unit);
     long result = put_setting(t, timer, addresses[1], unit);
     timer->period = period;
+    timer->follows_wall_clock = is_absolute && is_wall_clock(timer->clock);
     timer->due = !first ? NEVER : is_absolute ? on_clock(timer->clock, first) : after(first);
     return result;
 }

@@ -17,8 +17,10 @@
 #include <string.h>
 #include <sys/ptrace.h>
 #include <sys/resource.h>
+#include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
+#include <sys/un.h>
 #include <sys/user.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -33,6 +35,7 @@
 #define FIRST_ID 5000000
 /* The user and group that the program sees. */
 #define USER_ID 1000
+#define STACK_BYTES (8L << 20)
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 #define MIN(a, b) ((a) < (b) ? (a) : (b))
@@ -40,6 +43,7 @@
 #define APPEND(list) ({ __typeof__(list) *end = &list; while (*end) end = &(*end)->next; *end = allocate(sizeof **end); })
 #define GET(t, address, type) ({ type got; get(t, address, &got, sizeof got); got; })
 #define PUT(t, address, ...) ({ __auto_type given = (__VA_ARGS__); put(t, address, &given, sizeof given); })
+#define INJECT(t, call, ...) inject(t, call, (long[5]){__VA_ARGS__})
 #define EXECUTE(t, call, ...) execute(t, call, (long[6]){__VA_ARGS__})
 
 /* A handler of system calls returns the call's result, or one of these. */
@@ -54,13 +58,15 @@ enum { ERESTARTSYS = 512, ERESTARTNOHAND = 514 };
 /* What resume returns at the end of a system call. */
 enum { CALL_END = SIGTRAP | 0x80 };
 
-enum kind { STEP, SIGNAL, OUTPUT, EXIT, REFUSAL, LISTEN, ACCEPT, CONNECT, DATA, END_OF_DATA, CLOSE, THROTTLE, OPTION };
+enum kind { STEP, SIGNAL, OUTPUT, EXIT, REFUSAL, LISTEN, ACCEPT, CONNECT, DATA, END_OF_DATA, CLOSE, THROTTLE, OPTION, WAITING };
 struct frame { int32_t kind, id; int64_t a, b; int32_t c, length; };
 enum { MAX_FRAME_BYTES = 1 << 16 };
 
 typedef struct Process {
     struct Process *next, *parent;
-    pid_t pid;
+    pid_t pid, lender;
+    long heap_end;
+    int64_t cpu_time;
     int id, group, pidfd, status;
     bool is_dead, is_reaped;
     struct rlimit limits[RLIM_NLIMITS];
@@ -68,12 +74,12 @@ typedef struct Process {
 
 /* The state of the current system call, which is cleared when it returns. */
 struct wait {
-    bool has_begun, is_woken, is_private, ignores_signals;
+    bool has_begun, is_woken, is_private, ignores_signals, follows_wall_clock;
     int64_t deadline;
     long futex, futex_bits, futex_order;
     long signal_mask; /* the address of the mask that applies during the wait */
     uint64_t awaited_signals;
-    long progress;    /* the bytes that are already written, or the ID of the child of a vfork */
+    long progress;    /* the bytes that are already written, the ID of the child of a vfork, or 1 if accept has asked for its client */
 };
 
 typedef struct Thread {
@@ -84,6 +90,7 @@ typedef struct Thread {
     bool is_dead, is_parked, is_in_call;
     struct user_regs_struct regs;
     long call, arg[6], clear_tid;
+    int64_t cpu_time;
     long seen_signals; /* the signal_count at which it last had no pending signal */
     struct wait wait;
     struct pollfd *watched;
@@ -107,6 +114,11 @@ void *resize(void *, size_t);
 bool get(Thread *, long address, void *bytes, size_t length);
 long put(Thread *, long address, const void *bytes, size_t length);
 long get_path(Thread *, long address, char path[PATH_MAX]);
+
+/* borrowing.c */
+void prepare_borrowing(void);
+int open_process(pid_t);
+bool start_lender(Thread *);
 int borrow(Process *, int fd);
 long stat_open_file(Process *, int fd, struct stat *);
 
@@ -148,8 +160,13 @@ void watch_running(Thread *, bool may_probe);
 void restart_watch(void);
 int probe(Thread *);
 
-/* exec.c, instructions.c */
+/* exec.c, layout.c, instructions.c */
+extern const char lend_descriptors[];
 void create_page(void);
+long in_page(const char *label);
+long inject(Thread *, long call, const long arg[5]);
+void fix_addresses(Thread *);
+long heap_call(Thread *);
 long exec_call(Thread *);
 void trap_own_instructions(void);
 bool emulate_instruction(Thread *);
@@ -181,7 +198,10 @@ long polling_call(Thread *);
 int64_t get_time(Thread *, long address, int64_t unit);
 long put_time(Thread *, long address, int64_t nanos, int64_t unit);
 int64_t after(int64_t nanos);
+bool is_wall_clock(int clock);
 int64_t on_clock(int clock, int64_t time);
+void set_wall_offset(int64_t);
+void shift_wall_timers(int64_t nanos);
 long on_timeout(long result, long replacement);
 long time_call(Thread *);
 int64_t fire_timers(void);

@@ -17,8 +17,11 @@ Thread *add_thread(pid_t tid, Process *creator, bool is_same_process) {
     if (is_same_process) return t;
     t->process = APPEND(processes);
     *t->process = (Process){.parent = creator, .pid = tid, .id = t->id, .group = creator ? creator->group : t->id, .pidfd = -1};
-    if (creator) memcpy(t->process->limits, creator->limits, sizeof creator->limits);
-    t->process->pidfd = checked(syscall(SYS_pidfd_open, tid, 0), "pidfd_open");
+    if (creator) {
+        memcpy(t->process->limits, creator->limits, sizeof creator->limits);
+        t->process->heap_end = creator->heap_end;
+    }
+    t->process->pidfd = open_process(tid);
     return t;
 }
 
@@ -126,8 +129,8 @@ bool run_to_next_call(Thread *t) {
         if (stop == PROGRESSES) continue;
         ptrace(PTRACE_GETREGS, t->tid, 0, &t->regs);
         if (stop >> 8 == PTRACE_EVENT_SECCOMP) {
-            if (!is_probe_pending) break;
-            rewind_call(t); /* The probe's signal must not interrupt the call. */
+            if (is_probe_pending) rewind_call(t); /* The probe's signal must not interrupt the call. */
+            else if (!start_lender(t)) break;
         } else if (stop == SIGSEGV && emulate_instruction(t)) {
             if (is_probe_pending) resume(t, PTRACE_SYSCALL, 0); /* takes the signal before the next instruction */
             is_probe_pending = false;

@@ -1,7 +1,9 @@
 /* Threads, child processes, signals and timers. */
 #include "probe.h"
 
+#include <sys/auxv.h>
 #include <sys/ioctl.h>
+#include <sys/mman.h>
 #include <sys/random.h>
 #include <sys/timerfd.h>
 #include <x86intrin.h>
@@ -147,4 +149,56 @@ void observes(void) {
     sleep(60);
     printf("%lx %lx %llu %d %p %p %s %lu %ld time=%ld\n", random[0], random[1], __rdtsc(), getpid(), (void *) &file, malloc(1),
            getcwd(bytes, 999), file.st_ino, file.st_mtime, time(NULL));
+}
+
+static long nanos_of(clockid_t clock) {
+    struct timespec now;
+    return clock_gettime(clock, &now) ?: now.tv_sec * 1000000000 + now.tv_nsec;
+}
+
+void cpu_clocks(void) {
+    clockid_t clocks[4] = {CLOCK_PROCESS_CPUTIME_ID, CLOCK_THREAD_CPUTIME_ID};
+    SHOW(pthread_getcpuclockid(pthread_self(), clocks + 2) ?: clock_getcpuclockid(0, clocks + 3));
+    for (int i = 0; i < 4; i++) {
+        long start = nanos_of(clocks[i]);
+        usleep(50000);
+        SHOW(start > 0 && nanos_of(clocks[i]) - start < 25000000);
+        while (nanos_of(clocks[i]) - start < 1000000) continue;
+    }
+}
+
+/* Waits in the way that the argument names, for 50 s from now, and prints the seconds that it took. */
+void awaits_time(void) {
+    clockid_t clock = strcmp(arguments[0], "monotonic") ? CLOCK_REALTIME : CLOCK_MONOTONIC;
+    struct timespec until = {nanos_of(clock) / 1000000000 + 50, nanos_of(clock) % 1000000000};
+    long start = monotonic_nanos();
+    if (!strcmp(arguments[0], "condition")) {
+        pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
+        pthread_mutex_lock(&mutex);
+        pthread_cond_timedwait(&(pthread_cond_t) PTHREAD_COND_INITIALIZER, &mutex, &until);
+    } else if (!strcmp(arguments[0], "timer")) {
+        int timer = timerfd_create(clock, 0);
+        timerfd_settime(timer, TFD_TIMER_ABSTIME, &(struct itimerspec){.it_value = until}, NULL);
+        poll(&(struct pollfd){.fd = timer, .events = POLLIN}, 1, -1);
+    } else if (!strcmp(arguments[0], "relative")) {
+        clock_nanosleep(clock, 0, &(struct timespec){50, 0}, NULL);
+    } else {
+        clock_nanosleep(clock, TIMER_ABSTIME, &until, NULL);
+    }
+    printf("%ld", (monotonic_nanos() - start + 500000000) / 1000000000);
+}
+
+static void *own_stack(void *unused) {
+    return (char *) __builtin_frame_address(0) + (long) unused;
+}
+
+/* Prints an address of each kind that the kernel randomizes. */
+void addresses(void) {
+    pthread_t thread;
+    void *stack;
+    pthread_create(&thread, NULL, own_stack, NULL);
+    pthread_join(thread, &stack);
+    printf("%p %p %p %p %p %p %p %p", (void *) addresses, (void *) stdout, (void *) arguments[-1], (void *) &thread, stack, malloc(1),
+           malloc(1 << 24), mmap(NULL, 1, PROT_READ, MAP_PRIVATE | MAP_ANONYMOUS | MAP_32BIT, -1, 0));
+    for (int type = AT_PHDR; type < 64; type++) printf(" %lx", getauxval(type));
 }

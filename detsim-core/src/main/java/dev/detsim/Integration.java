@@ -27,6 +27,9 @@ public interface Integration {
     /** Returns {@link System#nanoTime} of the caller's node, even to a class that the agent does not rewrite. */
     long nanoTime();
 
+    /** Waits until the wall clock of the caller's node has jumped. Like {@code LockSupport.park}, it can return earlier. */
+    void awaitClockJump();
+
     /** Prints to the standard output of the caller's process, even for a class that the agent does not rewrite. */
     void print(String text);
 

@@ -22,7 +22,10 @@ final class Escapes {
     }
 
     EscapeError refuse(String call, String advice) {
-        EscapeError error = new EscapeError(call, advice);
+        return fail(new EscapeError(call, advice));
+    }
+
+    EscapeError fail(EscapeError error) {
         outcome.fail(error);
         return error;
     }

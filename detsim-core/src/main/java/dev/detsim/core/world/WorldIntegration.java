@@ -1,5 +1,6 @@
 package dev.detsim.core.world;
 
+import java.util.concurrent.locks.LockSupport;
 import static java.util.Objects.requireNonNull;
 
 import dev.detsim.EscapeError;
@@ -96,6 +97,13 @@ final class WorldIntegration implements Integration {
     }
 
     @Override
+    public void awaitClockJump() {
+        threads.checkInside("Integration");
+        requireNonNull(threads.running()).watchClock();
+        LockSupport.park();
+    }
+
+    @Override
     public void print(String text) {
         threads.checkInside("Integration");
         SharedOutput.ofProcess().print(text);
@@ -110,7 +118,7 @@ final class WorldIntegration implements Integration {
     @Override
     public EscapeError refuse(String what, String instead) {
         threads.checkInside("Integration");
-        return escapes.refuse(what, instead);
+        return escapes.fail(new EscapeError(what, instead, false));
     }
 
     @Override

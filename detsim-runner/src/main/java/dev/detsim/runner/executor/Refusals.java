@@ -31,7 +31,7 @@ public final class Refusals {
         return NativeCode.neededBy(failure, subject.type().getClassLoader())
                 .map(library -> library + " is not simulated")
                 .or(() -> failure instanceof EscapeError refused
-                        ? Optional.of(refused.call() + " is not simulated") : Optional.empty())
+                        ? Optional.of(refused.reason()) : Optional.empty())
                 .or(() -> isOtherQuarkusTest(subject.type()) || lacksQuarkusLoader(failure)
                         ? Optional.of("Quarkus loads it with its own class loader") : Optional.empty());
     }

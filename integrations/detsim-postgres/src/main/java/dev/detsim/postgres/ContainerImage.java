@@ -1,6 +1,10 @@
 package dev.detsim.postgres;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import dev.detsim.servers.common.TemplateCache;
+import dev.detsim.servers.common.RealCalls;
+import dev.detsim.postgres.server.Psql;
+import java.time.Instant;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.detsim.Sim;
 import dev.detsim.postgres.server.Cluster;
@@ -8,7 +12,7 @@ import dev.detsim.testcontainers.bridge.Image;
 import dev.detsim.testcontainers.bridge.Recipe;
 import dev.detsim.testcontainers.bridge.ServerUnavailable;
 import dev.detsim.testcontainers.bridge.UnsupportedFeature;
-import java.io.IOException;
+
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -21,23 +25,33 @@ import java.util.Set;
 
 /** The official Docker image of PostgreSQL as a node: its environment variables, its command line and its init scripts. */
 final class ContainerImage implements Image {
-    private static final String SCRIPT = "/docker-entrypoint-initdb\\.d/[^/]+\\.sql";
+    private static final String SCRIPT = "/docker-entrypoint-initdb\\.d/[^/.][^/]*\\.sql";
     /** The entry point skips the other files of that directory. */
-    private static final String SKIPPED = "/docker-entrypoint-initdb\\.d/([^/]+/.*|(?!.*\\.(sh|sql|sql\\.\\w+)$).*)";
+    private static final String SKIPPED = "/docker-entrypoint-initdb\\.d/([^/]+/.*|\\..*|(?!.*\\.(sh|sql|sql\\.\\w+)$).*)";
     private static final Set<String> HONORED = Set.of("POSTGRES_DB", "POSTGRES_USER", "POSTGRES_PASSWORD",
             "POSTGRES_HOST_AUTH_METHOD", "POSTGRES_INITDB_ARGS");
     /** The arguments of {@code initdb} that change nothing for a client. */
     private static final String USUAL_INITDB_ARGUMENT =
             "(?i)--encoding=utf-?8|-E|utf-?8|--no-?sync|-N|--data-checksums|-k|";
 
+    private final boolean mayUsePsql;
+
+    ContainerImage() {
+        this(true);
+    }
+
+    /** Tests pass false, for an installation without {@code psql}. */
+    ContainerImage(boolean mayUsePsql) {
+        this.mayUsePsql = mayUsePsql;
+    }
+
     @Override
-    public Started start(Sim sim, String name, Recipe recipe) throws InterruptedException, SQLException, IOException {
+    public Started start(Sim sim, String name, Recipe recipe) throws InterruptedException, SQLException {
         recipe.files().keySet().stream().filter(path -> !path.matches(SCRIPT) && !path.matches(SKIPPED)).findFirst()
                 .ifPresent(path -> {
                     throw new UnsupportedFeature("file", path);
                 });
         Postgres db = startServer(sim, name, recipe);
-        runScripts(db, recipe);
         var notices = new ArrayList<String>();
         if (!recipe.tag().matches(db.majorVersion() + "(\\D.*)?")) {
             notices.add("runs as PostgreSQL " + db.majorVersion()
@@ -47,37 +61,42 @@ final class ContainerImage implements Image {
         return new Started(db.node(), Map.of(5432, db.port()), notices);
     }
 
-    private static Postgres startServer(Sim sim, String name, Recipe recipe) throws InterruptedException {
+    private Postgres startServer(Sim sim, String name, Recipe recipe) throws InterruptedException, SQLException {
         try {
-            return Postgres.start(sim, name, cluster(recipe), settings(recipe));
+            return Postgres.start(sim, name, cluster(recipe), settings(recipe), scripts(sim, recipe));
         } catch (PostgresException e) {
+            for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+                if (cause instanceof SQLException failedScript) {
+                    throw new SQLException(failedScript.getMessage(), failedScript.getSQLState());
+                }
+            }
             // A setting that PostgreSQL itself rejects does not arrive here: it fails the run on the server's node.
             throw new ServerUnavailable(e);
         }
     }
 
-    /** As in the image, the server does not outlive a script that fails. */
-    private static void runScripts(Postgres db, Recipe recipe) throws SQLException, IOException {
-        try {
-            for (var file : recipe.files().entrySet()) {
-                if (file.getKey().matches(SCRIPT)) {
-                    ContainerScript.run(db, file.getKey(), new String(file.getValue(), UTF_8));
-                }
-            }
-        } catch (SQLException | IOException e) {
-            db.node().kill();
-            requireDriver(db);
-            throw e;
+    private InitScripts scripts(Sim sim, Recipe recipe) {
+        var files = recipe.files().keySet().stream().filter(path -> path.matches(SCRIPT))
+                .sorted(ShellOrder.of(recipe.tag(), recipe.environment().getOrDefault("LANG", "en_US.utf8")))
+                .map(path -> Map.entry(path, new String(recipe.files().get(path), ISO_8859_1))).toList();
+        if (files.isEmpty()) {
+            return new InitScripts(files, false, Instant.EPOCH);
         }
+        RealCalls real = ServerNode.realCalls(sim);
+        var scripts = new InitScripts(files, mayUsePsql && real.get(Psql::isInstalled), TemplateCache.recentTime());
+        if (!scripts.usesPsql()) {
+            requireDriver();
+        }
+        return real.get(scripts::check);
     }
 
-    /** The image runs its scripts with psql, so a project need not have the JDBC driver that runs them here. */
-    private static void requireDriver(Postgres db) {
+    /** The image runs its scripts with psql, so a project need not have the JDBC driver. */
+    private static void requireDriver() {
         try {
-            DriverManager.getDriver(db.jdbcUrl());
+            DriverManager.getDriver("jdbc:postgresql://db/");
         } catch (SQLException e) {
-            throw new ServerUnavailable(
-                    new SQLException("init scripts need org.postgresql:postgresql on the class path", e));
+            throw new ServerUnavailable(new SQLException(
+                    "init scripts need org.postgresql:postgresql on the class path, or an installation with psql", e));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.detsim.postgres;
 
+import java.util.concurrent.Callable;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
@@ -97,7 +98,8 @@ public final class Postgres {
     public static Postgres start(Sim sim, String name, Map<String, String> settings, Migration migration)
             throws InterruptedException {
         requireNonNull(migration, "migration is [null]: expected code that prepares the database");
-        return launch(sim, name, checked(sim, Cluster.DEFAULT, settings), migration);
+        Settings checked = checked(sim, Cluster.DEFAULT, settings);
+        return launch(sim, name, checked, () -> Templates.of(migration, checked));
     }
 
     /** Starts a server with an empty database, as the official Docker image would create it. */
@@ -106,11 +108,18 @@ public final class Postgres {
         return launch(sim, name, checked(sim, cluster, settings), null);
     }
 
-    private static Postgres launch(Sim sim, String name, Settings settings, @Nullable Migration migration)
+    /** Starts a server on which a container's init scripts have run. */
+    static Postgres start(Sim sim, String name, Cluster cluster, Map<String, String> settings, InitScripts scripts)
+            throws InterruptedException {
+        Settings checked = checked(sim, cluster, settings);
+        return launch(sim, name, checked, scripts.files().isEmpty() ? null : () -> Templates.of(scripts, checked));
+    }
+
+    private static Postgres launch(Sim sim, String name, Settings settings, @Nullable Callable<Path> prepared)
             throws InterruptedException {
         var real = ServerNode.realCalls(sim);
         Template empty = real.get(() -> Initdb.template(settings.cluster()));
-        Path files = migration == null ? empty.directory() : real.get(() -> Templates.of(migration, settings));
+        Path files = prepared == null ? empty.directory() : real.get(prepared);
         var server = new ServerNode(sim, name, files, settings);
         server.start();
         return new Postgres(server, settings.cluster(), empty.notices());

@@ -1,5 +1,7 @@
 package dev.detsim.postgres;
 
+import java.time.Instant;
+import java.io.IOException;
 import dev.detsim.Node;
 import dev.detsim.Sim;
 import dev.detsim.postgres.Postgres.Migration;
@@ -13,11 +15,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
 
-/** The data directories that migrations have produced in this JVM. */
+/** The data directories that migrations and init scripts have produced in this JVM. */
 final class Templates {
     private static final TemplateCache<Key> KNOWN = new TemplateCache<>("the migration");
 
-    private record Key(Class<?> migration, Settings settings) {
+    private static final TemplateCache<Key> INITIALIZED = new TemplateCache<>("the container's set-up");
+
+    private record Key(Object content, Settings settings) {
     }
 
     private Templates() {
@@ -30,12 +34,23 @@ final class Templates {
             throw new IllegalArgumentException("the migration [" + type.getName().replaceFirst("\\$\\$Lambda.*", "")
                     + "] captures variables, but runs only once for all seeds: expected a static method, or a lambda that captures nothing");
         }
-        return KNOWN.get(new Key(type, settings), sim -> migrate(sim, migration, settings));
+        return KNOWN.get(new Key(type, settings), sim -> migrate(sim, migration, settings, Duration.ZERO));
     }
 
-    private static Path migrate(Sim sim, Migration migration, Settings settings) throws Exception {
+    /** Returns the result of a container's init scripts. To be called outside the simulation. */
+    static Path of(InitScripts scripts, Settings settings) throws IOException, InterruptedException {
+        Path files = INITIALIZED.get(new Key(scripts, settings), sim -> migrate(sim,
+                db -> scripts.run(sim, db, settings.cluster()), settings, Duration.between(Instant.now(), scripts.time())));
+        Settings.checkAltered(files);
+        return files;
+    }
+
+    private static Path migrate(Sim sim, Migration migration, Settings settings, Duration clockAhead) throws Exception {
         Template empty = ServerNode.realCalls(sim).get(() -> Initdb.template(settings.cluster()));
         var server = new ServerNode(sim, "db", empty.directory(), settings);
+        if (!clockAhead.isZero()) {
+            server.node.clock(clockAhead, 0);
+        }
         server.start();
         var db = new Postgres(server, settings.cluster(), empty.notices());
         Node client = sim.node("migration").main(() -> Thread.sleep(Long.MAX_VALUE)).start();

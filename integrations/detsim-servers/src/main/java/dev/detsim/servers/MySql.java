@@ -35,7 +35,11 @@ public final class MySql {
     }
 
     static MySql start(Sim sim, String name, MySqlSetup setup) throws InterruptedException {
-        return new MySql(Outside.get(sim, setup::describe).start(sim, name, MySqlSetup.PORT), setup);
+        return start(sim, name, setup, Outside.get(sim, setup::describe));
+    }
+
+    static MySql start(Sim sim, String name, MySqlSetup setup, NativeServer server) throws InterruptedException {
+        return new MySql(server.start(sim, name, MySqlSetup.PORT), setup);
     }
 
     /** Returns the server's node, for faults. Its name is the server's host name. */

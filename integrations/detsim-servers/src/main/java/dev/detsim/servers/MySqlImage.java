@@ -1,14 +1,18 @@
 package dev.detsim.servers;
 
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
+import java.util.TreeMap;
+import java.util.Optional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.detsim.Sim;
-import dev.detsim.servers.common.ServerException;
+
 import dev.detsim.servers.process.Product;
 import dev.detsim.testcontainers.bridge.Recipe;
-import dev.detsim.testcontainers.bridge.ServerUnavailable;
+
 import dev.detsim.testcontainers.bridge.UnsupportedFeature;
-import java.sql.DriverManager;
+
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +28,19 @@ final class MySqlImage extends ProductImage {
             "(MYSQL|MARIADB)_(DATABASE|USER|PASSWORD|ROOT_PASSWORD|ALLOW_EMPTY_(ROOT_)?PASSWORD"
                     + "|INITDB_SKIP_TZINFO)=.*|\\w+_ROOT_HOST=%";
 
+    private static final Pattern FAILED_SCRIPT = Pattern.compile("(?s)init script \\[.*");
+
+    private final boolean usesClient;
+
+    MySqlImage() {
+        this(true);
+    }
+
+    /** Tests pass false, for a machine without the client. */
+    MySqlImage(boolean usesClient) {
+        this.usesClient = usesClient;
+    }
+
     @Override
     Product product(Recipe recipe) {
         return recipe.repository().endsWith("mariadb") ? Product.MARIADB : Product.MYSQL;
@@ -32,14 +49,42 @@ final class MySqlImage extends ProductImage {
     @Override
     Started launch(Sim sim, String name, Recipe recipe, Product.Installed server)
             throws InterruptedException, SQLException {
-        MySql db = MySql.start(sim, name, new MySqlSetup(server, accounts(recipe.environment()),
-                settings(recipe, server), recipe.environment().getOrDefault("TZ", "UTC")));
-        for (var file : recipe.files().entrySet()) {
-            if (file.getKey().matches(SCRIPT)) {
-                runScript(db, file.getKey(), new String(file.getValue(), UTF_8));
-            }
+        var setup = new MySqlSetup(server, accounts(recipe.environment()), settings(recipe, server),
+                recipe.environment().getOrDefault("TZ", "UTC"));
+        var scripts = new TreeMap<>(recipe.files());
+        scripts.keySet().removeIf(path -> !path.matches(SCRIPT) || path.contains("/."));
+        NativeServer plain = Outside.get(sim, setup::describe);
+        Optional<MySqlEntryPoint> entry = Outside.get(sim, () -> MySqlEntryPoint.of(setup)).filter(any -> usesClient);
+        boolean wantsZones = Stream.of("MYSQL", "MARIADB")
+                .allMatch(prefix -> recipe.environment().getOrDefault(prefix + "_INITDB_SKIP_TZINFO", "").isEmpty());
+        Optional<NativeServer> zoned =
+                entry.filter(any -> wantsZones).flatMap(own -> Outside.get(sim, () -> own.withZones(plain)));
+        var notices = new ArrayList<String>();
+        if (wantsZones && zoned.isEmpty()) {
+            notices.add("has no named time zones, so CONVERT_TZ returns NULL for them. They need "
+                    + MySqlEntryPoint.zoneTools(setup));
         }
-        return new Started(db.node(), Map.of(db.port(), db.port()), List.of());
+        MySql db = start(sim, name, setup, entry.isEmpty() ? plain
+                : Outside.get(sim, () -> entry.get().withScripts(zoned.orElse(plain), scripts)));
+        if (entry.isEmpty() && !scripts.isEmpty()) {
+            MySqlScript.run(db, scripts);
+            notices.add("runs its init scripts with JDBC, and does not restart after them. Install the server's client");
+        }
+        return new Started(db.node(), Map.of(db.port(), db.port()), notices);
+    }
+
+    /** A script that fails is the test's own error, whatever the server's version. */
+    private static MySql start(Sim sim, String name, MySqlSetup setup, NativeServer server)
+            throws InterruptedException, SQLException {
+        try {
+            return MySql.start(sim, name, setup, server);
+        } catch (NativeServerException e) {
+            Matcher failed = FAILED_SCRIPT.matcher(String.valueOf(e.getMessage()));
+            if (failed.find()) {
+                throw new SQLException(failed.group(), e);
+            }
+            throw e;
+        }
     }
 
     private static MySqlSetup.Accounts accounts(Map<String, String> variables) {
@@ -87,33 +132,5 @@ final class MySqlImage extends ProductImage {
         // Testcontainers' own option file has this setting, which MySQL 9 no longer knows. Clients cannot notice it.
         lines.replaceAll(line -> line.replaceFirst("^\\s*(innodb.log.file.size)", "loose-$1"));
         return lines;
-    }
-
-    /** As in the image, the server does not outlive a script that fails. */
-    private static void runScript(MySql db, String path, String text) throws SQLException {
-        try (var connection = DriverManager.getConnection(scriptUrl(db), db.user(), db.password());
-                var statement = connection.createStatement()) {
-            statement.setEscapeProcessing(false);
-            for (String sql : MySqlScript.split(text)) {
-                statement.execute(sql);
-            }
-        } catch (SQLException e) {
-            db.node().kill();
-            throw new SQLException("init script [" + path + "] failed: " + e.getMessage(), e.getSQLState(), e);
-        }
-    }
-
-    /** The image runs its scripts with its own client, so a project need not have the JDBC driver that runs them here. */
-    private static String scriptUrl(MySql db) {
-        for (String url : List.of(db.jdbcUrl(), db.jdbcUrl(Product.MARIADB), db.jdbcUrl(Product.MYSQL))) {
-            try {
-                DriverManager.getDriver(url);
-                return url + "&allowMultiQueries=true";
-            } catch (SQLException missing) {
-                // The other product's driver works too.
-            }
-        }
-        throw new ServerUnavailable(
-                new ServerException("init scripts need the JDBC driver of MySQL or MariaDB on the class path"));
     }
 }

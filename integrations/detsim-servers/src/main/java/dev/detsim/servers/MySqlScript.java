@@ -1,17 +1,64 @@
 package dev.detsim.servers;
 
+import java.util.SortedMap;
+import java.util.Arrays;
+import java.sql.SQLException;
+import java.sql.DriverManager;
+import dev.detsim.testcontainers.bridge.ServerUnavailable;
+import dev.detsim.servers.process.Product;
+import dev.detsim.servers.common.ServerException;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.detsim.testcontainers.bridge.UnsupportedFeature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Splits a script into statements, as the {@code mysql} client does. */
+/** Runs init scripts with JDBC, on a machine that lacks the {@code mysql} client. It splits them into statements as that client does. */
 final class MySqlScript {
     private static final String COMMENT = "(?:--(?=\\s|$)|#)[^\\n]*|/\\*(?![!+]|M!).*?\\*/";
     private static final String QUOTED = "'(?:[^'\\\\]++|\\\\.)*+'|\"(?:[^\"\\\\]++|\\\\.)*+\"|`[^`]*`";
 
     private MySqlScript() {
+    }
+
+    static void run(MySql db, SortedMap<String, byte[]> scripts) throws SQLException {
+        for (var script : scripts.entrySet()) {
+            String text = new String(script.getValue(), UTF_8);
+            if (!Arrays.equals(text.getBytes(UTF_8), script.getValue())) {
+                throw new ServerUnavailable(new ServerException(
+                        "the init script [" + script.getKey() + "] is not UTF-8, so it needs the server's client"));
+            }
+            runScript(db, script.getKey(), text);
+        }
+    }
+
+    /** As in the image, the server does not outlive a script that fails. */
+    private static void runScript(MySql db, String path, String text) throws SQLException {
+        try (var connection = DriverManager.getConnection(scriptUrl(db), db.user(), db.password());
+                var statement = connection.createStatement()) {
+            statement.setEscapeProcessing(false);
+            for (String sql : split(text)) {
+                statement.execute(sql);
+            }
+        } catch (SQLException e) {
+            db.node().kill();
+            throw new SQLException("init script [" + path + "] failed: " + e.getMessage(), e.getSQLState(), e);
+        }
+    }
+
+    /** The image runs its scripts with its own client, so a project need not have the JDBC driver that runs them here. */
+    private static String scriptUrl(MySql db) {
+        for (String url : List.of(db.jdbcUrl(), db.jdbcUrl(Product.MARIADB), db.jdbcUrl(Product.MYSQL))) {
+            try {
+                DriverManager.getDriver(url);
+                return url + "&allowMultiQueries=true";
+            } catch (SQLException missing) {
+                // The other product's driver works too.
+            }
+        }
+        throw new ServerUnavailable(
+                new ServerException("init scripts need the JDBC driver of MySQL or MariaDB on the class path"));
     }
 
     static List<String> split(String text) {

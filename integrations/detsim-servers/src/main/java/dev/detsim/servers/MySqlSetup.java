@@ -49,7 +49,8 @@ record MySqlSetup(Product.Installed server, Accounts accounts, List<String> sett
             String name = "`" + database.replace("`", "``") + "`";
             var lines = new ArrayList<>(List.of("FLUSH PRIVILEGES", "SET sql_mode = ''", "SET sql_log_bin = 0",
                     "CREATE USER root IDENTIFIED BY " + quoted(rootPassword),
-                    "GRANT ALL ON *.* TO root WITH GRANT OPTION"));
+                    "GRANT ALL ON *.* TO root WITH GRANT OPTION",
+                    "ALTER USER root@localhost IDENTIFIED BY " + quoted(rootPassword)));
             if (!database.isEmpty()) {
                 lines.add("CREATE DATABASE IF NOT EXISTS " + name);
             }
@@ -71,6 +72,15 @@ record MySqlSetup(Product.Installed server, Accounts accounts, List<String> sett
         return new MySqlSetup(server, new Accounts("test", "test", "", ""), List.of(settings), "UTC");
     }
 
+    private Path base() throws IOException {
+        return server.program().toRealPath().resolve("../..").normalize();
+    }
+
+    /** Returns a program of the server's own installation. Call it outside the simulation. */
+    Path tool(String name) throws IOException {
+        return new Installations(List.of(base()), List.of()).find(name);
+    }
+
     /** Call it outside the simulation. */
     NativeServer describe() throws IOException {
         boolean isMySql = server.product() == Product.MYSQL;
@@ -84,10 +94,9 @@ record MySqlSetup(Product.Installed server, Accounts accounts, List<String> sett
                             "--init-file=" + Tracer.HOME + "/accounts.sql")
                     .setUp("rm", "data/auto.cnf");
         }
-        Path base = server.program().toRealPath().resolve("../..").normalize();
-        String installer = new Installations(List.of(base), List.of()).find("mariadb-install-db").toString();
+        String installer = tool("mariadb-install-db").toString();
         return common
-                .setUp(installer, OPTION_FILE, "--basedir=" + base, "--skip-name-resolve", "--skip-test-db", "--force")
+                .setUp(installer, OPTION_FILE, "--basedir=" + base(), "--skip-name-resolve", "--skip-test-db", "--force")
                 .setUp("sh", "-c", "exec \"$0\" " + OPTION_FILE + " --bootstrap <accounts.sql", program);
     }
 }

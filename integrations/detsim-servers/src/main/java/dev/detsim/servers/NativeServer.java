@@ -1,5 +1,6 @@
 package dev.detsim.servers;
 
+import java.util.Optional;
 import static java.util.Objects.requireNonNull;
 
 import dev.detsim.Integration;
@@ -91,6 +92,12 @@ public final class NativeServer {
         var commands = new ArrayList<>(directory.setUp());
         commands.add(words(program, arguments));
         return new NativeServer(command, new Directory(directory.files(), directory.variables(), commands));
+    }
+
+    /** Returns a copy with a container's init scripts. Call it last. */
+    NativeServer with(Directory.Scripts scripts) {
+        return new NativeServer(command,
+                new Directory(directory.files(), directory.variables(), directory.setUp(), Optional.of(scripts)));
     }
 
     /**

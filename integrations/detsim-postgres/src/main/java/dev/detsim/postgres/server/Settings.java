@@ -52,7 +52,7 @@ public record Settings(Cluster cluster, Map<String, String> values) {
     }
 
     /** Checks what {@code ALTER SYSTEM} has written into a data directory, which takes effect at the next start. */
-    static void checkAltered(Path directory) throws IOException {
+    public static void checkAltered(Path directory) throws IOException {
         for (String line : Files.readAllLines(directory.resolve("postgresql.auto.conf"), ISO_8859_1)) {
             var setting = ALTERED.matcher(line);
             if (setting.matches()) {

@@ -88,6 +88,10 @@ public final class Workspace {
 
     /** Starts a program as the server's user. It gets a session of its own, so that Ctrl-C cannot keep it from cleaning up. */
     Process start(List<String> program) throws IOException {
+        return builder(program).start();
+    }
+
+    ProcessBuilder builder(List<String> program) {
         var command = new ArrayList<>(List.of("setsid"));
         if (isRoot) {
             command.addAll(List.of("setpriv", "--reuid=" + UNPRIVILEGED, "--regid=" + UNPRIVILEGED, "--clear-groups"));
@@ -97,7 +101,7 @@ public final class Workspace {
         builder.environment().keySet().retainAll(List.of("PATH"));
         builder.environment().put("TZ", "UTC");
         builder.environment().put("LOCKSTEP_TOKEN", token);
-        return builder.start();
+        return builder;
     }
 
     /** Returns the major version of the server, such as 17. */

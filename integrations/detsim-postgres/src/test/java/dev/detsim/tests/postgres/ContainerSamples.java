@@ -210,9 +210,9 @@ final class ContainerSamples {
         }
 
         @Simulation(seeds = 1)
-        void scriptWithoutADriver() throws SQLException {
-            DriverManager.deregisterDriver(DriverManager.getDriver("jdbc:postgresql://postgres/test"));
-            withBrokenScript().start();
+        void scriptThatReadsAFile() {
+            new PostgreSQLContainer<>(IMAGE)
+                    .withCopyToContainer(Transferable.of("\\i other.sql"), "/docker-entrypoint-initdb.d/1.sql").start();
         }
     }
 

@@ -79,7 +79,7 @@ class ContainerTest {
         var run = ContainerJvm.run(home, List.of("-Ddetsim.explain=0"), ContainerSamples.Limits.class);
 
         assertThat(run.output()).containsPattern("ssl=on.* is not simulated")
-                .containsPattern("need org.postgresql:postgresql.* is not simulated")
+                .containsPattern("psql command .*other.sql.* is not simulated")
                 .doesNotContain("ContainerLaunchException");
     }
 

@@ -1,5 +1,7 @@
 package dev.detsim.servers.common;
 
+import java.time.temporal.ChronoUnit;
+import java.time.Instant;
 import dev.detsim.Delays;
 import dev.detsim.Sim;
 import dev.detsim.Simulator;
@@ -18,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param <K> everything that a directory's content depends on
  */
 public final class TemplateCache<K> {
+    private static final int SCRIPT_SECONDS = 10;
+
     private final String what;
     private final Map<K, FutureTask<Path>> known = new HashMap<>(); // never iterated
 
@@ -31,6 +35,14 @@ public final class TemplateCache<K> {
     /** Creates a cache. Errors name a preparation as {@code what}, such as "the migration". */
     public TemplateCache(String what) {
         this.what = what;
+    }
+
+    /**
+     * Returns the time at which a container's init scripts run. It is a little before the caller's time, so that no row lies in the future, and
+     * coarse, so that seeds share a template. Call it inside the simulation.
+     */
+    public static Instant recentTime() {
+        return Instant.now().truncatedTo(ChronoUnit.MINUTES).minusSeconds(SCRIPT_SECONDS);
     }
 
     /** Returns the directory for a key, and prepares it at the first call. Call it outside the simulation. */

@@ -31,7 +31,7 @@ public record Frame(Kind kind, int id, long a, long b, int c, ByteBuffer bytes) 
         REFUSAL,
         /** The server listens on the endpoint b, with the backlog c. It shares the port unless a is 0. */
         LISTEN,
-        /** A client from the endpoint a has reached the endpoint b, of the listener c. */
+        /** The server takes a client from a listener. The answer has a new ID, the client's endpoint a, the local one b, and the listener c. */
         ACCEPT,
         /** The server connects to the endpoint a. The answer has the local endpoint b. */
         CONNECT,
@@ -44,7 +44,9 @@ public record Frame(Kind kind, int id, long a, long b, int c, ByteBuffer bytes) 
         /** Asks the receiver to stop reading from a socket, or to continue if a is 0. */
         THROTTLE,
         /** Sets the socket option c to a. */
-        OPTION
+        OPTION,
+        /** A client is in the backlog of a listener. */
+        WAITING
     }
 
     /** Creates a frame without bytes. */

@@ -36,8 +36,8 @@ public final class Tracer {
     }
 
     /** Adds a file to the server's directory. */
-    public void write(String path, String text) throws IOException {
-        Workspace.write(home.resolve(path), text.getBytes(UTF_8));
+    public void write(String path, byte[] content) throws IOException {
+        Workspace.write(home.resolve(path), content);
     }
 
     /** Fills the server's directory from a template. The files of databases consist mostly of zeros, which cp skips. */

@@ -1,5 +1,6 @@
 package dev.detsim.servers.relay;
 
+import java.util.ArrayList;
 import dev.detsim.servers.process.Frame;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -12,6 +13,7 @@ import jdk.net.ExtendedSocketOptions;
 
 /** A TCP connection of the server. Each direction stops reading while its receiver has no room, as TCP's flow control does. */
 final class Connection implements Link {
+    private static final int EPIPE = 32;
     private static final int ECONNRESET = 104;
     private static final int ETIMEDOUT = 110;
     private static final int ECONNREFUSED = 111;
@@ -24,6 +26,7 @@ final class Connection implements Link {
     /** The server's data, and the end or close that follows it. */
     private final Deque<Frame> output = new ArrayDeque<>();
     private boolean hasInput = true;
+    private boolean hasOutput = true;
     private boolean isThrottled;
     private boolean throttles;
 
@@ -92,6 +95,23 @@ final class Connection implements Link {
         }
     }
 
+    /**
+     * Looks for a reset after the end of the input, which no read reports. A selector cannot wait for errors alone, but it calls a connected
+     * channel ready to connect only if the channel has an error.
+     */
+    void checkForReset() throws IOException {
+        if (!hasInput && hasOutput) {
+            var ready = new ArrayList<SelectionKey>();
+            int interest = key.interestOps();
+            key.interestOps(SelectionKey.OP_CONNECT);
+            relay.selector.selectNow(ready::add);
+            key.interestOps(interest);
+            if (ready.contains(key)) {
+                fail(EPIPE);
+            }
+        }
+    }
+
     private void read() throws IOException {
         int length = channel.read(relay.buffer.clear());
         if (length < 0) {
@@ -124,7 +144,10 @@ final class Connection implements Link {
     private boolean write(Frame frame) throws IOException {
         switch (frame.kind()) {
             case DATA -> channel.write(frame.bytes());
-            case END_OF_DATA -> channel.shutdownOutput();
+            case END_OF_DATA -> {
+                hasOutput = false;
+                channel.shutdownOutput();
+            }
             default -> {
                 if (frame.a() != 0) {
                     channel.setOption(StandardSocketOptions.SO_LINGER, 0);
@@ -138,9 +161,13 @@ final class Connection implements Link {
     /** The JDK shows an error's number only by its message. */
     private void fail(IOException e) throws IOException {
         String message = String.valueOf(e.getMessage());
-        int error = message.contains("refused") ? ECONNREFUSED
+        fail(message.contains("refused") ? ECONNREFUSED
                 : message.contains("timed out") ? ETIMEDOUT
-                        : message.contains("No route") || message.contains("unreachable") ? EHOSTUNREACH : ECONNRESET;
+                        : message.contains("No route") || message.contains("unreachable") ? EHOSTUNREACH
+                                : hasInput ? ECONNRESET : EPIPE);
+    }
+
+    private void fail(int error) throws IOException {
         relay.send(new Frame(Frame.Kind.CLOSE, id, error));
         close();
     }

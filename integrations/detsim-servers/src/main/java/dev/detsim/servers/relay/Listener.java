@@ -14,6 +14,8 @@ final class Listener implements Link {
     private final int id;
     private final ServerSocketChannel channel = ServerSocketChannel.open(StandardProtocolFamily.INET);
     private final SelectionKey key;
+    /** Whether the server has asked for a client. Until then, clients stay in the simulated backlog. */
+    private boolean isAccepting;
 
     Listener(Relay relay, Frame listen) throws IOException {
         this.relay = relay;
@@ -27,13 +29,23 @@ final class Listener implements Link {
     public void receive(Frame frame) throws IOException {
         if (frame.kind() == Frame.Kind.CLOSE) {
             relay.close(key);
+        } else if (frame.kind() == Frame.Kind.ACCEPT) {
+            isAccepting = true;
+            key.interestOps(SelectionKey.OP_ACCEPT);
+            proceed();
         }
     }
 
     @Override
     public void proceed() throws IOException {
+        if (!isAccepting) {
+            key.interestOps(0);
+            relay.send(new Frame(Frame.Kind.WAITING, id, 0));
+        return;
+        }
         SocketChannel client = channel.accept();
         if (client != null) {
+            isAccepting = false;
             relay.accepted(id, client);
         }
     }

@@ -78,6 +78,9 @@ public final class Relay {
 
     /** Runs the server until it ends, and returns its exit status. */
     public int run() throws IOException {
+        var watcher = new Thread(this::followClockJumps, "clock");
+        watcher.setDaemon(true);
+        watcher.start();
         while (true) {
             awaitWork();
             long now = world.nanoTime() - boot;
@@ -95,6 +98,14 @@ public final class Relay {
         }
     }
 
+    /** The server may wait until a time of the wall clock. */
+    private void followClockJumps() {
+        while (!Thread.currentThread().isInterrupted()) {
+            world.awaitClockJump();
+            selector.wakeup();
+        }
+    }
+
     /** A selector cannot wait for less than a millisecond. */
     private void awaitWork() throws IOException {
         long nanos = input.isEmpty() ? deadline - (world.nanoTime() - boot) : 0;
@@ -107,6 +118,11 @@ public final class Relay {
         }
         for (SelectionKey key : ready) {
             ((Link) key.attachment()).proceed();
+        }
+        for (Link link : List.copyOf(links.values())) {
+            if (link instanceof Connection connection) {
+                connection.checkForReset();
+            }
         }
     }
 

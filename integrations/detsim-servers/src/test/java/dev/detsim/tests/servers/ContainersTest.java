@@ -1,5 +1,7 @@
 package dev.detsim.tests.servers;
 
+import dev.detsim.SimBody;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -115,6 +117,28 @@ class ContainersTest {
         String version = Product.REDIS.find(Installations.ofThisMachine()).version();
         Simulator.seed(0).run(_ -> assertThatThrownBy(redis(version).withCommand("--apendonly yes")::start)
                 .isInstanceOf(ContainerLaunchException.class));
+    }
+
+    /** The expected values come from the entry point's steps, repeated on a plain server. */
+    @Test
+    void mariaDbStartsAsItsImageDoes() throws IOException {
+        Machine.require("mariadb-tzinfo-to-sql");
+        byte[] dump = "create table position (id binary(4), at datetime); insert into position values ('\u0089PNG', now());"
+                .getBytes(ISO_8859_1);
+        SimBody body = _ -> {
+            var db = mariaDb("set global sql_mode = ''; set global wait_timeout = 5; create table names (name text);")
+                    .withCopyToContainer(Transferable.of(dump), "/docker-entrypoint-initdb.d/2.sql")
+                    .withCopyToContainer(Transferable.of("insert into names values ('Zoë');"), "/docker-entrypoint-initdb.d/B.sql")
+                    .withCopyToContainer(Transferable.of("update names set name = concat(name, '!');"), "/docker-entrypoint-initdb.d/a.sql")
+                    .withCopyToContainer(Transferable.of("broken"), "/docker-entrypoint-initdb.d/.hidden.sql");
+            db.start();
+            assertThat(Sql.run(db.createConnection(""), """
+                    select concat_ws(' ', hex(id), name, timestampdiff(minute, at, now()), @@global.wait_timeout,
+                    @@global.sql_mode like '%STRICT%', convert_tz('2025-01-01 12:00', 'UTC', 'Europe/Berlin'))
+                    from `position`, names""")).isEqualTo("89504E47 Zoë! 0 28800 1 2025-01-01 13:00:00");
+        };
+        assertThat(Simulator.seed(0).run(body).hash()).isEqualTo(Simulator.seed(0).run(body).hash());
+        assertFallsBack("the client command [source /other.sql]", () -> mariaDb("select 1;\nsource /other.sql"));
     }
 
     @Test

@@ -185,7 +185,8 @@ class LifecycleTest {
         Process jvm = startJvm(LifecycleTest.class, Path.of(System.getProperty("java.io.tmpdir")), Machine.probe(),
                 "without_ptrace");
         jvm.getOutputStream().close();
-        assertThat(Programs.output(jvm)).contains("EscapeError", "[ptrace] fails", "--cap-add=SYS_PTRACE");
+        assertThat(Programs.output(jvm)).contains("EscapeError", "[ptrace] fails", "--cap-add=SYS_PTRACE")
+                .doesNotContain("Detsim.escape");
     }
 
     /** A fault search usually has one seed, and one seed gets no summary. */

@@ -1,5 +1,7 @@
 package dev.detsim.tests.servers;
 
+import dev.detsim.Delays;
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -24,12 +26,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Machine.Traces
 class TracerTest {
     @ParameterizedTest
-    @ValueSource(strings = {"spins", "children", "signals", "sockets", "owners", "descriptors", "expirations"})
+    @ValueSource(strings = {"spins", "children", "signals", "sockets", "owners", "descriptors", "expirations",
+        "backlogs", "cpu_clocks"})
     void aProgramHasItsRealResults(String scenario, @TempDir Path directory) throws Exception {
         String real = Machine.real(directory, Machine.probe(), scenario);
         for (int seed = 0; seed < 5; seed++) {
             assertThat(Machine.simulated(seed, Machine.probe(), scenario)).isNotEmpty().isEqualTo(real);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"shuts_down", "closes", "resets", "sends_and_resets"})
+    void aConnectionEndsAsOnLinux(String way, @TempDir Path directory) throws Exception {
+        assertThat(Machine.simulated(0, Machine.probe(), "endings", way)).hasLineCount(32)
+                .isEqualTo(Machine.real(directory, Machine.probe(), "endings", way));
     }
 
     @Test
@@ -50,6 +60,20 @@ class TracerTest {
                 .isEqualTo(Machine.simulated(1, Machine.probe(), "observes"))
                 .isNotEqualTo(Machine.simulated(2, Machine.probe(), "observes"));
         assertThat(Machine.simulated(0, "sh", "-c", "touch c a d b; ls -U")).isEqualTo("a\nb\nc\nd\n");
+    }
+
+    /** The expected times follow from clock_nanosleep(2), because a test cannot set the real clock. */
+    @ParameterizedTest
+    @CsvSource({"sleep, 3600, 10", "condition, 3600, 10", "timer, 3600, 10", "sleep, 20, 30", "condition, -20, 70",
+        "timer, -20, 70", "relative, 3600, 50", "monotonic, 3600, 50"})
+    void aWaitUntilATimeFollowsTheWallClock(String wait, int jumpSeconds, String seconds) throws Exception {
+        String probe = Machine.probe();
+        Simulator.seed(0).delays(Delays.NONE).run(sim -> {
+            Node node = NativeServer.command(probe, "awaits_time", wait).installOn(sim, sim.node("server")).start();
+            Thread.sleep(10_000);
+            node.clock(Duration.ofSeconds(jumpSeconds), 0);
+            assertThat(node.awaitExit(Duration.ofMinutes(5)).lastWords()).isEqualTo(seconds);
+        });
     }
 
     @Test
