@@ -19,6 +19,12 @@ public interface DetsimNativeFiles {
     /** {@code ftruncate(2)}. */
     int truncate(int fd, long size);
 
+    /** {@code fcntl(2)} with {@code F_GETFL}: the flags with which the file is open. */
+    int flags(int fd);
+
+    /** Turns the flag {@code O_DIRECT} of an open file on or off. */
+    int setDirect(int fd, boolean isDirect);
+
     /** {@code fsync(2)}. */
     int sync(int fd);
 

@@ -20,6 +20,9 @@ public interface DetsimPathCalls {
     /** {@code stat(2)} and {@code lstat(2)}. */
     int stat(String path, boolean follow, DetsimStat into);
 
+    /** Returns the number of pages of a regular file that are not holes, and 0 for any other path. */
+    long usedPages(String path);
+
     /** {@code fstat(2)}. */
     int fstat(int fd, DetsimStat into);
 

@@ -9,6 +9,7 @@ import jdk.internal.misc.Unsafe;
 /** The functions on open files, on the disk of the calling process. */
 final class FileFunctions {
     private static final Unsafe U = Unsafe.getUnsafe();
+    private static final int EBADF = 9;
     private static final int EINVAL = 22;
     private static final int ENOTTY = 25;
     private static final int ENOSYS = 38;
@@ -20,7 +21,13 @@ final class FileFunctions {
     private static final int MAP_FIXED = 0x10;
     private static final int MAP_ANONYMOUS = 0x20;
     private static final int MADV_DONTNEED = 4;
+    private static final int O_ACCMODE = 3;
     private static final int O_APPEND = 0x400;
+    private static final int O_DIRECT = 0x4000;
+    /** Linux sets it for each file of a 64-bit process. */
+    private static final int O_LARGEFILE = 0x8000;
+    private static final int SECTOR = 512;
+    private static final int LAST_ADVICE = 5;
     // Where lseek(2) begins to count.
     private static final int SEEK_SET = 0;
     private static final int SEEK_CUR = 1;
@@ -55,6 +62,9 @@ final class FileFunctions {
     }
 
     static long pread(int fd, long to, long count, long position) {
+        if (isMisaligned(fd, to, count, position)) {
+            return fail(EINVAL);
+        }
         byte[] bytes = new byte[(int) count];
         int n = files().read(fd, ByteBuffer.wrap(bytes), position);
         MemoryFunctions.put(bytes, Math.max(0, n), to);
@@ -62,11 +72,23 @@ final class FileFunctions {
     }
 
     static long write(int fd, long from, long count) {
+        if (fd == 1 || fd == 2) {
+            (fd == 1 ? System.out : System.err).write(MemoryFunctions.bytes(from, (int) count), 0, (int) count);
+            return count;
+        }
         return pwrite(fd, from, count, -1);
     }
 
+    /** Direct I/O transfers whole sectors, from and to aligned memory. */
+    private static boolean isMisaligned(int fd, long address, long count, long position) {
+        int flags = files().flags(fd);
+        return flags >= 0 && (flags & O_DIRECT) != 0 && count != 0
+                && (address | count | (position < 0 ? files().seek(fd, -1) : position)) % SECTOR != 0;
+    }
+
     static long pwrite(int fd, long from, long count, long position) {
-        return result(files().write(fd, ByteBuffer.wrap(MemoryFunctions.bytes(from, (int) count)), position));
+        return isMisaligned(fd, from, count, position) ? fail(EINVAL)
+                : result(files().write(fd, ByteBuffer.wrap(MemoryFunctions.bytes(from, (int) count)), position));
     }
 
     /** Parts ({@code struct iovec}) in turn: an address and a length each. */
@@ -110,16 +132,25 @@ final class FileFunctions {
         return fail(EOPNOTSUPP);
     }
 
+    /** It grows the file, as the C library does on a file system without {@code fallocate}. It returns its error. */
     static int posixFallocate(int fd, long position, long length) {
-        return EOPNOTSUPP;
+        int flags = files().flags(fd);
+        if (flags >= 0 && (position < 0 || length <= 0)) {
+            return EINVAL;
+        }
+        var stat = new DetsimStat();
+        if (flags < 0 || (flags & O_ACCMODE) == 0 || DetsimWorld.current().files().paths().fstat(fd, stat) < 0) {
+            return EBADF;
+        }
+        return stat.size >= position + length ? 0 : -files().truncate(fd, position + length);
     }
 
     static int posixFadvise(int fd, long position, long length, int advice) {
-        return 0;
+        return files().flags(fd) < 0 ? EBADF : length < 0 || advice < 0 || advice > LAST_ADVICE ? EINVAL : 0;
     }
 
     static long readahead(int fd, long position, long count) {
-        return 0;
+        return files().flags(fd) < 0 ? fail(EBADF) : 0;
     }
 
     static int syncFileRange(int fd, long position, long length, int flags) {
@@ -171,11 +202,19 @@ final class FileFunctions {
         return switch (command) {
             case F_SETLK, F_SETLKW -> lock(fd, argument, command == F_SETLKW);
             case F_GETLK -> findLock(fd, argument);
-            case F_GETFL -> 2;
+            case F_GETFL -> fd >= 0 && fd <= 2 ? 2 : files().flags(fd) < 0 ? fail(EBADF) : files().flags(fd) | O_LARGEFILE;
             case F_GETFD, F_SETFD, F_SET_RW_HINT -> 0;
-            case F_SETFL -> (argument & O_APPEND) == 0 ? 0 : SystemFunctions.unknown("fcntl(F_SETFL, O_APPEND)");
+            case F_SETFL -> setFlags(fd, argument);
             default -> SystemFunctions.unknown("fcntl(" + command + ")");
         };
+    }
+
+    private static int setFlags(int fd, long wanted) {
+        int flags = files().flags(fd);
+        if (flags >= 0 && (wanted & ~flags & O_APPEND) != 0) {
+            return SystemFunctions.unknown("fcntl(F_SETFL, O_APPEND)");
+        }
+        return fd >= 0 && fd <= 2 ? 0 : (int) result(files().setDirect(fd, (wanted & O_DIRECT) != 0));
     }
 
     /** By a {@code struct flock}: type (2 bytes), whence (2), start (8) and length (8), each where it is aligned. */

@@ -12,6 +12,8 @@ final class NativeProcess {
     /** How many of them are initialised. */
     private int initialized;
     final Waiters waiters = new Waiters();
+    /** The time that its CPU clocks show. */
+    long cpuNanos;
     private final Map<Integer, NativeThread> threads = new HashMap<>();
     /** Threads by the number that C code knows, from 1 on. */
     final List<NativeThread> byId = new ArrayList<>();

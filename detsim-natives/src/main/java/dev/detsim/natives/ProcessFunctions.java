@@ -15,9 +15,19 @@ final class ProcessFunctions {
     private static final int TICKS_PER_SECOND = 100;
     // Names of sysconf(3).
     private static final int SC_CLK_TCK = 2;
+    private static final int SC_OPEN_MAX = 4;
     private static final int SC_PAGESIZE = 30;
+    private static final int SC_IOV_MAX = 60;
     private static final int SC_NPROCESSORS_CONF = 83;
     private static final int SC_NPROCESSORS_ONLN = 84;
+    private static final int SC_PHYS_PAGES = 85;
+    private static final int SC_AVPHYS_PAGES = 86;
+    private static final int SC_HOST_NAME_MAX = 180;
+    private static final int SC_LEVEL1_DCACHE_LINESIZE = 190;
+    private static final int MOST_BUFFERS = 1024;
+    private static final int CACHE_LINE = 64;
+    /** Stands for the management bean, which reports the same machine. */
+    private static final Object MACHINE = new Object();
     private static final Unsafe U = Unsafe.getUnsafe();
 
     private ProcessFunctions() {
@@ -107,6 +117,12 @@ final class ProcessFunctions {
             case SC_CLK_TCK -> TICKS_PER_SECOND;
             case SC_PAGESIZE -> PAGE;
             case SC_NPROCESSORS_CONF, SC_NPROCESSORS_ONLN -> Runtime.getRuntime().availableProcessors();
+            case SC_OPEN_MAX -> DetsimManagementHooks.mostDescriptors(MACHINE);
+            case SC_PHYS_PAGES -> DetsimManagementHooks.machineMemory(MACHINE) / PAGE;
+            case SC_AVPHYS_PAGES -> DetsimManagementHooks.freeMachineMemory(MACHINE) / PAGE;
+            case SC_IOV_MAX -> MOST_BUFFERS;
+            case SC_HOST_NAME_MAX -> UTSNAME_TEXT - 1;
+            case SC_LEVEL1_DCACHE_LINESIZE -> CACHE_LINE;
             default -> -1;
         };
     }

@@ -12,6 +12,8 @@ final class TimeFunctions {
     private static final long MICRO = 1_000;
     private static final long SECOND = 1_000_000_000;
     private static final int TM_BYTES = 56;
+    private static final int CLOCK_PROCESS_CPUTIME_ID = 2;
+    private static final int CLOCK_THREAD_CPUTIME_ID = 3;
 
     private TimeFunctions() {
     }
@@ -24,7 +26,7 @@ final class TimeFunctions {
     }
 
     static int clockGettime(int clock, long to) {
-        long now = now(clock);
+        long now = clock == CLOCK_PROCESS_CPUTIME_ID || clock == CLOCK_THREAD_CPUTIME_ID ? cpuTime() : now(clock);
         U.putLong(to, now / SECOND);
         U.putLong(to + 8, now % SECOND);
         return 0;
@@ -36,7 +38,14 @@ final class TimeFunctions {
     }
 
     static long clock() {
-        return DetsimWorld.current().nanoTime() / MICRO;
+        return cpuTime() / MICRO;
+    }
+
+    /** Computing takes no virtual time. Each read advances this clock, so that a loop which waits for it ends. */
+    private static long cpuTime() {
+        NativeProcess process = NativeProcess.current();
+        process.cpuNanos += MICRO;
+        return process.cpuNanos;
     }
 
     static long time(long to) {

@@ -17,7 +17,7 @@ import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -162,17 +162,21 @@ final class FileCommands {
                 + Math.ceilDiv(100 * used, Math.max(1, used + available)) + "% /\n";
     }
 
-    /** Counts whole blocks, and a file with several hard links once. */
+    /** Counts whole blocks without holes, and a file with several hard links once. */
     private static long usedKilobytes(Path root) throws IOException {
-        var files = new ArrayList<BasicFileAttributes>();
+        var seen = new HashSet<Object>(); // never iterated
+        long blocks = 0;
         try (Stream<Path> paths = Files.walk(root)) {
             for (Path path : paths.toList()) {
-                files.add(Files.readAttributes(path, BasicFileAttributes.class, NOFOLLOW_LINKS));
+                var file = Files.readAttributes(path, BasicFileAttributes.class, NOFOLLOW_LINKS);
+                if (!file.isSymbolicLink() && seen.add(file.fileKey())) {
+                    blocks += file.isRegularFile()
+                            ? DetsimWorld.current().files().paths().usedPages(path.toAbsolutePath().toString())
+                            : Math.ceilDiv(file.size(), BLOCK);
+                }
             }
         }
-        return files.stream().filter(file -> !file.isSymbolicLink())
-                .collect(Collectors.toMap(BasicFileAttributes::fileKey, BasicFileAttributes::size, Math::max)).values()
-                .stream().mapToLong(size -> Math.ceilDiv(size, BLOCK) * BLOCK / KILOBYTE).sum();
+        return blocks * BLOCK / KILOBYTE;
     }
 
     private static String describe(String operand, Path path) throws IOException {

@@ -39,6 +39,22 @@ record NativeFiles(DiskEffects effects, OpenFiles open) implements DetsimNativeF
     }
 
     @Override
+    public int flags(int fd) {
+        OpenFile file = open.get(fd);
+        return file == null ? -Errno.EBADF : file.flags();
+    }
+
+    @Override
+    public int setDirect(int fd, boolean isDirect) {
+        OpenFile file = open.get(fd);
+        if (file == null) {
+            return -Errno.EBADF;
+        }
+        file.setDirect(isDirect);
+        return 0;
+    }
+
+    @Override
     public int sync(int fd) {
         return open.sync(fd);
     }

@@ -1,5 +1,6 @@
 package dev.detsim.fs.jdk;
 
+import dev.detsim.fs.model.RegularFile;
 import dev.detsim.core.driver.Owner;
 import dev.detsim.fs.model.Descriptors;
 import dev.detsim.fs.model.Disk;
@@ -128,6 +129,15 @@ final class PathCalls implements DetsimPathCalls {
     }
 
     // ---- looking
+
+    @Override
+    public long usedPages(String path) {
+        if (!(effects.look(path, false).look(path, false).value() instanceof RegularFile file)) {
+            return 0;
+        }
+        files.mapped().settle(file);
+        return file.usedPages();
+    }
 
     @Override
     public int stat(String path, boolean follow, DetsimStat into) {

@@ -7,7 +7,7 @@ import java.util.function.IntUnaryOperator;
 public final class OpenFile {
     private final Disk disk;
     private final Inode inode;
-    private final int flags;
+    private int flags;
     private final String name;
     private long position;
     private int heard;
@@ -37,6 +37,16 @@ public final class OpenFile {
     /** Whether each write is to be followed by an fsync. */
     public boolean syncs() {
         return OpenFlags.has(flags, OpenFlags.O_DSYNC);
+    }
+
+    /** Returns its flags, without those that only apply to opening it. */
+    public int flags() {
+        return flags & ~(OpenFlags.O_CREAT | OpenFlags.O_EXCL | OpenFlags.O_TRUNC | OpenFlags.O_CLOEXEC);
+    }
+
+    /** Sets or clears {@code O_DIRECT}. */
+    public void setDirect(boolean isDirect) {
+        flags = isDirect ? flags | OpenFlags.O_DIRECT : flags & ~OpenFlags.O_DIRECT;
     }
 
     /** Whether it may be read. */

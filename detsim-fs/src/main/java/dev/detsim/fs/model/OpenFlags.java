@@ -24,6 +24,10 @@ public final class OpenFlags {
     public static final int O_SYNC = 04010000;
     /** Fails if the last name is a symbolic link. The number is that of x86-64, on any machine. */
     public static final int O_NOFOLLOW = 0400000;
+    /** Transfers from C code must be aligned. */
+    static final int O_DIRECT = 040000;
+    /** A flag of the descriptor, which has no effect. */
+    static final int O_CLOEXEC = 02000000;
 
     private OpenFlags() {
     }

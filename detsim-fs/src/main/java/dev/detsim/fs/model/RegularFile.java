@@ -1,5 +1,6 @@
 package dev.detsim.fs.model;
 
+import java.util.stream.LongStream;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,12 @@ public final class RegularFile extends Inode {
     /** Returns whether the page that contains this position was never written, and so reads as zeros. */
     public boolean isHole(long position) {
         return content.isHole(position);
+    }
+
+    /** Returns the number of pages that are not holes. */
+    public long usedPages() {
+        long end = Math.min(size(), Content.WRITABLE);
+        return LongStream.range(0, Math.ceilDiv(end, Content.PAGE)).filter(page -> !isHole(page * Content.PAGE)).count();
     }
 
     /** What has happened to its bytes since they were last durable; they change through this only. */

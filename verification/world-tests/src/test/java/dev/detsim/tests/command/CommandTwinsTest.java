@@ -1,5 +1,6 @@
 package dev.detsim.tests.command;
 
+import java.io.RandomAccessFile;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -61,6 +62,17 @@ class CommandTwinsTest {
         seen.answer(run("ln", "-sf", "hard", "soft"));
         seen.answer(Files.readSymbolicLink(home.resolve("soft")) + " " + run("ls", "-ld", "hard").words().get(1));
         assertThat(Long.parseLong(run("du", "-sk", ".").words().getFirst())).isBetween(100L, 120L);
+    }
+
+    @TwinTest(seeds = 2)
+    void theHolesOfASparseFileUseNoSpace(Seen seen) throws Exception {
+        try (var file = new RandomAccessFile(home.resolve("sparse").toFile(), "rw")) {
+            file.setLength(100 << 20);
+            seen.answer(run("du", "-sk", "sparse"));
+            file.seek(1 << 20);
+            file.write(new byte[5_000]);
+            seen.answer(run("du", "-sk", "sparse"));
+        }
     }
 
     @TwinTest(seeds = 2)

@@ -1,5 +1,8 @@
 package dev.detsim.tests.natives;
 
+import java.util.stream.IntStream;
+import java.util.function.LongSupplier;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_DOUBLE;
@@ -32,7 +35,12 @@ import org.junit.jupiter.api.condition.OS;
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
 class ForeignCallsTest {
     private static final Linker LINKER = Linker.nativeLinker();
+    private static final int O_APPEND = 0x400;
+    private static final int O_DSYNC = 0x1000;
+    private static final int O_DIRECT = 0x4000;
     private static final int O_DIRECTORY = 0x10000;
+    private static final int F_GETFL = 3;
+    private static final int F_SETFL = 4;
 
     private static MethodHandle function(String name, FunctionDescriptor type, Linker.Option... options) {
         return LINKER.downcallHandle(LINKER.defaultLookup().findOrThrow(name), type, options);
@@ -80,6 +88,47 @@ class ForeignCallsTest {
         seen.answer(function("read", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG),
                 Linker.Option.critical(true)).invoke(descriptor, onHeap, 8L) + " " + onHeap.get(JAVA_BYTE, 1));
         seen.answer(call("posix_fadvise", descriptor, 0L, 0L, 4) + " " + call("close", descriptor));
+    }
+
+    /** Each small call, on a file in each mode and on a closed descriptor. */
+    @TwinTest(seeds = 2)
+    void smallCallsAnswerAsOnLinux(Seen seen) throws Exception {
+        MemorySegment page = Arena.ofAuto().allocate(8192, 4096);
+        for (int flags : new int[] {0, 1, 2, 2 | O_APPEND, 1 | O_DSYNC, -1}) {
+            Path file = Files.write(Files.createTempFile("libc", ""), new byte[10]);
+            int fd = flags < 0 ? 9_999 : call("open", Arena.ofAuto().allocateFrom(file.toString()), flags);
+            seen.answer(flags + ": " + List.of(call("fcntl", fd, F_GETFL, 0L),
+                    call("fcntl", fd, F_SETFL, (long) Math.max(0, flags)), call("posix_fadvise", fd, 0L, 0L, 4),
+                    call("posix_fadvise", fd, 0L, 0L, 99), call("posix_fallocate", fd, 0L, 5L), Files.size(file),
+                    call("posix_fallocate", fd, 0L, 0L), call("posix_fallocate", fd, 100L, 1L << 20), Files.size(file)));
+        }
+        seen.answer(call("write", 2, page, 0L) + " " + call("sysconf", 60) + " " + call("sysconf", 180));
+        assertThat(IntStream.of(4, 85, 86, 190).map(name -> call("sysconf", name))).allMatch(value -> value > 0);
+    }
+
+    /** File systems that keep their files in memory accept any alignment. */
+    @TwinTest(seeds = 2)
+    void directTransfersMustBeAligned(Seen seen) throws Exception {
+        MemorySegment page = Arena.ofAuto().allocate(8192, 4096);
+        Path file = Files.createTempFile("libc", "");
+        assumeFalse(Files.getFileStore(file).type().equals("tmpfs"));
+        for (boolean isSetLater : new boolean[] {false, true}) {
+            int fd = call("open", Arena.ofAuto().allocateFrom(file.toString()), isSetLater ? 2 : 2 | O_DIRECT);
+            seen.answer(List.of(isSetLater ? call("fcntl", fd, F_SETFL, (long) O_DIRECT) : 0,
+                    call("write", fd, page, 100L), call("write", fd, page, 4096L), call("pwrite", fd, page, 4096L, 1L),
+                    call("pread", fd, page, 100L, 0L), call("pread", fd, page.asSlice(1), 4096L, 0L),
+                    call("pread", fd, page, 4096L, 0L), call("fcntl", fd, F_SETFL, 0L), call("write", fd, page, 100L)));
+        }
+    }
+
+    @TwinTest(seeds = 2)
+    void aSleepUsesNoCpuTime(Seen seen) throws Exception {
+        MemorySegment time = Arena.ofAuto().allocate(JAVA_LONG, 2);
+        LongSupplier nanos = () -> call("clock_gettime", 3, time) + time.getAtIndex(JAVA_LONG, 0) * 1_000_000_000
+                + time.getAtIndex(JAVA_LONG, 1);
+        long first = nanos.getAsLong();
+        long before = nanos.getAsLong();
+        seen.answer(call("usleep", 200_000) + " " + (before > first) + " " + (nanos.getAsLong() - before < 150_000_000));
     }
 
     @Test
