@@ -66,8 +66,8 @@
     <!-- C2 and a collector with threads of its own pay only where a JVM lives long: in the profiles raft and proof. -->
     <jvm.options>${c1.options}</jvm.options>
     <!-- For every JVM that runs tests. Modules whose tests run with the agent put it after this. Huge pages, which only Linux has, make
-         worlds an eighth faster. -->
-    <argLine>-Xmx2g ${jvm.options} -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</argLine>
+         worlds an eighth faster. The size of the metaspace saves full collections while classes load. -->
+    <argLine>-Xmx2g -XX:MetaspaceSize=256m ${jvm.options} -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</argLine>
     <!-- The profiles "slow" and "proof" run the tests with those tags. -->
     <excludedGroups>slow,proof</excludedGroups>
     <!-- A slow module sets "groups" to this, so that the profile "slow" also runs its tests without a tag. -->
@@ -179,6 +179,9 @@
               <arg>-J-XX:SharedArchiveFile=${javac.archive}</arg>
               <arg>-J-Xlog:disable</arg>
               <arg>-J-XX:+UseSerialGC</arg>
+              <arg>-J-XX:MetaspaceSize=256m</arg>
+              <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+              <arg>-J-XX:+UseTransparentHugePages</arg>
               <!-- What Error Prone uses of the compiler, which is a process of its own. -->
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>

@@ -1,5 +1,7 @@
 package dev.detsim.tests.jvm;
 
+import java.util.Optional;
+import java.nio.file.Files;
 import dev.detsim.tests.docs.Repository;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -18,6 +20,10 @@ import java.util.stream.Stream;
 public final class AnotherJvm {
     /** Without C2, the default is 48 MB, which large programs fill. */
     static final String CODE_CACHE = "-XX:ReservedCodeCacheSize=200m";
+    /** By default, the JVM makes a full collection each time that its classes have grown by a few megabytes. */
+    static final String METASPACE = "-XX:MetaspaceSize=256m";
+    /** They save two thirds of a JVM's page faults. Empty unless Linux offers them on request. */
+    static final Optional<String> HUGE_PAGES = Optional.of("-XX:+UseTransparentHugePages").filter(any -> offersHugePages());
 
     private final List<String> mainAndArguments;
     private final List<String> options = new ArrayList<>();
@@ -141,7 +147,17 @@ public final class AnotherJvm {
     private List<String> tuning() {
         return Stream.of(unlessChosen("-XX:TieredStopAtLevel=1", "-Xint|-Xcomp|-XX:.*Tiered.*"),
                 unlessChosen(CODE_CACHE, "-XX:ReservedCodeCacheSize=.*"),
+                unlessChosen(METASPACE, "-XX:(Max)?MetaspaceSize=.*"),
+                HUGE_PAGES.stream().flatMap(option -> unlessChosen(option, "-XX:[+-]Use\\w*(Pages|ZGC)")),
                 unlessChosen("-XX:+UseSerialGC", "-XX:[+-]Use\\w*GC")).flatMap(option -> option).toList();
+    }
+
+    private static boolean offersHugePages() {
+        try {
+            return Files.readString(Path.of("/sys/kernel/mm/transparent_hugepage/enabled")).contains("[madvise]");
+        } catch (IOException absent) {
+            return false;
+        }
     }
 
     private Stream<String> unlessChosen(String option, String choices) {

@@ -11,7 +11,8 @@ import java.util.Map;
  */
 public record BuildShell(Path directory, Map<String, String> variables) {
     /** The JVMs of such a build end before C2 would pay. With these options, the build takes about half the CPU time. */
-    public static final String SHORT_LIVED = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC " + AnotherJvm.CODE_CACHE;
+    public static final String SHORT_LIVED = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC " + AnotherJvm.CODE_CACHE + " "
+            + AnotherJvm.METASPACE + AnotherJvm.HUGE_PAGES.map(" "::concat).orElse("");
 
     /** Creates a shell without further variables. */
     public BuildShell(Path directory) {
