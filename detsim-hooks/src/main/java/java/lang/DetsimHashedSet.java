@@ -14,5 +14,4 @@ final class DetsimHashedSet {
         words[bit / Long.SIZE & words.length - 1] |= 1L << bit;
     }
 
-    
 }

@@ -29,7 +29,7 @@ final class DetsimRaceTable {
     final LongSupplier draws;
     final DetsimShadowMemory memory = new DetsimShadowMemory();
     final DetsimFieldOffsets offsets = new DetsimFieldOffsets();
-    
+
     /** The pairs of lines that have accessed the same memory from different threads or tasks, in their order. */
     final DetsimHashedSet sharing = new DetsimHashedSet(1 << 14);
     /** The races that the witness knows. */

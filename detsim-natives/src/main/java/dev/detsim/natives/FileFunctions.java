@@ -202,7 +202,8 @@ final class FileFunctions {
         return switch (command) {
             case F_SETLK, F_SETLKW -> lock(fd, argument, command == F_SETLKW);
             case F_GETLK -> findLock(fd, argument);
-            case F_GETFL -> fd >= 0 && fd <= 2 ? 2 : files().flags(fd) < 0 ? fail(EBADF) : files().flags(fd) | O_LARGEFILE;
+            case F_GETFL ->
+                fd >= 0 && fd <= 2 ? 2 : files().flags(fd) < 0 ? fail(EBADF) : files().flags(fd) | O_LARGEFILE;
             case F_GETFD, F_SETFD, F_SET_RW_HINT -> 0;
             case F_SETFL -> setFlags(fd, argument);
             default -> SystemFunctions.unknown("fcntl(" + command + ")");

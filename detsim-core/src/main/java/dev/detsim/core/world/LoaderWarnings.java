@@ -1,10 +1,10 @@
 package dev.detsim.core.world;
 
-import org.jspecify.annotations.Nullable;
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.world.diagnostics.RunLog;
 import java.lang.invoke.MethodHandles.Lookup;
 import java.lang.invoke.MethodType;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A run's warnings about the class loaders that its processes have created.

@@ -1,6 +1,5 @@
 package dev.detsim.core.world;
 
-import java.util.concurrent.locks.LockSupport;
 import static java.util.Objects.requireNonNull;
 
 import dev.detsim.EscapeError;
@@ -34,6 +33,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
 

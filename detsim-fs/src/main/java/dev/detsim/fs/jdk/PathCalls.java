@@ -1,6 +1,5 @@
 package dev.detsim.fs.jdk;
 
-import dev.detsim.fs.model.RegularFile;
 import dev.detsim.core.driver.Owner;
 import dev.detsim.fs.model.Descriptors;
 import dev.detsim.fs.model.Disk;
@@ -8,6 +7,7 @@ import dev.detsim.fs.model.Errno;
 import dev.detsim.fs.model.Found;
 import dev.detsim.fs.model.Inode;
 import dev.detsim.fs.model.OpenFile;
+import dev.detsim.fs.model.RegularFile;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.detsim.fs.model;
 
-import java.util.stream.LongStream;
 import java.nio.ByteBuffer;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** A regular file. */
@@ -47,7 +47,8 @@ public final class RegularFile extends Inode {
     /** Returns the number of pages that are not holes. */
     public long usedPages() {
         long end = Math.min(size(), Content.WRITABLE);
-        return LongStream.range(0, Math.ceilDiv(end, Content.PAGE)).filter(page -> !isHole(page * Content.PAGE)).count();
+        return LongStream.range(0, Math.ceilDiv(end, Content.PAGE)).filter(page -> !isHole(page * Content.PAGE))
+                .count();
     }
 
     /** What has happened to its bytes since they were last durable; they change through this only. */

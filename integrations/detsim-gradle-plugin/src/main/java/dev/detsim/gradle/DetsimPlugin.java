@@ -57,7 +57,8 @@ public final class DetsimPlugin implements Plugin<Project> {
             report(task);
             Frameworks.check(task);
             task.doFirst(new JvmUpgrade(project, test.get(), libraries));
-            buildFile.afterwards(() -> WorldsTest.copy(test.get(), task));
+            var copier = WorldsTest.copier(task);
+            buildFile.afterwards(() -> copier.accept(test.get()));
         });
         // Last, because a build may give all its test tasks an older JDK.
         buildFile.afterwards(() -> simulated.configure(task -> WorldsTest.selectJdk(task, project)));

@@ -1,21 +1,54 @@
 package dev.detsim.gradle;
 
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.gradle.api.Project;
 import org.gradle.api.Task;
 import org.gradle.api.file.FileCollection;
 import org.gradle.api.plugins.JavaBasePlugin;
+import org.gradle.api.provider.Provider;
 import org.gradle.api.tasks.testing.Test;
-import org.gradle.api.tasks.testing.junit.JUnitOptions;
-import org.gradle.api.tasks.testing.junitplatform.JUnitPlatformOptions;
 import org.gradle.jvm.toolchain.JavaToolchainService;
+import org.jspecify.annotations.Nullable;
 
 /** The task that runs the tests of {@code test} in worlds, as the project has configured them there. */
 final class WorldsTest {
     static final String NAME = "detsimTest";
     /** A property of test tasks since Gradle 9. */
     private static final String FAILS_WITHOUT_TESTS = "failOnNoDiscoveredTests";
+
+    private static final List<Value<?>> VALUES = List.of(new Value<>(Test::getWorkingDir, Test::setWorkingDir),
+            new Value<>(Test::getMinHeapSize, Test::setMinHeapSize),
+            new Value<>(Test::getMaxHeapSize, Test::setMaxHeapSize),
+            new Value<>(Test::getEnableAssertions, Test::setEnableAssertions),
+            new Value<>(Test::getDefaultCharacterEncoding, Test::setDefaultCharacterEncoding),
+            new Value<>(task -> task.getModularity().getInferModulePath().get(),
+                    (task, infers) -> task.getModularity().getInferModulePath().set(infers)),
+            new Value<>(task -> task.getFilter().isFailOnNoMatchingTests(),
+                    (task, fails) -> task.getFilter().setFailOnNoMatchingTests(fails)),
+            new Value<>(
+                    task -> task.hasProperty(FAILS_WITHOUT_TESTS)
+                            ? ((Provider<?>) task.property(FAILS_WITHOUT_TESTS)).get() : "",
+                    (task, fails) -> task.setProperty(FAILS_WITHOUT_TESTS, fails)));
+
+    /** A setting that has a single value. */
+    private record Value<T extends @Nullable Object>(Function<Test, T> getter, BiConsumer<Test, T> setter) {
+        Consumer<Test> copier(Test to) {
+            T initial = getter.apply(to);
+            return from -> {
+                if (Objects.equals(getter.apply(to), initial) && !Objects.equals(getter.apply(from), initial)) {
+                    setter.accept(to, getter.apply(from));
+                }
+            };
+        }
+    }
 
     private WorldsTest() {
     }
@@ -32,44 +65,49 @@ final class WorldsTest {
                         .set(project.provider(() -> DetsimPlugin.jdkOfWorlds(project)))));
     }
 
-    static void copy(Test from, Test to) {
-        to.useJUnitPlatform(options -> {
-            if (from.getOptions() instanceof JUnitPlatformOptions own) {
-                options.copyFrom(own);
-            } else if (from.getOptions() instanceof JUnitOptions own) {
-                // The Vintage engine presents a category as a tag.
-                options.includeTags(own.getIncludeCategories().toArray(String[]::new));
-                options.excludeTags(own.getExcludeCategories().toArray(String[]::new));
-            }
-        });
-        if (Frameworks.usesTestNg(from) && !Frameworks.canSimulateTestNg(from)) {
-            Frameworks.warnOfTestNg(to);
+    /**
+     * Returns the action that copies the settings of {@code test}. Call it before the build file configures the task. What that file then sets on
+     * the task itself replaces a single value of {@code test}, and adds to a collection.
+     */
+    static Consumer<Test> copier(Test to) {
+        var values = VALUES.stream().map(value -> value.copier(to)).toList();
+        var properties = new HashMap<>(to.getSystemProperties());
+        var environment = new HashMap<>(to.getEnvironment());
+        int arguments = jvmArgs(to).size();
+        return from -> {
+            values.forEach(value -> value.accept(from));
+            var ownProperties = changes(properties, to.getSystemProperties());
+            to.setSystemProperties(from.getSystemProperties());
+            Frameworks.copyTestNgGroups(from, to);
+            to.systemProperties(ownProperties);
+            var ownVariables = changes(environment, to.getEnvironment());
+            to.environment(from.getEnvironment());
+            to.environment(ownVariables);
+            copyJvmArgs(from, to, jvmArgs(to).stream().skip(arguments).toList());
+            TestSelection.copy(from, to);
+            to.dependsOn((Callable<Object>) () -> prerequisites(from, to));
+        };
+    }
+
+    private static Map<String, Object> changes(Map<String, Object> before, Map<String, Object> now) {
+        var changes = new HashMap<>(now);
+        changes.entrySet().removeAll(before.entrySet());
+        return changes;
+    }
+
+    private static List<String> jvmArgs(Test task) {
+        return Objects.requireNonNullElse(task.getJvmArgs(), List.of());
+    }
+
+    /** A build may give the same arguments to all of its test tasks. */
+    private static void copyJvmArgs(Test from, Test to, List<String> own) {
+        to.setJvmArgs(jvmArgs(from));
+        if (Collections.indexOfSubList(jvmArgs(from), own) < 0) {
+            to.jvmArgs(own);
         }
-        to.setTestClassesDirs(from.getTestClassesDirs());
-        to.setIncludes(from.getIncludes());
-        to.setExcludes(from.getExcludes());
-        from.getFilter().getIncludePatterns().forEach(to.getFilter()::includeTestsMatching);
-        from.getFilter().getExcludePatterns().forEach(to.getFilter()::excludeTestsMatching);
-        to.setSystemProperties(from.getSystemProperties());
-        Frameworks.copyTestNgGroups(from, to);
-        to.setJvmArgs(from.getJvmArgs());
         // JaCoCo gives each task an agent of its own.
         from.getJvmArgumentProviders().stream().filter(provider -> !provider.getClass().getName().contains("Jacoco"))
                 .forEach(to.getJvmArgumentProviders()::add);
-        to.environment(from.getEnvironment());
-        if (to.getWorkingDir().equals(to.getProject().getProjectDir())) {
-            to.setWorkingDir(from.getWorkingDir());
-        }
-        to.setMinHeapSize(from.getMinHeapSize());
-        to.setMaxHeapSize(from.getMaxHeapSize());
-        to.setEnableAssertions(from.getEnableAssertions());
-        to.setDefaultCharacterEncoding(from.getDefaultCharacterEncoding());
-        to.getModularity().getInferModulePath().set(from.getModularity().getInferModulePath());
-        to.getFilter().setFailOnNoMatchingTests(from.getFilter().isFailOnNoMatchingTests());
-        if (from.hasProperty(FAILS_WITHOUT_TESTS)) {
-            to.setProperty(FAILS_WITHOUT_TESTS, from.property(FAILS_WITHOUT_TESTS));
-        }
-        to.dependsOn((Callable<Object>) () -> prerequisites(from, to));
     }
 
     /** A build may make {@code test} depend on this very task. */

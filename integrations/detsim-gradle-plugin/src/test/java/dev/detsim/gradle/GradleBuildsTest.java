@@ -110,6 +110,14 @@ class GradleBuildsTest {
 
         assertThat(build.run("./gradlew :configured:test :configured:detsimTest")).contains("BUILD SUCCESSFUL",
                 "SettingsTest.countsSeeds: ran 3 of 3 seeds", "SettingsTest: ran 3 of 3 seeds");
+        Path simulated = folder.resolve("configured/build/test-results/detsimTest");
+        assertThat(simulated.toFile().list()).containsExactlyInAnyOrder("binary", "TEST-SettingsTest.xml",
+                "TEST-OwnCheck.xml");
+        assertThat(simulated.resolve("TEST-OwnCheck.xml")).content()
+                .contains("settings: red large own", "java.net=", "java.text=", "-Xmx600m")
+                .doesNotContain("atNight", "withoutSimulation");
+        assertThat(simulated.resolveSibling("test").toFile().list()).contains("TEST-SlowCheck.xml")
+                .doesNotContain("TEST-ManualCheck.xml");
         var budgeted = build.run("DETSIM_SEEDS=2 DETSIM_BUDGET=10m ./gradlew :configured:test");
         assertThat(budgeted).contains("ran 2 of 2 seeds");
         // With a budget, the first seed, which is the slowest, runs before Gradle hears of the test.

@@ -25,6 +25,9 @@ enum Runner {
     /** Builds bind Failsafe to any of these phases. */
     private static final String FAILSAFE_PHASES = "test|package|(pre-|post-)?integration-test|verify";
 
+    /** Builds switch an execution off with any other name, such as {@code none}. */
+    private static final String LATER_PHASES = FAILSAFE_PHASES + "|prepare-package|install|deploy";
+
     private final String plugin;
     private final String goal;
     private final Optional<String> verdict;
@@ -58,6 +61,16 @@ enum Runner {
     /** How a project runs such tests. */
     List<TestExecution> executions(MavenProject project) {
         return TestExecution.of(own(project), goal, this == SUREFIRE ? goal : FAILSAFE_PHASES);
+    }
+
+    /** Returns a warning for each execution that the build binds to a phase which this runner does not take. */
+    List<String> leftOut(MavenProject project) {
+        var taken = executions(project).stream().map(TestExecution::id).toList();
+        return TestExecution.of(own(project), goal, LATER_PHASES).stream().map(TestExecution::id)
+                .filter(id -> !taken.contains(id))
+                .map(id -> ("The execution [%s] of %s is not simulated, because of its phase. To simulate its tests, bind it"
+                        + " to the phase [%s], or select them with -Dtest").formatted(id, plugin, goal))
+                .toList();
     }
 
     /** Returns whether the project's version of the plugin has the parameter {@code skipTests}, which Failsafe 3.6 has dropped. */

@@ -139,6 +139,7 @@ abstract class WorldsMojo extends AbstractMojo {
         var tested = project.getExecutionProject();
         session.setCurrentProject(tested);
         try {
+            runner.leftOut(tested).forEach(execution -> getLog().warn(execution));
             var runs = skipRules(project).activeExecutions();
             if (runs.size() < runner.executions(tested).size()) {
                 getLog().info("Tests are skipped.");
@@ -152,8 +153,8 @@ abstract class WorldsMojo extends AbstractMojo {
             for (var run : runs) {
                 run(tested, run, path, summary);
             }
-            if (runner.verdict().isPresent()) {
-                others().run(runner.of(tested), runner.verdict().get(), runs.get(0));
+            for (var run : runner.verdict().isPresent() ? runs : List.<TestExecution>of()) {
+                others().run(runner.of(tested), runner.verdict().orElseThrow(), run);
             }
         } finally {
             session.setCurrentProject(project);
@@ -254,12 +255,24 @@ abstract class WorldsMojo extends AbstractMojo {
         properties.put(ProjectJvm.PROPERTY, announce(upgrade.own(), run.id()).toString());
         work.ifPresent(length -> properties.put(WorkLength.PROPERTY, length.file()));
         var configuration = runner.only(session.getUserProperties().getProperty("test"),
-                SurefireConfiguration.of(own, argLine, properties));
+                forked(SurefireConfiguration.of(own, argLine, properties)));
         if (isSet("hunt") || isSet("budget")) {
             runInSharedTime(tested, run.id(), configuration);
         } else {
             others().run(runner.of(tested), runner.goal(), new TestExecution(run.id(), configuration));
         }
+    }
+
+    /** Surefire also reads {@code forkCount} and {@code jvm} from properties. */
+    private Xpp3Dom forked(Xpp3Dom configuration) throws MojoExecutionException {
+        var values = new TreeMap<String, String>();
+        if (text(Dom.value(configuration, "forkCount").orElse("${forkCount}")).strip().matches("[0.]+C?")) {
+            values.put("forkCount", "1");
+        }
+        if (!text("${jvm}").isEmpty()) {
+            values.put("jvm", ProjectJdk.selected(session, toolchains).orElse(ProjectJdk.ofMaven().java()));
+        }
+        return Xpp3Dom.mergeXpp3Dom(Dom.of("configuration", values), configuration);
     }
 
     /** Prints the upgrades, and returns the file from which the test JVM learns how to undo them. */

@@ -113,6 +113,23 @@ class ProjectsTest {
                 .contains("StockIT: seed ").doesNotContain("StockTest").contains("BUILD FAILURE");
     }
 
+    /** The properties {@code forkCount} and {@code jvm} must not take the tests out of their simulation. */
+    @Test
+    void eachExecutionIsVerifiedOrNamed() throws IOException, InterruptedException {
+        var project = builds.project("executions");
+        Path ownJava = project.resolve("jdk/bin/java");
+        Files.createDirectories(ownJava.getParent());
+        Files.writeString(ownJava, "#!/bin/sh\nexit 3\n");
+        assertThat(ownJava.toFile().setExecutable(true)).isTrue();
+        assertThat(builds.maven(project, GOAL + "test", GOAL + "integration-test", "-Ddetsim.seeds=1",
+                "-Ddetsim.races=off",
+                "-Ddetsim.allowUnsimulated=true", "-DforkCount=0", "-Djvm=" + ownJava))
+                .contains("The execution [late] of maven-surefire-plugin is not simulated",
+                        "1 test simulated, 1 not simulated",
+                        "There are test failures", "BUILD FAILURE")
+                .doesNotContain("forkCount should likely not be 0");
+    }
+
     @Test
     void skipTestsSkipsWhatTheProjectsOwnFailsafeWouldSkip() throws IOException, InterruptedException {
         assertThat(builds.maven(builds.project("upgrades"), GOAL + "integration-test", "-DskipTests"))

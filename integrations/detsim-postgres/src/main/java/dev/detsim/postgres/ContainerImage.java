@@ -1,20 +1,19 @@
 package dev.detsim.postgres;
 
-import dev.detsim.servers.common.TemplateCache;
-import dev.detsim.servers.common.RealCalls;
-import dev.detsim.postgres.server.Psql;
-import java.time.Instant;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.detsim.Sim;
 import dev.detsim.postgres.server.Cluster;
+import dev.detsim.postgres.server.Psql;
+import dev.detsim.servers.common.RealCalls;
+import dev.detsim.servers.common.TemplateCache;
 import dev.detsim.testcontainers.bridge.Image;
 import dev.detsim.testcontainers.bridge.Recipe;
 import dev.detsim.testcontainers.bridge.ServerUnavailable;
 import dev.detsim.testcontainers.bridge.UnsupportedFeature;
-
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,7 +26,8 @@ import java.util.Set;
 final class ContainerImage implements Image {
     private static final String SCRIPT = "/docker-entrypoint-initdb\\.d/[^/.][^/]*\\.sql";
     /** The entry point skips the other files of that directory. */
-    private static final String SKIPPED = "/docker-entrypoint-initdb\\.d/([^/]+/.*|\\..*|(?!.*\\.(sh|sql|sql\\.\\w+)$).*)";
+    private static final String SKIPPED =
+            "/docker-entrypoint-initdb\\.d/([^/]+/.*|\\..*|(?!.*\\.(sh|sql|sql\\.\\w+)$).*)";
     private static final Set<String> HONORED = Set.of("POSTGRES_DB", "POSTGRES_USER", "POSTGRES_PASSWORD",
             "POSTGRES_HOST_AUTH_METHOD", "POSTGRES_INITDB_ARGS");
     /** The arguments of {@code initdb} that change nothing for a client. */

@@ -1,10 +1,10 @@
 package dev.detsim.postgres;
 
-import dev.detsim.testcontainers.bridge.ServerUnavailable;
-import dev.detsim.servers.common.ServerException;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.detsim.servers.common.ServerException;
+import dev.detsim.testcontainers.bridge.ServerUnavailable;
 import dev.detsim.testcontainers.bridge.UnsupportedFeature;
 import java.io.IOException;
 import java.io.StringReader;

@@ -18,8 +18,9 @@ import java.util.Optional;
 /** Runs an init script with the real {@code psql}, over simulated connections. */
 final class PsqlSession {
     /** The commands that touch no file, program or other server. A backslash in their arguments could begin another command. */
-    private static final String LOCAL_COMMAND = "\\\\((un)?set|echo|warn|if|elif|else|endif|encoding|gset|(un)?restrict|timing|x)"
-            + "(\\s[^`\\\\]*)?|\\\\(gexec|g|q|quit)\\s*;?|\\\\c(onnect)?\\s+(\"[^\"=/`\\\\]+\"|[\\w$-]+)\\s*;?";
+    private static final String LOCAL_COMMAND =
+            "\\\\((un)?set|echo|warn|if|elif|else|endif|encoding|gset|(un)?restrict|timing|x)"
+                    + "(\\s[^`\\\\]*)?|\\\\(gexec|g|q|quit)\\s*;?|\\\\c(onnect)?\\s+(\"[^\"=/`\\\\]+\"|[\\w$-]+)\\s*;?";
     /** The types of the client's messages that the server does not answer. */
     private static final String UNANSWERED = "dXPBDECH";
     private static final int AUTHENTICATED = 0;
@@ -43,7 +44,8 @@ final class PsqlSession {
     }
 
     /** Runs a script whose bytes are given as ISO 8859-1. */
-    static void run(Sim sim, Postgres db, Cluster cluster, String path, String script) throws IOException, SQLException {
+    static void run(Sim sim, Postgres db, Cluster cluster, String path, String script)
+            throws IOException, SQLException {
         RealCalls real = ServerNode.realCalls(sim);
         Psql psql = real.get(() -> new Psql(cluster, script.getBytes(ISO_8859_1)));
         sim.onEnd(psql::close);

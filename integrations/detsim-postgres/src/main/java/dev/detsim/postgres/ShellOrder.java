@@ -4,7 +4,6 @@ import java.text.Normalizer;
 import java.util.Comparator;
 import java.util.Locale;
 
-
 /** The order in which the image's shell lists file names. */
 final class ShellOrder {
     /** Debian's {@code en_US} ignores case, accents and punctuation. Names that differ only in those may have another order there. */

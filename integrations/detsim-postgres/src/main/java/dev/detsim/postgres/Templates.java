@@ -1,7 +1,5 @@
 package dev.detsim.postgres;
 
-import java.time.Instant;
-import java.io.IOException;
 import dev.detsim.Node;
 import dev.detsim.Sim;
 import dev.detsim.postgres.Postgres.Migration;
@@ -10,9 +8,11 @@ import dev.detsim.postgres.server.Settings;
 import dev.detsim.postgres.server.Template;
 import dev.detsim.servers.common.ServerException;
 import dev.detsim.servers.common.TemplateCache;
+import java.io.IOException;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.stream.Stream;
 
 /** The data directories that migrations and init scripts have produced in this JVM. */
@@ -40,7 +40,8 @@ final class Templates {
     /** Returns the result of a container's init scripts. To be called outside the simulation. */
     static Path of(InitScripts scripts, Settings settings) throws IOException, InterruptedException {
         Path files = INITIALIZED.get(new Key(scripts, settings), sim -> migrate(sim,
-                db -> scripts.run(sim, db, settings.cluster()), settings, Duration.between(Instant.now(), scripts.time())));
+                db -> scripts.run(sim, db, settings.cluster()), settings,
+                Duration.between(Instant.now(), scripts.time())));
         Settings.checkAltered(files);
         return files;
     }

@@ -1,6 +1,5 @@
 package dev.detsim.postgres;
 
-import java.util.HashSet;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -69,19 +69,24 @@ class InitScriptsTest {
     void psqlGetsTheBytesAndRunsItsOwnCommands() throws Exception {
         requirePsql();
         Simulator.seed(0).run(sim -> {
-            start(sim, "db", true, Map.of("1.sql", """
-                    select 'create database shop' where not exists (select from pg_database where datname = 'shop') \\gexec
-                    \\connect shop
-                    \\set count 3
-                    set client_encoding = 'LATIN1';
-                    create table t (name text, n int default :count);
-                    copy t (name) from stdin;
-                    %s\\.
-                    """.formatted("Zoë\n".repeat(50_000))));
+            start(sim, "db", true,
+                    Map.of("1.sql",
+                            """
+                                    select 'create database shop' where not exists (select from pg_database where datname = 'shop') \\gexec
+                                    \\connect shop
+                                    \\set count 3
+                                    set client_encoding = 'LATIN1';
+                                    create table t (name text, n int default :count);
+                                    copy t (name) from stdin;
+                                    %s\\.
+                                    """
+                                    .formatted("Zoë\n".repeat(50_000))));
             assertThat(query("shop", "select concat(min(name), sum(n)) from t")).isEqualTo("Zoë150000");
             assertThatThrownBy(() -> start(sim, "broken", true, Map.of("1.sql", "select 1;\nselect 1 / 0;")))
-                    .isInstanceOf(SQLException.class).hasMessageContainingAll("1.sql] failed", "line 2", "division by zero");
-            assertThatThrownBy(() -> start(sim, "ended", true, Map.of("1.sql", "select pg_terminate_backend(pg_backend_pid());")))
+                    .isInstanceOf(SQLException.class)
+                    .hasMessageContainingAll("1.sql] failed", "line 2", "division by zero");
+            assertThatThrownBy(
+                    () -> start(sim, "ended", true, Map.of("1.sql", "select pg_terminate_backend(pg_backend_pid());")))
                     .isInstanceOf(SQLException.class).hasMessageContaining("terminating connection");
         });
     }
@@ -119,7 +124,8 @@ class InitScriptsTest {
                 .limit(3_000).filter(name -> seen.add(ShellOrder.letters(name))).toList();
         var sort = new ProcessBuilder("sh", "-c",
                 "localedef -i en_US -f UTF-8 ./en_US.utf8 && LOCPATH=$PWD LC_ALL=en_US.utf8 sort")
-                .directory(directory.toFile()).redirectInput(Files.write(directory.resolve("names"), names, UTF_8).toFile());
+                .directory(directory.toFile())
+                .redirectInput(Files.write(directory.resolve("names"), names, UTF_8).toFile());
         assertThat(names.stream().sorted(ShellOrder.of("17", "en_US.utf8")).collect(Collectors.joining("\n", "", "\n")))
                 .isEqualTo(Programs.output(sort.start()));
     }

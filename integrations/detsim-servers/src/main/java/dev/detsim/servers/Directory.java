@@ -1,20 +1,21 @@
 package dev.detsim.servers;
 
-import java.util.Optional;
-import java.nio.charset.Charset;
-import java.io.IOException;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.detsim.Node;
 import dev.detsim.Sim;
 import dev.detsim.servers.common.TemplateCache;
 import dev.detsim.servers.process.Installations;
 import dev.detsim.servers.process.Tracer;
+import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**

@@ -26,7 +26,8 @@ record MySqlEntryPoint(MySqlSetup setup, Path client) {
     private static final String SCRIPT = "temporary-server.sh";
     private static final String ZONES = "/usr/share/zoneinfo";
     /** These would need the container's files or programs. */
-    private static final Pattern OUTSIDE_COMMAND = Pattern.compile("(?im)^[ \\t]*(source|system|\\\\[.!])\\s+[^\\s,;]*/.*|^\\\\!.*");
+    private static final Pattern OUTSIDE_COMMAND =
+            Pattern.compile("(?im)^[ \\t]*(source|system|\\\\[.!])\\s+[^\\s,;]*/.*|^\\\\!.*");
 
     /** Returns empty if the server's installation has no client. */
     static Optional<MySqlEntryPoint> of(MySqlSetup setup) throws IOException {
@@ -58,8 +59,9 @@ record MySqlEntryPoint(MySqlSetup setup, Path client) {
     Optional<NativeServer> withZones(NativeServer server) throws IOException {
         List<String> load = command("mysql", List.of("zones.sql"));
         return find(setup, converter(setup)).filter(any -> Files.isDirectory(Path.of(ZONES)))
-                .map(converter -> server.setUp("sh", "-c", "\"$0\" " + (isMySql(setup) ? "" : "--skip-write-binlog ") + ZONES
-                        + " >zones.sql", converter.toString())
+                .map(converter -> server
+                        .setUp("sh", "-c", "\"$0\" " + (isMySql(setup) ? "" : "--skip-write-binlog ") + ZONES
+                                + " >zones.sql", converter.toString())
                         .setUp(load.get(0), load.subList(1, load.size()).toArray(String[]::new)));
     }
 
@@ -67,9 +69,10 @@ record MySqlEntryPoint(MySqlSetup setup, Path client) {
     NativeServer withScripts(NativeServer server, SortedMap<String, byte[]> scripts) throws IOException {
         var files = new TreeMap<String, String>();
         scripts.forEach((path, bytes) -> files.put(path.substring(1), new String(bytes, ISO_8859_1)));
-        files.values().stream().flatMap(text -> OUTSIDE_COMMAND.matcher(text).results()).findFirst().ifPresent(found -> {
-            throw new UnsupportedFeature("client command", found.group().strip());
-        });
+        files.values().stream().flatMap(text -> OUTSIDE_COMMAND.matcher(text).results()).findFirst()
+                .ifPresent(found -> {
+                    throw new UnsupportedFeature("client command", found.group().strip());
+                });
         return files.isEmpty() ? server
                 : server.with(new Directory.Scripts(files, command(setup.accounts().database(), files.keySet())));
     }

@@ -1,23 +1,20 @@
 package dev.detsim.servers;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.util.TreeMap;
-import java.util.Optional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.detsim.Sim;
-
 import dev.detsim.servers.process.Product;
 import dev.detsim.testcontainers.bridge.Recipe;
-
 import dev.detsim.testcontainers.bridge.UnsupportedFeature;
-
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The images of MySQL and MariaDB: their environment variables, command line, option files and init scripts. */
@@ -68,7 +65,8 @@ final class MySqlImage extends ProductImage {
                 : Outside.get(sim, () -> entry.get().withScripts(zoned.orElse(plain), scripts)));
         if (entry.isEmpty() && !scripts.isEmpty()) {
             MySqlScript.run(db, scripts);
-            notices.add("runs its init scripts with JDBC, and does not restart after them. Install the server's client");
+            notices.add(
+                    "runs its init scripts with JDBC, and does not restart after them. Install the server's client");
         }
         return new Started(db.node(), Map.of(db.port(), db.port()), notices);
     }

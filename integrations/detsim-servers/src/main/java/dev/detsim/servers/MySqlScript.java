@@ -1,16 +1,17 @@
 package dev.detsim.servers;
 
-import java.util.SortedMap;
-import java.util.Arrays;
-import java.sql.SQLException;
-import java.sql.DriverManager;
-import dev.detsim.testcontainers.bridge.ServerUnavailable;
-import dev.detsim.servers.process.Product;
-import dev.detsim.servers.common.ServerException;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.detsim.servers.common.ServerException;
+import dev.detsim.servers.process.Product;
+import dev.detsim.testcontainers.bridge.ServerUnavailable;
 import dev.detsim.testcontainers.bridge.UnsupportedFeature;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -96,7 +96,8 @@ record MySqlSetup(Product.Installed server, Accounts accounts, List<String> sett
         }
         String installer = tool("mariadb-install-db").toString();
         return common
-                .setUp(installer, OPTION_FILE, "--basedir=" + base(), "--skip-name-resolve", "--skip-test-db", "--force")
+                .setUp(installer, OPTION_FILE, "--basedir=" + base(), "--skip-name-resolve", "--skip-test-db",
+                        "--force")
                 .setUp("sh", "-c", "exec \"$0\" " + OPTION_FILE + " --bootstrap <accounts.sql", program);
     }
 }

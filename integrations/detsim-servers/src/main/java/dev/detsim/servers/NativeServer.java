@@ -1,6 +1,5 @@
 package dev.detsim.servers;
 
-import java.util.Optional;
 import static java.util.Objects.requireNonNull;
 
 import dev.detsim.Integration;
@@ -11,6 +10,7 @@ import dev.detsim.servers.process.ServerBuilds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;

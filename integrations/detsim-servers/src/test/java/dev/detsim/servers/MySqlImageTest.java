@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 @Machine.Traces
 class MySqlImageTest {
     private static Recipe with(String script) {
-        return new Recipe("mariadb", "10.3", new TreeMap<>(Map.of("MYSQL_DATABASE", "test", "MYSQL_ROOT_PASSWORD", "test")),
+        return new Recipe("mariadb", "10.3",
+                new TreeMap<>(Map.of("MYSQL_DATABASE", "test", "MYSQL_ROOT_PASSWORD", "test")),
                 List.of(), new TreeMap<>(Map.of("/docker-entrypoint-initdb.d/1.sql", script.getBytes(ISO_8859_1))));
     }
 

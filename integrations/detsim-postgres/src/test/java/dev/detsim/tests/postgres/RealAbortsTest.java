@@ -9,11 +9,11 @@ import dev.detsim.Delays;
 import dev.detsim.FaultKind;
 import dev.detsim.Faults;
 import dev.detsim.Sim;
+import dev.detsim.SimBody;
 import dev.detsim.Simulator;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.run.Worlds;
-import dev.detsim.SimBody;
 import dev.detsim.postgres.Postgres;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -26,7 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RealAbortsTest {
     private static final List<String> STATEMENTS = List.of("select 1", "select n from t", "select n from t for update",
             "select n from t for share", "update t set n = n + 1", "update t set n = 0 where id = 9", "delete from t",
-            "insert into log values (1)", "insert into t values (2, 0)", "insert into t values (2, 0) on conflict do nothing",
+            "insert into log values (1)", "insert into t values (2, 0)",
+            "insert into t values (2, 0) on conflict do nothing",
             "with gone as (delete from t returning n) select count(*) from gone");
     private static final String SCHEMA = """
             create table t (id int primary key, n int); create table log (n int);
@@ -64,7 +65,8 @@ class RealAbortsTest {
             for (String statement : STATEMENTS) {
                 try (var rival = db.connect(); var victim = begin(db, isolation, 0)) {
                     run(rival, "set deadlock_timeout = '1h'; begin isolation level " + isolation + "; " + RIVAL);
-                    var rest = inBackground(() -> state(rival, error.equals("40P01") ? "update own set n = 2 where id = 0"
+                    var rest = inBackground(() -> state(rival, error.equals("40P01")
+                            ? "update own set n = 2 where id = 0"
                             : "select count(*) from own; select count(*) from log; update seen set n = 1; commit"));
                     Thread.sleep(1_000);
                     outcomes.add(outcome(victim, statement, error));
@@ -104,7 +106,8 @@ class RealAbortsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"repeatable read, update t set n = 1, 40001 40001 ok ok", "serializable, select n from t, 40001 40001 40001 ok",
+    @CsvSource({"repeatable read, update t set n = 1, 40001 40001 ok ok",
+        "serializable, select n from t, 40001 40001 40001 ok",
         "serializable read only deferrable, select n from t, ok ok ok ok"})
     void aConflictOutlastsTheFaultButNotItsTransaction(String isolation, String statement, String states) {
         withFault("40001", sim -> {

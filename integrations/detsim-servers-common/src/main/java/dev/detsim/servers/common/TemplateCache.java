@@ -1,11 +1,11 @@
 package dev.detsim.servers.common;
 
-import java.time.temporal.ChronoUnit;
-import java.time.Instant;
 import dev.detsim.Delays;
 import dev.detsim.Sim;
 import dev.detsim.Simulator;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;

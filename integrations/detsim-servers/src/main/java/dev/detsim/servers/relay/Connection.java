@@ -1,6 +1,5 @@
 package dev.detsim.servers.relay;
 
-import java.util.ArrayList;
 import dev.detsim.servers.process.Frame;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -8,6 +7,7 @@ import java.net.StandardSocketOptions;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import jdk.net.ExtendedSocketOptions;
 

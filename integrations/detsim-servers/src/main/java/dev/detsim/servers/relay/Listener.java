@@ -41,7 +41,7 @@ final class Listener implements Link {
         if (!isAccepting) {
             key.interestOps(0);
             relay.send(new Frame(Frame.Kind.WAITING, id, 0));
-        return;
+            return;
         }
         SocketChannel client = channel.accept();
         if (client != null) {

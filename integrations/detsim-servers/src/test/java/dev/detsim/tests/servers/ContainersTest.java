@@ -1,6 +1,5 @@
 package dev.detsim.tests.servers;
 
-import dev.detsim.SimBody;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.detsim.EscapeError;
 import dev.detsim.RunResult;
+import dev.detsim.SimBody;
 import dev.detsim.Simulator;
 import dev.detsim.servers.NativeServer;
 import dev.detsim.servers.process.Installations;
@@ -123,13 +123,16 @@ class ContainersTest {
     @Test
     void mariaDbStartsAsItsImageDoes() throws IOException {
         Machine.require("mariadb-tzinfo-to-sql");
-        byte[] dump = "create table position (id binary(4), at datetime); insert into position values ('\u0089PNG', now());"
-                .getBytes(ISO_8859_1);
+        byte[] dump =
+                "create table position (id binary(4), at datetime); insert into position values ('\u0089PNG', now());"
+                        .getBytes(ISO_8859_1);
         SimBody body = _ -> {
             var db = mariaDb("set global sql_mode = ''; set global wait_timeout = 5; create table names (name text);")
                     .withCopyToContainer(Transferable.of(dump), "/docker-entrypoint-initdb.d/2.sql")
-                    .withCopyToContainer(Transferable.of("insert into names values ('Zoë');"), "/docker-entrypoint-initdb.d/B.sql")
-                    .withCopyToContainer(Transferable.of("update names set name = concat(name, '!');"), "/docker-entrypoint-initdb.d/a.sql")
+                    .withCopyToContainer(Transferable.of("insert into names values ('Zoë');"),
+                            "/docker-entrypoint-initdb.d/B.sql")
+                    .withCopyToContainer(Transferable.of("update names set name = concat(name, '!');"),
+                            "/docker-entrypoint-initdb.d/a.sql")
                     .withCopyToContainer(Transferable.of("broken"), "/docker-entrypoint-initdb.d/.hidden.sql");
             db.start();
             assertThat(Sql.run(db.createConnection(""), """

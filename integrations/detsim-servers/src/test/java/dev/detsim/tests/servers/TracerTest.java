@@ -1,10 +1,9 @@
 package dev.detsim.tests.servers;
 
-import dev.detsim.Delays;
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.detsim.Delays;
 import dev.detsim.Node;
 import dev.detsim.SimBody;
 import dev.detsim.Simulator;
@@ -20,6 +19,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A traced program behaves as on the real kernel, and sees only what the seed decides. These tests need no server. */

@@ -1,17 +1,13 @@
 package dev.detsim.tests.races;
 
-import dev.detsim.core.run.Worlds;
-import dev.detsim.core.race.RaceRules;
-import dev.detsim.core.plan.RunOptions;
-import java.util.logging.SimpleFormatter;
-import java.util.logging.LogRecord;
-import java.util.logging.Level;
-import java.util.Arrays;
 import static dev.detsim.tests.races.Pairs.assertOnlyRacyIsReported;
 import static dev.detsim.tests.races.Pairs.inTurn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.Race;
+import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.race.RaceRules;
+import dev.detsim.core.run.Worlds;
 import java.io.File;
 import java.math.BigDecimal;
 import java.net.URI;
@@ -27,6 +23,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.Date;
@@ -40,6 +37,9 @@ import java.util.TimeZone;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
+import java.util.logging.SimpleFormatter;
 import java.util.regex.Pattern;
 import javax.crypto.KeyGenerator;
 import javax.xml.parsers.DocumentBuilderFactory;

@@ -1,11 +1,11 @@
 package dev.detsim.tests.races;
 
-import dev.detsim.Race;
 import static dev.detsim.tests.races.Pairs.assertOnlyRacyIsReported;
 import static dev.detsim.tests.races.Pairs.inTurn;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.detsim.Race;
 import dev.detsim.tests.races.Pairs.Box;
 import dev.detsim.tests.races.Pairs.Work;
 import java.io.OutputStream;

@@ -1,15 +1,15 @@
 package dev.detsim.tests.jvm;
 
-import java.util.Optional;
-import java.nio.file.Files;
 import dev.detsim.tests.docs.Repository;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -23,7 +23,8 @@ public final class AnotherJvm {
     /** By default, the JVM makes a full collection each time that its classes have grown by a few megabytes. */
     static final String METASPACE = "-XX:MetaspaceSize=256m";
     /** They save two thirds of a JVM's page faults. Empty unless Linux offers them on request. */
-    static final Optional<String> HUGE_PAGES = Optional.of("-XX:+UseTransparentHugePages").filter(any -> offersHugePages());
+    static final Optional<String> HUGE_PAGES =
+            Optional.of("-XX:+UseTransparentHugePages").filter(any -> offersHugePages());
 
     private final List<String> mainAndArguments;
     private final List<String> options = new ArrayList<>();

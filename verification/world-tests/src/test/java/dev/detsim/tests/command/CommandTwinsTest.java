@@ -1,12 +1,12 @@
 package dev.detsim.tests.command;
 
-import java.io.RandomAccessFile;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.tests.twin.Seen;
 import dev.detsim.tests.twin.TwinTest;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,14 +1,12 @@
 package dev.detsim.tests.natives;
 
-import java.util.stream.IntStream;
-import java.util.function.LongSupplier;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_DOUBLE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.detsim.EscapeError;
 import dev.detsim.SimBody;
@@ -25,6 +23,8 @@ import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -100,7 +100,8 @@ class ForeignCallsTest {
             seen.answer(flags + ": " + List.of(call("fcntl", fd, F_GETFL, 0L),
                     call("fcntl", fd, F_SETFL, (long) Math.max(0, flags)), call("posix_fadvise", fd, 0L, 0L, 4),
                     call("posix_fadvise", fd, 0L, 0L, 99), call("posix_fallocate", fd, 0L, 5L), Files.size(file),
-                    call("posix_fallocate", fd, 0L, 0L), call("posix_fallocate", fd, 100L, 1L << 20), Files.size(file)));
+                    call("posix_fallocate", fd, 0L, 0L), call("posix_fallocate", fd, 100L, 1L << 20),
+                    Files.size(file)));
         }
         seen.answer(call("write", 2, page, 0L) + " " + call("sysconf", 60) + " " + call("sysconf", 180));
         assertThat(IntStream.of(4, 85, 86, 190).map(name -> call("sysconf", name))).allMatch(value -> value > 0);
@@ -128,7 +129,8 @@ class ForeignCallsTest {
                 + time.getAtIndex(JAVA_LONG, 1);
         long first = nanos.getAsLong();
         long before = nanos.getAsLong();
-        seen.answer(call("usleep", 200_000) + " " + (before > first) + " " + (nanos.getAsLong() - before < 150_000_000));
+        seen.answer(
+                call("usleep", 200_000) + " " + (before > first) + " " + (nanos.getAsLong() - before < 150_000_000));
     }
 
     @Test

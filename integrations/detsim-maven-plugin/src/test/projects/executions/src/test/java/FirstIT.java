@@ -1,0 +1,7 @@
+import org.junit.jupiter.api.Test;
+
+class FirstIT {
+    @Test
+    void passes() {
+    }
+}
