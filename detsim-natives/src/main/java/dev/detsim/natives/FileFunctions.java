@@ -73,7 +73,7 @@ final class FileFunctions {
 
     static long write(int fd, long from, long count) {
         if (fd == 1 || fd == 2) {
-            (fd == 1 ? System.out : System.err).write(MemoryFunctions.bytes(from, (int) count), 0, (int) count);
+            StreamFunctions.printToProcess(fd == 1, MemoryFunctions.bytes(from, (int) count));
             return count;
         }
         return pwrite(fd, from, count, -1);

@@ -62,7 +62,7 @@ final class StreamFunctions {
 
     static long fwrite(long from, long size, long count, long stream) {
         if (!isOwn(stream)) {
-            print(fileno(stream) == 1, MemoryFunctions.bytes(from, (int) (size * count)));
+            printToProcess(fileno(stream) == 1, MemoryFunctions.bytes(from, (int) (size * count)));
             return count;
         }
         long done = 0;
@@ -77,7 +77,7 @@ final class StreamFunctions {
         return count;
     }
 
-    private static void print(boolean isOut, byte[] bytes) {
+    static void printToProcess(boolean isOut, byte[] bytes) {
         (isOut ? System.out : System.err).write(bytes, 0, bytes.length);
     }
 
@@ -91,7 +91,7 @@ final class StreamFunctions {
     static int printf(long format, long first, long second, long third, long fourth) {
         long text = TextFunctions.formatted("printf", format, first, second, third, fourth);
         byte[] bytes = text == 0 ? new byte[0] : MemoryFunctions.bytes(text, (int) MemoryFunctions.length(text));
-        print(true, bytes);
+        printToProcess(true, bytes);
         MemoryFunctions.free(text);
         return bytes.length;
     }

@@ -21,6 +21,8 @@ final class PsqlSession {
     private static final String LOCAL_COMMAND =
             "\\\\((un)?set|echo|warn|if|elif|else|endif|encoding|gset|(un)?restrict|timing|x)"
                     + "(\\s[^`\\\\]*)?|\\\\(gexec|g|q|quit)\\s*;?|\\\\c(onnect)?\\s+(\"[^\"=/`\\\\]+\"|[\\w$-]+)\\s*;?";
+    /** A dump has these lines, which an older {@code psql} rejects. They only forbid other commands. */
+    private static final String RESTRICTION = "(?m)^\\\\(un)?restrict \\w+$";
     /** The types of the client's messages that the server does not answer. */
     private static final String UNANSWERED = "dXPBDECH";
     private static final int AUTHENTICATED = 0;
@@ -47,7 +49,7 @@ final class PsqlSession {
     static void run(Sim sim, Postgres db, Cluster cluster, String path, String script)
             throws IOException, SQLException {
         RealCalls real = ServerNode.realCalls(sim);
-        Psql psql = real.get(() -> new Psql(cluster, script.getBytes(ISO_8859_1)));
+        Psql psql = real.get(() -> new Psql(cluster, script.replaceAll(RESTRICTION, "").getBytes(ISO_8859_1)));
         sim.onEnd(psql::close);
         var session = new PsqlSession(real, psql);
         for (Optional<Psql.Message> first = real.get(psql::next); first.isPresent();) {

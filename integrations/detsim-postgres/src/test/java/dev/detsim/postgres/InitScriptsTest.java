@@ -75,6 +75,7 @@ class InitScriptsTest {
                                     select 'create database shop' where not exists (select from pg_database where datname = 'shop') \\gexec
                                     \\connect shop
                                     \\set count 3
+                    \\restrict key
                                     set client_encoding = 'LATIN1';
                                     create table t (name text, n int default :count);
                                     copy t (name) from stdin;
