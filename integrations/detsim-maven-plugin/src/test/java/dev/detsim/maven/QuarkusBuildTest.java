@@ -14,13 +14,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** A Quarkus project that does not depend on detsim has its application simulated. */
 @Tag("slow")
 class QuarkusBuildTest {
-    /** The JVMs of the last build end before C2 would pay. */
-    private static final String C1 = "-DargLine=-XX:TieredStopAtLevel=1";
-
     @Test
     void aRaceInABeanIsFoundAndReplaysAndPassesOnceItIsFixed(@TempDir Path folder)
             throws IOException, InterruptedException {
-        var builds = MavenBuilds.in(folder);
+        // Quarkus defines its classes anew in each seed, so C2 would not pay.
+        var builds = MavenBuilds.in(folder).withC1();
         var project = builds.project("quarkus");
         String sweep = builds.maven(project, GOAL + "test", "-Dtest=OrdersTest,StockTest", "-Ddetsim.seeds=100",
                 "-Ddetsim.races=off", "-Ddetsim.explain=0");
@@ -33,7 +31,7 @@ class QuarkusBuildTest {
         var stock = project.resolve("src/main/java/shop/Stock.java");
         Files.writeString(stock,
                 Files.readString(stock).replace("public boolean take", "public synchronized boolean take"));
-        assertThat(builds.maven(project, GOAL + "test", C1, "-Dtest=*Test", "-Ddetsim.seeds=2",
+        assertThat(builds.maven(project, GOAL + "test", "-Dtest=*Test", "-Ddetsim.seeds=2",
                 "-Ddetsim.check=all", "-Ddetsim.races=off"))
                 .contains("ProcessTest runs without simulation: java.lang.ProcessBuilder.start()",
                         "5 tests simulated, 1 not simulated, 0 failed",
