@@ -113,9 +113,10 @@ class GradleBuildsTest {
         Path simulated = folder.resolve("configured/build/test-results/detsimTest");
         assertThat(simulated.toFile().list()).containsExactlyInAnyOrder("binary", "TEST-SettingsTest.xml",
                 "TEST-OwnCheck.xml");
-        assertThat(simulated.resolve("TEST-OwnCheck.xml")).content()
-                .contains("settings: red large own", "java.net=", "java.text=", "-Xmx600m")
+        assertThat(simulated.resolve("TEST-OwnCheck.xml")).content().contains("showsItsSettings")
                 .doesNotContain("atNight", "withoutSimulation");
+        assertThat(folder.resolve("configured/src/large.txt")).content().contains("red own", "java.net=", "java.text=",
+                "-Xmx600m");
         assertThat(simulated.resolveSibling("test").toFile().list()).contains("TEST-SlowCheck.xml")
                 .doesNotContain("TEST-ManualCheck.xml");
         var budgeted = build.run("DETSIM_SEEDS=2 DETSIM_BUDGET=10m ./gradlew :configured:test");

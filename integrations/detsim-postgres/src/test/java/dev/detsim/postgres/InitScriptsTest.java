@@ -72,15 +72,15 @@ class InitScriptsTest {
             start(sim, "db", true,
                     Map.of("1.sql",
                             """
-                                    select 'create database shop' where not exists (select from pg_database where datname = 'shop') \\gexec
-                                    \\connect shop
-                                    \\set count 3
-                    \\restrict key
-                                    set client_encoding = 'LATIN1';
-                                    create table t (name text, n int default :count);
-                                    copy t (name) from stdin;
-                                    %s\\.
-                                    """
+                                                    select 'create database shop' where not exists (select from pg_database where datname = 'shop') \\gexec
+                                                    \\connect shop
+                                                    \\set count 3
+                                    \\restrict key
+                                                    set client_encoding = 'LATIN1';
+                                                    create table t (name text, n int default :count);
+                                                    copy t (name) from stdin;
+                                                    %s\\.
+                                                    """
                                     .formatted("Zoë\n".repeat(50_000))));
             assertThat(query("shop", "select concat(min(name), sum(n)) from t")).isEqualTo("Zoë150000");
             assertThatThrownBy(() -> start(sim, "broken", true, Map.of("1.sql", "select 1;\nselect 1 / 0;")))

@@ -1,14 +1,16 @@
+import dev.detsim.api.Detsim;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class OwnCheck {
     @Test
-    void showsItsSettings() {
-        var options = dev.detsim.Detsim.escape("show", () -> ManagementFactory.getRuntimeMXBean().getInputArguments());
-        System.out.println("settings: " + System.getProperty("color") + " " + System.getProperty("size") + " "
-                + System.getenv("TASK") + " "
-                + options.stream().filter(option -> option.matches("-Xmx.*|.*java.(net|text)=.*")).toList());
+    void showsItsSettings() throws Exception {
+        Detsim.escape("show", () -> Files.writeString(Path.of(System.getProperty("size") + ".txt"),
+                System.getProperty("color") + " " + System.getenv("TASK") + " "
+                        + ManagementFactory.getRuntimeMXBean().getInputArguments()));
     }
 
     @Test
