@@ -70,7 +70,7 @@ public final class WaitFinder {
                 if (ThreadSummary.awaitsTask(stack)) {
                     yield new Wait(t, Optional.empty(), "", place, true);
                 }
-                if (isInHarness(seen)) {
+                if (isInHarness(seen) || t.watchesClock()) {
                     yield new Wait(t, Optional.empty(), "", "", true);
                 }
                 if (SLEEP.matcher(called).matches() && t.state.waitsSinceProgress() >= POLLS

@@ -68,20 +68,18 @@ class InitScriptsTest {
     @Test
     void psqlGetsTheBytesAndRunsItsOwnCommands() throws Exception {
         requirePsql();
+        String script = """
+                select 'create database shop' where not exists (select from pg_database where datname = 'shop') \\gexec
+                \\connect shop
+                \\set count 3
+                \\restrict key
+                set client_encoding = 'LATIN1';
+                create table t (name text, n int default :count);
+                copy t (name) from stdin;
+                %s\\.
+                """.formatted("Zoë\n".repeat(50_000));
         Simulator.seed(0).run(sim -> {
-            start(sim, "db", true,
-                    Map.of("1.sql",
-                            """
-                                                    select 'create database shop' where not exists (select from pg_database where datname = 'shop') \\gexec
-                                                    \\connect shop
-                                                    \\set count 3
-                                    \\restrict key
-                                                    set client_encoding = 'LATIN1';
-                                                    create table t (name text, n int default :count);
-                                                    copy t (name) from stdin;
-                                                    %s\\.
-                                                    """
-                                    .formatted("Zoë\n".repeat(50_000))));
+            start(sim, "db", true, Map.of("1.sql", script));
             assertThat(query("shop", "select concat(min(name), sum(n)) from t")).isEqualTo("Zoë150000");
             assertThatThrownBy(() -> start(sim, "broken", true, Map.of("1.sql", "select 1;\nselect 1 / 0;")))
                     .isInstanceOf(SQLException.class)
