@@ -8,6 +8,7 @@ import dev.detsim.junit.Simulation;
 import dev.detsim.testcontainers.SimulatedContainers;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.UnknownHostException;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -180,26 +181,30 @@ final class ContainerSamples {
     }
 
     static class FailedStarts {
+        /** Such scripts run before the server gets its node. */
         @Simulation(seeds = 1)
         void copiedScript() {
-            assertDoesNotStart(withBrokenScript(), "syntax error");
+            assertDoesNotStart(withBrokenScript(), "syntax error", UnknownHostException.class);
         }
 
         @Simulation(seeds = 1)
         void missingScript() {
-            assertDoesNotStart(new PostgreSQLContainer<>(IMAGE).withInitScript("absent.sql"), "absent.sql");
+            assertDoesNotStart(new PostgreSQLContainer<>(IMAGE).withInitScript("absent.sql"), "absent.sql",
+                    ConnectException.class);
         }
 
         @Simulation(seeds = 1)
         void scriptThatRunsTwice() {
-            assertDoesNotStart(new PostgreSQLContainer<>(IMAGE).withInitScripts(SCRIPT, SCRIPT), "already exists");
+            assertDoesNotStart(new PostgreSQLContainer<>(IMAGE).withInitScripts(SCRIPT, SCRIPT), "already exists",
+                    ConnectException.class);
         }
 
-        private static void assertDoesNotStart(PostgreSQLContainer<?> db, String cause) {
+        private static void assertDoesNotStart(PostgreSQLContainer<?> db, String cause,
+                Class<? extends Exception> connectError) {
             assertThatThrownBy(db::start).isInstanceOf(ContainerLaunchException.class).hasStackTraceContaining(cause);
             assertThat(db.getContainerId()).isNull();
             assertThatThrownBy(() -> DriverManager.getConnection("jdbc:postgresql://postgres/test", "test", "test"))
-                    .hasRootCauseInstanceOf(ConnectException.class);
+                    .hasRootCauseInstanceOf(connectError);
         }
     }
 
