@@ -46,7 +46,7 @@ record MySqlEntryPoint(MySqlSetup setup, Path client) {
         }
     }
 
-    /** Returns what it takes to load the time zones. */
+    /** Returns the programs and files that are required to load the time zones. */
     static String zoneTools(MySqlSetup setup) {
         return "the client, " + converter(setup) + " and " + ZONES;
     }
