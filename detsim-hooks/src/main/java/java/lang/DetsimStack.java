@@ -22,8 +22,8 @@ import jdk.internal.vm.annotation.Stable;
 public final class DetsimStack {
     /** The free stack that an operation of the simulator needs, including the classes that it loads. */
     private static final int RESERVE = 24 << 10;
-    /** The free stack that the agent needs to rewrite a class, including the classes that it loads for that. */
-    private static final int REWRITER_RESERVE = 40 << 10;
+    /** The free stack that the agent needs to rewrite a class. After a start from its cache, it first loads its rewriter, which can take 40 KB. */
+    private static final int REWRITER_RESERVE = 80 << 10;
     /** The free stack that the agent needs to leave a class as it is, or to take a JDK class from its cache. */
     private static final int LOADER_RESERVE = 16 << 10;
     /** The free stack that a few calls need, such as those that enter and leave real mode. */
