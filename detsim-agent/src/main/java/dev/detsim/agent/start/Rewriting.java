@@ -139,7 +139,8 @@ final class Rewriting implements ClassFileTransformer {
 
     /** Whether the class should have been rewritten, but was loaded by a thread that was in here. */
     boolean hasMissed(Class<?> loaded) {
-        return rewrittenNames.contains(loaded.getName()) && CachedModules.contains(loaded.getModule())
+        return loaded.getModule().isNamed() && rewrittenNames.contains(loaded.getName())
+                && CachedModules.contains(loaded.getModule())
                 && isPending(loaded.getName().replace('.', '/'));
     }
 

@@ -82,12 +82,18 @@ final class WatchedFields {
         List<Class<?>> classes = new ArrayList<>();
         for (Class<?> loaded : instrumentation.getAllLoadedClasses()) {
             if (!loaded.isArray() && !loaded.isHidden() && !CachedModules.isOfJdk(loaded.getModule())
-                    && instrumentation.isModifiableClass(loaded)
+                    && !isOfEarlierRun(loaded) && instrumentation.isModifiableClass(loaded)
                     && !Exclusions.contains(loaded.getName().replace('.', '/')) && which.test(loaded)) {
                 classes.add(loaded);
             }
         }
         return classes;
+    }
+
+    /** Returns whether a simulated process created the class's loader. The next run defines such a class again, and there can be thousands. */
+    private static boolean isOfEarlierRun(Class<?> loaded) {
+        ClassLoader loader = loaded.getClassLoader();
+        return loader != null && DetsimLoaderCall.sharedAncestor(loader) != loader;
     }
 
     /** These hooks change no result, so a class that cannot get them is only reported. */

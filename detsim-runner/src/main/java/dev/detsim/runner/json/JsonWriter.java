@@ -101,6 +101,9 @@ public final class JsonWriter {
 
     /** Half of a surrogate pair becomes U+FFFD, because strict parsers such as jq reject it even if it is escaped. */
     private static String quoted(String text) {
+        if (isPlainAscii(text)) {
+            return '"' + text + '"';
+        }
         var json = new StringBuilder("\"");
         HALF_PAIR.matcher(text).replaceAll("\uFFFD").chars().forEach(letter -> json.append(switch (letter) {
             case '"' -> "\\\"";
@@ -111,5 +114,15 @@ public final class JsonWriter {
                     ? "\\u%04x".formatted(letter) : Character.toString(letter);
         }));
         return json.append('"').toString();
+    }
+
+    private static boolean isPlainAscii(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char letter = text.charAt(i);
+            if (letter < ' ' || letter > '~' || letter == '"' || letter == '\\') {
+                return false;
+            }
+        }
+        return true;
     }
 }

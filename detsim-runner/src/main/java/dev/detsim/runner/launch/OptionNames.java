@@ -10,17 +10,23 @@ public final class OptionNames {
      * before the first name in a file.
      */
     public static boolean areSame(String one, String other) {
-        return normalize(one).equals(normalize(other));
+        // Each start compares every option with every property and variable, so this stops at the first difference.
+        int i = nextLetter(one, 0);
+        int j = nextLetter(other, 0);
+        while (i < one.length() && j < other.length()
+                && Character.toLowerCase(one.charAt(i)) == Character.toLowerCase(other.charAt(j))) {
+            i = nextLetter(one, i + 1);
+            j = nextLetter(other, j + 1);
+        }
+        return i == one.length() && j == other.length();
     }
 
-    private static String normalize(String name) {
-        var letters = new StringBuilder(name.length()); // Each start compares every option with every property and variable.
-        for (int i = 0; i < name.length(); i++) {
-            char c = name.charAt(i);
-            if (c < 0x80 && Character.isLetterOrDigit(c)) {
-                letters.append(Character.toLowerCase(c));
-            }
+    /** Returns the index of the next ASCII letter or digit, or the length of the name. */
+    private static int nextLetter(String name, int from) {
+        int i = from;
+        while (i < name.length() && !(name.charAt(i) < 0x80 && Character.isLetterOrDigit(name.charAt(i)))) {
+            i++;
         }
-        return letters.toString();
+        return i;
     }
 }
