@@ -6,6 +6,7 @@ import dev.detsim.Delays;
 import dev.detsim.Node;
 import dev.detsim.SimBody;
 import dev.detsim.Simulator;
+import dev.detsim.fs.model.OpenFlags;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
@@ -155,6 +156,8 @@ class PosixTest {
         run(_ -> {
             FileFunctions.fcntl(open("/a"), 37, 0);
             assertThat(failure()).contains("[fcntl(37)], which is not simulated");
+            FileFunctions.fcntl(PathFunctions.open(MemoryFunctions.copy("/a"), OpenFlags.O_APPEND, 0), 4, 0);
+            assertThat(failure()).contains("[fcntl(F_SETFL, O_APPEND)]");
             StreamFunctions.printf(MemoryFunctions.copy("%f"), 0, 0, 0, 0);
             assertThat(failure()).contains("[printf with the format %f]");
             ConditionFunctions.syscall(202, struct(0), 3, 0, 0);

@@ -212,7 +212,7 @@ final class FileFunctions {
 
     private static int setFlags(int fd, long wanted) {
         int flags = files().flags(fd);
-        if (flags >= 0 && (wanted & ~flags & O_APPEND) != 0) {
+        if (flags >= 0 && ((wanted ^ flags) & O_APPEND) != 0) {
             return SystemFunctions.unknown("fcntl(F_SETFL, O_APPEND)");
         }
         return fd >= 0 && fd <= 2 ? 0 : (int) result(files().setDirect(fd, (wanted & O_DIRECT) != 0));
