@@ -14,6 +14,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.sql.SQLException;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Runs an init script with the real {@code psql}, over simulated connections. */
 final class PsqlSession {
@@ -22,7 +23,7 @@ final class PsqlSession {
             "\\\\((un)?set|echo|warn|if|elif|else|endif|encoding|gset|(un)?restrict|timing|x)"
                     + "(\\s[^`\\\\]*)?|\\\\(gexec|g|q|quit)\\s*;?|\\\\c(onnect)?\\s+(\"[^\"=/`\\\\]+\"|[\\w$-]+)\\s*;?";
     /** A dump has these lines, which an older {@code psql} rejects. They only forbid other commands. */
-    private static final String RESTRICTION = "(?m)^\\\\(un)?restrict \\w+$";
+    private static final String RESTRICTION = "\\\\(un)?restrict \\w+";
     /** The types of the client's messages that the server does not answer. */
     private static final String UNANSWERED = "dXPBDECH";
     private static final int AUTHENTICATED = 0;
@@ -49,7 +50,7 @@ final class PsqlSession {
     static void run(Sim sim, Postgres db, Cluster cluster, String path, String script)
             throws IOException, SQLException {
         RealCalls real = ServerNode.realCalls(sim);
-        Psql psql = real.get(() -> new Psql(cluster, script.replaceAll(RESTRICTION, "").getBytes(ISO_8859_1)));
+        Psql psql = real.get(() -> new Psql(cluster, withoutRestrictions(script).getBytes(ISO_8859_1)));
         sim.onEnd(psql::close);
         var session = new PsqlSession(real, psql);
         for (Optional<Psql.Message> first = real.get(psql::next); first.isPresent();) {
@@ -61,6 +62,17 @@ final class PsqlSession {
         if (error.isPresent()) {
             throw new SQLException(ContainerScript.failure(db, path) + error.get());
         }
+    }
+
+    /** Leaves such a line alone if it occurs only in strings or rows. */
+    private static String withoutRestrictions(String script) {
+        String rest = script;
+        for (var command : ContainerScriptParser.parse(script)) {
+            if (command.text().matches(RESTRICTION)) {
+                rest = rest.replaceAll("(?m)^" + Pattern.quote(command.text()) + "$", "");
+            }
+        }
+        return rest;
     }
 
     /** Serves one connection, and returns the first message of the next. */

@@ -73,6 +73,9 @@ class InitScriptsTest {
                 \\connect shop
                 \\set count 3
                 \\restrict key
+                create table note as select '
+                \\restrict text
+                ' as body;
                 set client_encoding = 'LATIN1';
                 create table t (name text, n int default :count);
                 copy t (name) from stdin;
@@ -81,6 +84,7 @@ class InitScriptsTest {
         Simulator.seed(0).run(sim -> {
             start(sim, "db", true, Map.of("1.sql", script));
             assertThat(query("shop", "select concat(min(name), sum(n)) from t")).isEqualTo("Zoë150000");
+            assertThat(query("shop", "select body from note")).isEqualTo("\n\\restrict text\n");
             assertThatThrownBy(() -> start(sim, "broken", true, Map.of("1.sql", "select 1;\nselect 1 / 0;")))
                     .isInstanceOf(SQLException.class)
                     .hasMessageContainingAll("1.sql] failed", "line 2", "division by zero");
