@@ -25,9 +25,10 @@ import java.util.regex.Pattern;
 record MySqlEntryPoint(MySqlSetup setup, Path client) {
     private static final String SCRIPT = "temporary-server.sh";
     private static final String ZONES = "/usr/share/zoneinfo";
-    /** These would need the container's files or programs. */
-    private static final Pattern OUTSIDE_COMMAND =
-            Pattern.compile("(?im)^[ \\t]*(source|system|\\\\[.!])\\s+[^\\s,;]*/.*|^\\\\!.*");
+    /** These would need the container's files or programs. Within a statement, {@code source} and {@code system} can be names. */
+    private static final Pattern OUTSIDE_COMMAND = Pattern.compile("""
+            (?imx) (?: \\A | ; \\h*+ (?=$|--|\\#) ) (?: \\s | (?:--|\\#).*+ )*+ ( (?:source|system) \\h .*+ )
+            | ^ \\h*+ (?: (?:source|system) \\s+ [^\\s,;]*/ | \\\\! | \\\\\\.\\h ) .*+""");
 
     /** Returns empty if the server's installation has no client. */
     static Optional<MySqlEntryPoint> of(MySqlSetup setup) throws IOException {
@@ -71,7 +72,7 @@ record MySqlEntryPoint(MySqlSetup setup, Path client) {
         scripts.forEach((path, bytes) -> files.put(path.substring(1), new String(bytes, ISO_8859_1)));
         files.values().stream().flatMap(text -> OUTSIDE_COMMAND.matcher(text).results()).findFirst()
                 .ifPresent(found -> {
-                    throw new UnsupportedFeature("client command", found.group().strip());
+                    throw new UnsupportedFeature("client command", found.group(found.group(1) == null ? 0 : 1).strip());
                 });
         return files.isEmpty() ? server
                 : server.with(new Directory.Scripts(files, command(setup.accounts().database(), files.keySet())));

@@ -142,6 +142,8 @@ class ContainersTest {
         };
         assertThat(Simulator.seed(0).run(body).hash()).isEqualTo(Simulator.seed(0).run(body).hash());
         assertFallsBack("the client command [source /other.sql]", () -> mariaDb("select 1;\nsource /other.sql"));
+        assertFallsBack("the client command [source other.sql]", () -> mariaDb("select 1; -- one\nsource other.sql"));
+        assertFallsBack("the client command [system true]", () -> mariaDb("# first\nsystem true"));
     }
 
     @Test
