@@ -13,7 +13,8 @@
   <name>runner-tests</name>
   <description>Tests of verdicts, reports, plain suites and saved files. They need the runner or the JUnit engine</description>
   <properties>
-    <forkCount>${largeModule.forks}</forkCount>
+    <!-- This module is the last to end, and would leave a core idle. -->
+    <forkCount>2</forkCount>
     <!-- The long tests of this module are many short runs, for which C2 does not pay. -->
     <jvm.options>${c1.options}</jvm.options>
   </properties>
@@ -80,8 +81,13 @@
   </build>
   <profiles>
     <profile>
-      <!-- This module is the last to end, and would leave cores idle. -->
       <id>slow</id>
+      <properties>
+        <forkCount>1C</forkCount>
+      </properties>
+    </profile>
+    <profile>
+      <id>proof</id>
       <properties>
         <forkCount>1C</forkCount>
       </properties>

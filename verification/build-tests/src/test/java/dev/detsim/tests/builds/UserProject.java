@@ -18,8 +18,11 @@ import org.opentest4j.TestAbortedException;
 
 /** A project whose only set-up for detsim is the dependency, built by a real build tool on a real JDK. */
 record UserProject(Path directory, Path jdk) {
-    /** A local Maven repository of its own. It keeps its downloads until the next clean build. */
-    private static final Path REPOSITORY = Path.of("target/user-repository").toAbsolutePath();
+    /** Whether {@code mvn -Pinstall} has just installed this build into Maven's own local repository. */
+    private static final boolean IS_INSTALLED = Boolean.getBoolean("installed");
+    /** Otherwise the projects have a local repository of their own, which keeps its downloads until the next clean build. */
+    private static final Path REPOSITORY =
+            Path.of(IS_INSTALLED ? System.getProperty("localRepository") : "target/user-repository").toAbsolutePath();
     private static final String VERSION =
             found("<artifactId>detsim-parent</artifactId>\\s*<version>(.*?)<", Repository.text("pom.xml"));
 
@@ -55,6 +58,9 @@ record UserProject(Path directory, Path jdk) {
     }
 
     private static void install(String artifact, Path file, String extension) throws IOException {
+        if (IS_INSTALLED) {
+            return;
+        }
         var directory = Files.createDirectories(REPOSITORY.resolve("dev/detsim/" + artifact + "/" + VERSION));
         Files.copy(file, directory.resolve(artifact + "-" + VERSION + extension), StandardCopyOption.REPLACE_EXISTING);
     }
@@ -78,8 +84,8 @@ record UserProject(Path directory, Path jdk) {
             }
         }
         wrap(directory.resolve("mvnw"), "mvn -B");
-        // The builds share a daemon, because starting one takes longer than a build.
-        wrap(directory.resolve("gradlew"), "gradle -Dorg.gradle.daemon.idletimeout=60000 --console=plain");
+        // The builds share a daemon, because starting one takes longer than a build. It must outlast the Maven builds between them.
+        wrap(directory.resolve("gradlew"), "gradle -Dorg.gradle.daemon.idletimeout=600000 --console=plain");
         return new UserProject(directory, home(jdk));
     }
 
