@@ -73,7 +73,6 @@ int64_t count_writes(void) {
     return *count;
 }
 
-
 void abort_statement_if_asked(void *query, int64_t writes_before) {
     if (!(has_conflict || now.flags & (DEADLOCKS | FAILS_TO_SERIALIZE))) return;
     int has_written = count_writes() > writes_before, isolation = VARIABLE(int, XactIsoLevel);

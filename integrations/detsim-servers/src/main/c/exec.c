@@ -6,7 +6,6 @@
 #include <sys/auxv.h>
 #include <sys/mman.h>
 
-
 extern const char clock_code[], clock_code_end[], on_clock_gettime[], on_gettimeofday[], on_time[], on_clock_getres[], on_getcpu[],
     on_getrandom[], injected_call[];
 static char page_file[64];

@@ -3,7 +3,6 @@
 
 #include <arpa/inet.h>
 
-
 /* An IPv4 address in the upper bits, and a port in the lowest 16. */
 typedef int64_t Endpoint;
 #define ENDPOINT(address, port) ((Endpoint) (address) << 16 | (port))

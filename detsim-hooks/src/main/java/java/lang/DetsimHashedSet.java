@@ -13,5 +13,4 @@ final class DetsimHashedSet {
         int bit = DetsimHashes.positive(key);
         words[bit / Long.SIZE & words.length - 1] |= 1L << bit;
     }
-
 }
