@@ -1,6 +1,7 @@
 package dev.detsim.runner.jvm;
 
 import dev.detsim.runner.launch.JvmArguments;
+import dev.detsim.runner.launch.MemoryLimit;
 import dev.detsim.runner.launch.NativeEncoding;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -85,6 +86,7 @@ public final class ChildProcesses implements SeedProcesses {
                 JvmArguments.file(JvmCommand.arguments(here, conditions, ChildMain.class, socket.toString()))));
         var builder = new ProcessBuilder(here.java().toString(), "@" + arguments);
         builder.environment().keySet().removeAll(JvmArguments.VARIABLES);
+        MemoryLimit.checkBeforeLaunch();
         var process = builder.start();
         Runnable cleanUp = () -> deleteFiles(socket);
         process.onExit().thenRun(cleanUp);

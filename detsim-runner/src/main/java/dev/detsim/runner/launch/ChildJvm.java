@@ -99,6 +99,7 @@ record ChildJvm(List<String> command) {
                         workFile)
                         .redirectErrorStream(true);
         builder.environment().keySet().removeAll(JvmArguments.VARIABLES);
+        MemoryLimit.checkBeforeLaunch();
         var process = builder.start();
         var printed = new LastLines();
         var responses = FramedStreams.reader(process.getInputStream(), line -> {
