@@ -11,7 +11,11 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
         <executions>
-          <execution><id>late</id><phase>integration-test</phase><goals><goal>test</goal></goals></execution>
+          <execution>
+            <id>late</id><phase>integration-test</phase><goals><goal>test</goal></goals>
+            <configuration><includes><include>LateCheck</include></includes></configuration>
+          </execution>
+          <execution><id>last</id><phase>deploy</phase><goals><goal>test</goal></goals></execution>
         </executions>
       </plugin>
       <plugin>

@@ -7,7 +7,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugin.logging.Log;
@@ -16,6 +18,7 @@ import org.apache.maven.plugin.logging.Log;
 final class BuildSummary {
     private final Path directory;
     private final List<String> failures = new ArrayList<>();
+    private final Set<String> warnings = new LinkedHashSet<>();
     private int modulesLeft;
 
     /** Starts the summary of so many modules, and removes the rows of an earlier build from the directory. */
@@ -46,6 +49,11 @@ final class BuildSummary {
         failures.add(module + ": " + failure.getMessage());
     }
 
+    /** Notes a test or setting that the goal leaves out. It is printed after the table, where users look. */
+    synchronized void addWarning(String module, String warning) {
+        warnings.add(module + ": " + warning);
+    }
+
     /** Notes the end of a module, and returns whether it was the last one. */
     synchronized boolean endModule() {
         return --modulesLeft == 0;
@@ -57,6 +65,7 @@ final class BuildSummary {
         var table =
                 new ClosingTable(Stream.concat(enforced.stream(), SummaryRow.load(directory(true)).stream()).toList());
         table.lines().forEach(log::info);
+        warnings.forEach(log::warn);
         if (!failures.isEmpty()) {
             throw new MojoFailureException(String.join("\n", failures));
         }

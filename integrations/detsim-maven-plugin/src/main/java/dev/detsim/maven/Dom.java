@@ -1,10 +1,17 @@
 package dev.detsim.maven;
 
+import java.io.File;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import javax.xml.XMLConstants;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
 import org.codehaus.plexus.util.xml.Xpp3Dom;
 import org.jspecify.annotations.Nullable;
+import org.w3c.dom.Element;
+import org.xml.sax.SAXException;
 
 /** The configuration of a plugin, as Maven hands it over. */
 final class Dom {
@@ -29,6 +36,32 @@ final class Dom {
     static Xpp3Dom of(String name, Map<String, String> leaves) {
         return of(name, leaves.entrySet().stream().map(leaf -> leaf(leaf.getKey(), leaf.getValue()))
                 .toArray(Xpp3Dom[]::new));
+    }
+
+    /** Reads the elements and attributes of an XML file. It loads no DTD, and refuses external entities. */
+    static Xpp3Dom read(File file) throws IOException {
+        try {
+            var factory = DocumentBuilderFactory.newDefaultInstance();
+            factory.setFeature("http://apache.org/xml/features/nonvalidating/load-external-dtd", false);
+            factory.setAttribute(XMLConstants.ACCESS_EXTERNAL_DTD, "");
+            return of(factory.newDocumentBuilder().parse(file).getDocumentElement());
+        } catch (ParserConfigurationException | SAXException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    private static Xpp3Dom of(Element element) {
+        var dom = new Xpp3Dom(element.getTagName());
+        var attributes = element.getAttributes();
+        for (int i = 0; i < attributes.getLength(); i++) {
+            dom.setAttribute(attributes.item(i).getNodeName(), attributes.item(i).getNodeValue());
+        }
+        for (var node = element.getFirstChild(); node != null; node = node.getNextSibling()) {
+            if (node instanceof Element child) {
+                dom.addChild(of(child));
+            }
+        }
+        return dom;
     }
 
     /** The text of a child. */

@@ -1,5 +1,6 @@
 package dev.detsim.maven;
 
+import java.util.List;
 import javax.inject.Inject;
 import org.apache.maven.plugin.BuildPluginManager;
 import org.apache.maven.plugins.annotations.Execute;
@@ -11,7 +12,7 @@ import org.eclipse.aether.RepositorySystem;
 
 /**
  * Runs a project's integration tests in a simulation. The goal compiles the tests, then runs them with the project's Failsafe
- * configuration plus detsim's agent and modules. It packages nothing and starts no servers, because simulated tests cannot reach them.
+ * executions, and its Surefire executions of later phases than {@code test}, plus detsim's agent and modules. It packages nothing and starts no servers, because simulated tests cannot reach them.
  */
 @Mojo(name = "integration-test", requiresDependencyResolution = ResolutionScope.TEST, threadSafe = true)
 @Execute(phase = LifecyclePhase.PROCESS_TEST_CLASSES)
@@ -19,6 +20,6 @@ public final class IntegrationTestMojo extends WorldsMojo {
     /** For Maven, whose components run other plugins, resolve libraries and find JDKs. */
     @Inject
     public IntegrationTestMojo(BuildPluginManager plugins, RepositorySystem repositories, ToolchainManager toolchains) {
-        super(Runner.FAILSAFE, plugins, repositories, toolchains);
+        super(List.of(Runner.LATE_SUREFIRE, Runner.FAILSAFE), plugins, repositories, toolchains);
     }
 }

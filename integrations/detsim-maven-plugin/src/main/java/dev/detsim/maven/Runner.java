@@ -1,8 +1,8 @@
 package dev.detsim.maven;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.maven.artifact.versioning.ComparableVersion;
 import org.apache.maven.model.Dependency;
 import org.apache.maven.model.Plugin;
@@ -10,10 +10,12 @@ import org.apache.maven.project.MavenProject;
 import org.codehaus.plexus.util.xml.Xpp3Dom;
 import org.jspecify.annotations.Nullable;
 
-/** A plugin of Maven's that runs tests, in the phase of the same name as its goal. */
+/** A plugin of Maven's that runs tests, and the phases in which it does so. */
 enum Runner {
     /** Unit tests. */
     SUREFIRE("maven-surefire-plugin", "test", Optional.empty()),
+    /** Integration tests that a build runs with Surefire, in a later phase than {@code test}. */
+    LATE_SUREFIRE("maven-surefire-plugin", "test", Optional.empty()),
     /** Integration tests, whose failures are another goal's business: servers are to be stopped before. */
     FAILSAFE("maven-failsafe-plugin", "integration-test", Optional.of("verify"));
 
@@ -22,11 +24,10 @@ enum Runner {
     /** Its own modules and those of JUnit: the run has others. */
     private static final String SUREFIRES = "org.apache.maven.surefire";
 
-    /** Builds bind Failsafe to any of these phases. */
-    private static final String FAILSAFE_PHASES = "test|package|(pre-|post-)?integration-test|verify";
-
+    /** Builds bind integration tests to any of these phases. */
+    private static final String INTEGRATION_PHASES = "(prepare-)?package|(pre-|post-)?integration-test|verify";
     /** Builds switch an execution off with any other name, such as {@code none}. */
-    private static final String LATER_PHASES = FAILSAFE_PHASES + "|prepare-package|install|deploy";
+    private static final String ALL_PHASES = "test|" + INTEGRATION_PHASES + "|install|deploy";
 
     private final String plugin;
     private final String goal;
@@ -49,34 +50,53 @@ enum Runner {
 
     /** What the names of its properties begin with. */
     String prefix() {
-        return name().toLowerCase(Locale.ROOT) + ".";
+        return this == FAILSAFE ? "failsafe." : "surefire.";
     }
 
     /** The configuration for the tests of {@code -Dtest}, which Surefire reads itself, and Failsafe by another name. */
     Xpp3Dom only(@Nullable String tests, Xpp3Dom configuration) {
-        return tests == null || this == SUREFIRE ? configuration
+        return tests == null || this != FAILSAFE ? configuration
                 : Xpp3Dom.mergeXpp3Dom(Dom.of("configuration", Dom.leaf("test", tests)), configuration);
     }
 
     /** How a project runs such tests. */
     List<TestExecution> executions(MavenProject project) {
-        return TestExecution.of(own(project), goal, this == SUREFIRE ? goal : FAILSAFE_PHASES);
+        return switch (this) {
+            case SUREFIRE -> TestExecution.of(own(project), goal, "test");
+            case LATE_SUREFIRE -> without(TestExecution.of(own(project), goal, INTEGRATION_PHASES),
+                    SUREFIRE.executions(project));
+            case FAILSAFE -> TestExecution.of(own(project), goal, "test|" + INTEGRATION_PHASES);
+        };
     }
 
-    /** Returns a warning for each execution that the build binds to a phase which this runner does not take. */
+    /** Returns a warning for each execution that the build binds to a phase which no goal of detsim takes. */
     List<String> leftOut(MavenProject project) {
-        var taken = executions(project).stream().map(TestExecution::id).toList();
-        return TestExecution.of(own(project), goal, LATER_PHASES).stream().map(TestExecution::id)
-                .filter(id -> !taken.contains(id))
-                .map(id -> ("The execution [%s] of %s is not simulated, because of its phase. To simulate its tests, bind it"
-                        + " to the phase [%s], or select them with -Dtest").formatted(id, plugin, goal))
+        var taken = Stream.of(values()).filter(runner -> runner.plugin.equals(plugin))
+                .flatMap(runner -> runner.executions(project).stream()).toList();
+        return without(TestExecution.of(own(project), goal, ALL_PHASES), taken).stream()
+                .map(run -> describe(run) + " is not simulated, because of its phase. Bind it to an earlier phase than"
+                        + " [install], or select its tests with -Dtest")
                 .toList();
+    }
+
+    /** Returns the subject of a sentence about an execution. */
+    String describe(TestExecution run) {
+        return "The execution [" + run.id() + "] of " + plugin;
+    }
+
+    private static List<TestExecution> without(List<TestExecution> all, List<TestExecution> others) {
+        return all.stream().filter(run -> others.stream().noneMatch(other -> other.id().equals(run.id()))).toList();
+    }
+
+    /** Returns whether the project's own version of the plugin is older than 3.6, which selects tests in another way. */
+    boolean isBefore36(MavenProject project) {
+        var own = own(project);
+        return own == null || String.valueOf(own.getVersion()).matches("2\\..*|3\\.[0-5]\\..*");
     }
 
     /** Returns whether the project's version of the plugin has the parameter {@code skipTests}, which Failsafe 3.6 has dropped. */
     boolean hasSkipTests(MavenProject project) {
-        var own = own(project);
-        return this == SUREFIRE || own == null || String.valueOf(own.getVersion()).matches("2\\..*|3\\.[0-5]\\..*");
+        return this != FAILSAFE || isBefore36(project);
     }
 
     private @Nullable Plugin own(MavenProject project) {

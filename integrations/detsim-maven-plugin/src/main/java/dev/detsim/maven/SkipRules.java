@@ -17,7 +17,8 @@ record SkipRules(Runner runner, MavenProject module, Properties given) {
     /** Returns whether these modules skip all of their executions. If they have none, their properties decide. */
     static boolean skipEverything(List<SkipRules> modules) {
         var testing = modules.stream().filter(rules -> !rules.runner.executions(rules.module).isEmpty()).toList();
-        return testing.isEmpty() ? modules.stream().allMatch(rules -> rules.isSkipped(Dom.of("configuration")))
+        return testing.isEmpty() ? modules.stream().filter(rules -> rules.runner != Runner.LATE_SUREFIRE)
+                .allMatch(rules -> rules.isSkipped(Dom.of("configuration")))
                 : testing.stream().allMatch(rules -> rules.activeExecutions().isEmpty());
     }
 

@@ -1,5 +1,6 @@
 package dev.detsim.maven;
 
+import java.util.List;
 import javax.inject.Inject;
 import org.apache.maven.plugin.BuildPluginManager;
 import org.apache.maven.plugins.annotations.Execute;
@@ -19,6 +20,6 @@ public final class TestMojo extends WorldsMojo {
     /** For Maven, whose components run other plugins, resolve libraries and find JDKs. */
     @Inject
     public TestMojo(BuildPluginManager plugins, RepositorySystem repositories, ToolchainManager toolchains) {
-        super(Runner.SUREFIRE, plugins, repositories, toolchains);
+        super(List.of(Runner.SUREFIRE), plugins, repositories, toolchains);
     }
 }

@@ -27,6 +27,7 @@ record TestSources(Runner runner, MavenProject module, Properties given) {
     Stream<TestExecution> executionsWithTests() {
         return new SkipRules(runner, module, given).activeExecutions().stream()
                 .filter(run -> run.configuration().getChild("dependenciesToScan") != null
+                        || run.configuration().getChild(SelectionTranslator.SUITE_FILES) != null
                         || roots().anyMatch(root -> hasMatch(root, patterns(run.configuration()))));
     }
 

@@ -72,32 +72,40 @@ abstract class WorldsMojo extends AbstractMojo {
     @Parameter(property = "detsim.allowUnsimulated", defaultValue = "${env.DETSIM_ALLOW_UNSIMULATED}")
     private boolean allowUnsimulated;
 
-    private final Runner runner;
+    private final List<Runner> runners;
     private final BuildPluginManager plugins;
     private final RepositorySystem repositories;
     private final ToolchainManager toolchains;
 
-    WorldsMojo(Runner runner, BuildPluginManager plugins, RepositorySystem repositories, ToolchainManager toolchains) {
-        this.runner = runner;
+    WorldsMojo(List<Runner> runners, BuildPluginManager plugins, RepositorySystem repositories,
+            ToolchainManager toolchains) {
+        this.runners = runners;
         this.plugins = plugins;
         this.repositories = repositories;
         this.toolchains = toolchains;
     }
 
+    /** Returns whether JUnit only finds the tests, and reports them as skipped. */
+    boolean isDryRun() {
+        return false;
+    }
+
     @Override
     public void execute() throws MojoExecutionException, MojoFailureException {
         var summary = summary();
-        try {
-            test(summary);
-        } catch (MojoFailureException | MojoExecutionException e) {
-            getLog().error(e.getMessage());
-            summary.addFailure(project.getArtifactId(), e);
+        for (var runner : runners) {
+            try {
+                test(runner, summary);
+            } catch (MojoFailureException | MojoExecutionException e) {
+                getLog().error(e.getMessage());
+                summary.addFailure(project.getArtifactId(), e);
+            }
         }
         if (summary.endModule()) {
             context().remove(execution.getGoal());
             requireNamedTests();
             try {
-                summary.close(getLog(), !allowUnsimulated && !areTestsSkipped());
+                summary.close(getLog(), !allowUnsimulated && !isDryRun() && !areTestsSkipped());
             } catch (IOException e) {
                 throw new MojoExecutionException("Cannot read the results in [" + summary.directory(false) + "]: " + e,
                         e);
@@ -121,10 +129,11 @@ abstract class WorldsMojo extends AbstractMojo {
 
     private boolean areTestsSkipped() {
         var modules = execution.getSource() == MojoExecution.Source.CLI ? session.getProjects() : List.of(project);
-        return SkipRules.skipEverything(modules.stream().map(this::skipRules).toList());
+        return SkipRules.skipEverything(
+                modules.stream().flatMap(module -> runners.stream().map(runner -> skipRules(runner, module))).toList());
     }
 
-    private SkipRules skipRules(MavenProject module) {
+    private SkipRules skipRules(Runner runner, MavenProject module) {
         return new SkipRules(runner, module.getExecutionProject(), givenProperties());
     }
 
@@ -135,12 +144,16 @@ abstract class WorldsMojo extends AbstractMojo {
         return given;
     }
 
-    private void test(BuildSummary summary) throws MojoExecutionException, MojoFailureException {
+    private void test(Runner runner, BuildSummary summary) throws MojoExecutionException, MojoFailureException {
         var tested = project.getExecutionProject();
         session.setCurrentProject(tested);
         try {
-            runner.leftOut(tested).forEach(execution -> getLog().warn(execution));
-            var runs = skipRules(project).activeExecutions();
+            runner.leftOut(tested).forEach(warning -> summary.addWarning(project.getArtifactId(), warning));
+            if (!runners.contains(Runner.LATE_SUREFIRE)) {
+                skipRules(Runner.LATE_SUREFIRE, project).activeExecutions().forEach(run -> getLog().info(
+                        runner.describe(run) + " is bound to a later phase. The goal [integration-test] simulates it"));
+            }
+            var runs = skipRules(runner, project).activeExecutions();
             if (runs.size() < runner.executions(tested).size()) {
                 getLog().info("Tests are skipped.");
             }
@@ -150,10 +163,16 @@ abstract class WorldsMojo extends AbstractMojo {
             selectJdk();
             var path = classPath();
             tested.setArtifacts(path.artifacts());
+            var selection = new SelectionTranslator(runner, project, this::text,
+                    warning -> summary.addWarning(project.getArtifactId(), warning));
+            var simulated = new ArrayList<TestExecution>();
             for (var run : runs) {
-                run(tested, run, path, summary);
+                selection.translate(run).ifPresent(simulated::add);
             }
-            for (var run : runner.verdict().isPresent() ? runs : List.<TestExecution>of()) {
+            for (var run : simulated) {
+                run(runner, run, path, summary);
+            }
+            for (var run : runner.verdict().isPresent() ? simulated : List.<TestExecution>of()) {
                 others().run(runner.of(tested), runner.verdict().orElseThrow(), run);
             }
         } finally {
@@ -231,8 +250,9 @@ abstract class WorldsMojo extends AbstractMojo {
         return new OtherPlugins(session, plugins);
     }
 
-    private void run(MavenProject tested, TestExecution run, TestClassPath path, BuildSummary summary)
+    private void run(Runner runner, TestExecution run, TestClassPath path, BuildSummary summary)
             throws MojoExecutionException, MojoFailureException {
+        var tested = project.getExecutionProject();
         var given = run.configuration();
         var upgrade = JvmUpgrade.of(
                 ArgLine.of(agent(), text(Dom.value(given, "argLine").orElse("${argLine}")), tested.getProperties(),
@@ -252,12 +272,12 @@ abstract class WorldsMojo extends AbstractMojo {
                     "Ignoring " + RERUNS + ": a failing seed is reproducible, so failed tests are not retried");
         }
         var properties = properties(summary.directory(ignoresFailures(own)));
-        properties.put(ProjectJvm.PROPERTY, announce(upgrade.own(), run.id()).toString());
+        properties.put(ProjectJvm.PROPERTY, announce(upgrade.own(), runner.prefix() + run.id()).toString());
         work.ifPresent(length -> properties.put(WorkLength.PROPERTY, length.file()));
         var configuration = runner.only(session.getUserProperties().getProperty("test"),
                 forked(SurefireConfiguration.of(own, argLine, properties)));
-        if (isSet("hunt") || isSet("budget")) {
-            runInSharedTime(tested, run.id(), configuration);
+        if (!isDryRun() && (isSet("hunt") || isSet("budget"))) {
+            runInSharedTime(runner, run.id(), configuration);
         } else {
             others().run(runner.of(tested), runner.goal(), new TestExecution(run.id(), configuration));
         }
@@ -282,7 +302,7 @@ abstract class WorldsMojo extends AbstractMojo {
             getLog().info(ProjectJvm.notice(upgrades));
         }
         var file = Path.of(project.getBuild().getDirectory(), "detsim-upgrades",
-                runner.prefix() + URLEncoder.encode(id, StandardCharsets.UTF_8) + ".properties");
+                URLEncoder.encode(id, StandardCharsets.UTF_8) + ".properties");
         try {
             own.save(file);
             return file;
@@ -301,31 +321,31 @@ abstract class WorldsMojo extends AbstractMojo {
                 || System.getenv("DETSIM_" + option.toUpperCase(Locale.ROOT)) != null;
     }
 
-    private void runInSharedTime(MavenProject tested, String id, Xpp3Dom configuration)
+    private void runInSharedTime(Runner runner, String id, Xpp3Dom configuration)
             throws MojoExecutionException, MojoFailureException {
-        var hunt = (HuntTime) context().computeIfAbsent(
-                runner.toString(),
+        var tested = project.getExecutionProject();
+        var hunt = (HuntTime) context().computeIfAbsent("time of " + execution.getGoal(),
                 key -> new HuntTime(runsWithTests()));
         boolean isIsolated = text(Dom.value(configuration, "reuseForks").orElse("${reuseForks}")).equals("false");
         try {
-            var properties = new TreeMap<>(hunt.begin(runName(tested, id)));
+            var properties = new TreeMap<>(hunt.begin(runName(tested, runner, id)));
             properties.put("dev.detsim.isolated", Boolean.toString(isIsolated));
             others().run(runner.of(tested), runner.goal(),
                     new TestExecution(id, SurefireConfiguration.hunting(configuration, properties)));
         } finally {
-            hunt.end(runName(tested, id));
+            hunt.end(runName(tested, runner, id));
         }
     }
 
     private List<String> runsWithTests() {
         return session.getProjects().stream()
-                .flatMap(module -> new TestSources(runner, module, givenProperties())
-                        .executionsWithTests().map(run -> runName(module, run.id())))
+                .flatMap(module -> runners.stream().flatMap(runner -> new TestSources(runner, module, givenProperties())
+                        .executionsWithTests().map(run -> runName(module, runner, run.id()))))
                 .toList();
     }
 
-    private static String runName(MavenProject module, String id) {
-        return module.getId() + "@" + id;
+    private static String runName(MavenProject module, Runner runner, String id) {
+        return module.getId() + "@" + runner.prefix() + id;
     }
 
     /** What Maven makes of an expression here and now; nothing if that is unknown. */
@@ -344,6 +364,9 @@ abstract class WorldsMojo extends AbstractMojo {
         properties.put("detsim.all", all);
         properties.put(SummaryRow.DIRECTORY, rows.toString());
         properties.put("detsim.command", command());
+        if (isDryRun()) {
+            properties.put("junit.platform.execution.dryRun.enabled", "true");
+        }
         var given = session.getRepositorySession().getUserProperties(); // as they were when Maven began
         properties.put(UserProperties.PROPERTY, UserProperties.of("-D", given).encoded());
         properties.keySet().removeAll(session.getUserProperties().keySet());
@@ -352,7 +375,10 @@ abstract class WorldsMojo extends AbstractMojo {
 
     private String command() {
         var goal = "%s:%s:%s".formatted(plugin.getGroupId(), plugin.getArtifactId(), execution.getGoal());
-        var settings = session.getProjects().size() > 1 ? List.of(runner.prefix() + IN_ALL_MODULES) : List.<String>of();
+        var modules = session.getProjects();
+        var settings = runners.stream().filter(runner -> modules.size() > 1
+                && modules.stream().anyMatch(module -> !runner.executions(module).isEmpty()))
+                .map(runner -> runner.prefix() + IN_ALL_MODULES).distinct().toList();
         return Invocation.again(session.getRequest(), Path.of("").toAbsolutePath(), goal, settings);
     }
 

@@ -2,11 +2,15 @@ package dev.detsim.maven;
 
 import static dev.detsim.maven.MavenBuilds.GOAL;
 import static dev.detsim.tests.jvm.ProcessResult.found;
+import static java.util.Objects.requireNonNullElse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -124,10 +128,39 @@ class ProjectsTest {
         assertThat(builds.maven(project, GOAL + "test", GOAL + "integration-test", "-Ddetsim.seeds=1",
                 "-Ddetsim.races=off",
                 "-Ddetsim.allowUnsimulated=true", "-DforkCount=0", "-Djvm=" + ownJava))
-                .contains("The execution [late] of maven-surefire-plugin is not simulated",
-                        "1 test simulated, 1 not simulated",
+                .contains("The execution [last] of maven-surefire-plugin is not simulated",
+                        "Running LateCheck", "2 tests simulated, 1 not simulated",
                         "There are test failures", "BUILD FAILURE")
                 .doesNotContain("forkCount should likely not be 0");
+    }
+
+    @Test
+    void categoriesAndSuiteFilesSelectTheTestsOfThePlainBuild() throws IOException, InterruptedException {
+        var project = builds.project("selections");
+        assertThat(builds.maven(project, GOAL + "go-offline")).contains("BUILD SUCCESS");
+        assertThat(takeResults(project)).isNotEmpty().allMatch(result -> result.endsWith(" skipped"));
+
+        assertThat(builds.maven(project, "test", "--fail-at-end")).contains("BUILD FAILURE");
+        var plain = takeResults(project);
+        assertThat(builds.maven(project, "--offline", GOAL + "test", "-Ddetsim.seeds=1", "-Ddetsim.races=off",
+                "-Ddetsim.explain=0"))
+                .contains("6 tests simulated, 0 not simulated, 1 failed", "[time-out=60000]", "BUILD FAILURE");
+        assertThat(takeResults(project)).contains("fails failure").isEqualTo(plain);
+    }
+
+    /** Returns each test's name and outcome from Surefire's reports, and deletes them. */
+    private static List<String> takeResults(Path project) throws IOException {
+        var testCase = Pattern.compile("<testcase name=\"(\\w+)[^>]*>\\s*(?:<(failure|error|skipped))?");
+        var results = new ArrayList<String>();
+        try (var files = Files.walk(project)) {
+            for (Path report : files.filter(file -> file.toString().matches(".*surefire-reports.TEST-.*")).toList()) {
+                testCase.matcher(Files.readString(report)).results()
+                        .forEach(
+                                test -> results.add(test.group(1) + " " + requireNonNullElse(test.group(2), "passed")));
+                Files.delete(report);
+            }
+        }
+        return results.stream().sorted().toList();
     }
 
     @Test
