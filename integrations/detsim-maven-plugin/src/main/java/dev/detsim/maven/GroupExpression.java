@@ -13,6 +13,8 @@ import java.util.regex.Pattern;
  */
 final class GroupExpression {
     private static final Pattern TOKEN = Pattern.compile("&&|\\|\\||[^\\s,!()&|]+|\\S");
+    /** A single {@code &} or {@code |}, or a function such as {@code any()}. Only a tag expression has these. */
+    private static final Pattern TAG_SYNTAX = Pattern.compile("(?<![&|])[&|](?![&|])|\\(\\)");
     private static final String AND = "(?i)&&|and";
     private static final String OR = "(?i)\\|\\||or|,";
     private static final String NOT = "!|NOT";
@@ -30,7 +32,7 @@ final class GroupExpression {
 
     /** Returns the tag expression. {@code classes} returns the names of all classes that end with a text. */
     static String toTags(String groups, Function<String, List<String>> classes) throws Untranslatable {
-        return new GroupExpression(groups, classes).expression();
+        return TAG_SYNTAX.matcher(groups).find() ? groups : new GroupExpression(groups, classes).expression();
     }
 
     /** Returns whether an expression is more than a list of names with commas. */

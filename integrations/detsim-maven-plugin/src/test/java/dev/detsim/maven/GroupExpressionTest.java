@@ -65,6 +65,12 @@ class GroupExpressionTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"shop.Fast & !shop.Db", "(a | b) & c", "none()"})
+    void aTagExpressionStays(String tags) throws Untranslatable {
+        assertThat(toTags(tags)).isEqualTo(tags);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"Fast AND", "(Fast", "!", "Fast,,Db"})
     void aMalformedExpressionIsNamed(String groups) {
         assertThatThrownBy(() -> toTags(groups)).isInstanceOf(Untranslatable.class).hasMessageContaining(groups);
