@@ -26,6 +26,11 @@ final class ClassPaths {
         return has(path, DETSIM) && (has(path, JUNIT_4) || has(path, JUNIT_3)) && !has(path, VINTAGE);
     }
 
+    /** Returns whether these class directories form a Java module. */
+    static boolean isModule(FileCollection classes) {
+        return has(classes, "module-info.class");
+    }
+
     private static boolean has(FileCollection path, String entry) {
         return path.getFiles().stream().anyMatch(file -> has(file, entry));
     }

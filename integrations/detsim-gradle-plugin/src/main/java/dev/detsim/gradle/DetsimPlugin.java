@@ -57,6 +57,7 @@ public final class DetsimPlugin implements Plugin<Project> {
             report(task);
             Frameworks.check(task);
             task.doFirst(new JvmUpgrade(project, test.get(), libraries));
+            task.doFirst(new IgnoredSettings(project, test.get(), task));
             var copier = WorldsTest.copier(task);
             buildFile.afterwards(() -> copier.accept(test.get()));
         });

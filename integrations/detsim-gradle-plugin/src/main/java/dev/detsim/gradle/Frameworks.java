@@ -57,11 +57,6 @@ final class Frameworks {
         task.doFirst(new Check());
     }
 
-    /** Makes {@code detsimTest} say that it leaves the TestNG tests of {@code test} out. */
-    static void warnOfTestNg(Test task) {
-        task.doFirst(new TestNgWarning());
-    }
-
     private static final class IsNeededBy implements Spec<File> {
         private final FileCollection path;
 
@@ -95,17 +90,6 @@ final class Frameworks {
                                 task detsimTest, or call useJUnitPlatform() for this task"""
                                 .formatted(task.getPath()));
             }
-        }
-    }
-
-    private static final class TestNgWarning implements Action<Task> {
-        @Override
-        public void execute(Task task) {
-            task.getLogger()
-                    .warn("""
-                            detsim: [%s] does not simulate TestNG tests that have a suite file or listeners, and skips them unless a TestNG engine \
-                            for the JUnit Platform is on the class path: run them with the task test"""
-                            .formatted(task.getPath()));
         }
     }
 }

@@ -25,9 +25,6 @@ final class TestSelection {
                 options.includeTags(array(own.getIncludeCategories())).excludeTags(array(own.getExcludeCategories()));
             }
         });
-        if (Frameworks.usesTestNg(from) && !Frameworks.canSimulateTestNg(from)) {
-            Frameworks.warnOfTestNg(to);
-        }
         to.setTestClassesDirs(from.getTestClassesDirs());
         to.include(from.getIncludes());
         to.exclude(from.getExcludes());

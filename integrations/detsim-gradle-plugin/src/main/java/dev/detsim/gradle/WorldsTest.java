@@ -29,8 +29,6 @@ final class WorldsTest {
             new Value<>(Test::getMaxHeapSize, Test::setMaxHeapSize),
             new Value<>(Test::getEnableAssertions, Test::setEnableAssertions),
             new Value<>(Test::getDefaultCharacterEncoding, Test::setDefaultCharacterEncoding),
-            new Value<>(task -> task.getModularity().getInferModulePath().get(),
-                    (task, infers) -> task.getModularity().getInferModulePath().set(infers)),
             new Value<>(task -> task.getFilter().isFailOnNoMatchingTests(),
                     (task, fails) -> task.getFilter().setFailOnNoMatchingTests(fails)),
             new Value<>(
@@ -57,6 +55,8 @@ final class WorldsTest {
         task.setGroup(JavaBasePlugin.VERIFICATION_GROUP);
         task.setDescription("Runs the tests in a simulation, with many seeds.");
         task.setClasspath(classPath);
+        // Tests that are a module of their own would put JUnit on the module path, where it cannot load detsim.
+        task.getModularity().getInferModulePath().set(false);
     }
 
     static void selectJdk(Test task, Project project) {
@@ -81,8 +81,11 @@ final class WorldsTest {
             Frameworks.copyTestNgGroups(from, to);
             to.systemProperties(ownProperties);
             var ownVariables = changes(environment, to.getEnvironment());
-            to.environment(from.getEnvironment());
-            to.environment(ownVariables);
+            var variables = new HashMap<>(from.getEnvironment());
+            variables.keySet()
+                    .removeIf(name -> environment.containsKey(name) && !to.getEnvironment().containsKey(name));
+            variables.putAll(ownVariables);
+            to.setEnvironment(variables);
             copyJvmArgs(from, to, jvmArgs(to).stream().skip(arguments).toList());
             TestSelection.copy(from, to);
             to.dependsOn((Callable<Object>) () -> prerequisites(from, to));

@@ -1,5 +1,6 @@
 package dev.detsim.gradle;
 
+import static dev.detsim.tests.jvm.ProcessResult.foundAll;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -175,6 +177,38 @@ class GradleBuildsTest {
 
         assertThat(output).contains("BUILD SUCCESSFUL")
                 .containsPattern("(?s)(VersionTest: ran 2 of 2 seeds.*){2}");
+    }
+
+    /** Each test of the table prints the settings that it sees. */
+    @ParameterizedTest
+    @MethodSource("gradles")
+    void eachProjectRunsAsInThePlainBuildOrItsIgnoredSettingsAreNamed(String gradle, @TempDir Path folder)
+            throws Exception {
+        var build = new BuildShell(copy("parameters", folder, gradle));
+        String command = "INHERITED=yes DETSIM_SEEDS=1 DETSIM_RACES=off DETSIM_EXPLAIN=0 DETSIM_OUTPUT=plain"
+                + " ./gradlew --continue '-Psources="
+                + MODULE.resolveSibling("detsim-maven-plugin/src/test/projects/parameters/sources") + "' ";
+        String plain = build.run(command + "test");
+        String simulated = build.run(command + "detsimTest");
+
+        var softly = new SoftAssertions();
+        for (String row : Files.readAllLines(folder.resolve("rows.txt")).stream().skip(1).toList()) {
+            String[] cells = row.split(" *\\| *", -1);
+            String name = cells[0];
+            // These ignored settings have a visible effect, so only the names of the tests are compared.
+            String seen = "seen " + name + (name.matches("modular|actions") ? " (\\S+)" : " (.*);");
+            softly.assertThat(foundAll(seen, simulated)).as(name).isNotEmpty();
+            softly.assertThat(foundAll(seen, plain)).as(name)
+                    .isEqualTo(name.equals("disabled") ? List.of() : foundAll(seen, simulated));
+            softly.assertThat(
+                    String.join("", foundAll(name + ":detsimTest. ignores these settings of .*: .(.*).", simulated)))
+                    .as(name).isEqualTo(cells[3]);
+        }
+        softly.assertThat(foundAll("(\\w+):detsimTest. .* not those of .integrationTest.", simulated))
+                .containsExactly("disabled");
+        softly.assertThat(foundAll("Task :(\\w+):\\w+ FAILED", simulated)).containsExactly("fails")
+                .isEqualTo(foundAll("Task :(\\w+):\\w+ FAILED", plain));
+        softly.assertAll();
     }
 
     private static String first(Pattern pattern, String text) {

@@ -30,7 +30,8 @@ final class ClassNames {
                 .filter(full -> full.equals(name) || full.endsWith("." + name) || full.endsWith("$" + name)).toList();
     }
 
-    private static Stream<String> files(File root) {
+    /** Returns the relative paths of the files in a directory or jar; none if it does not exist. */
+    static Stream<String> files(File root) {
         try {
             if (root.isDirectory()) {
                 try (var files = Files.walk(root.toPath())) {

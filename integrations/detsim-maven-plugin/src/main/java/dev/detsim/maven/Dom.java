@@ -3,8 +3,11 @@ package dev.detsim.maven;
 import java.io.File;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
@@ -67,6 +70,19 @@ final class Dom {
     /** The text of a child. */
     static Optional<String> value(@Nullable Xpp3Dom dom, String name) {
         return Optional.ofNullable(dom).map(parent -> parent.getChild(name)).map(Xpp3Dom::getValue);
+    }
+
+    /** Returns the texts of the elements in a child. */
+    static List<String> values(Xpp3Dom dom, String name) {
+        return Stream.ofNullable(dom.getChild(name)).flatMap(parent -> Stream.of(parent.getChildren()))
+                .map(Xpp3Dom::getValue).filter(Objects::nonNull).toList();
+    }
+
+    /** Returns a copy in which a child replaces those of the same name. */
+    static Xpp3Dom with(Xpp3Dom dom, Xpp3Dom child) {
+        var copy = without(dom, child.getName());
+        copy.addChild(child);
+        return copy;
     }
 
     /** A copy that lacks some children. */

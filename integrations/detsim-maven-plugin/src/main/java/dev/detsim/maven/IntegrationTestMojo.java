@@ -12,7 +12,8 @@ import org.eclipse.aether.RepositorySystem;
 
 /**
  * Runs a project's integration tests in a simulation. The goal compiles the tests, then runs them with the project's Failsafe
- * executions, and its Surefire executions of later phases than {@code test}, plus detsim's agent and modules. It packages nothing and starts no servers, because simulated tests cannot reach them.
+ * executions, and its Surefire executions of later phases than {@code test}, plus detsim's agent and modules. It packages nothing
+ * and starts no servers, because simulated tests cannot reach them.
  */
 @Mojo(name = "integration-test", requiresDependencyResolution = ResolutionScope.TEST, threadSafe = true)
 @Execute(phase = LifecyclePhase.PROCESS_TEST_CLASSES)

@@ -1,7 +1,5 @@
 package dev.detsim.maven;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.maven.plugin.MojoFailureException;
@@ -13,24 +11,13 @@ import org.apache.maven.surefire.api.testset.TestListResolver;
  */
 record NamedTests(String names) {
     /** Fails unless one of these directories has such a class. */
-    void requireIn(List<Path> testClasses) throws MojoFailureException, IOException {
-        for (var classes : testClasses) {
-            if (isIn(classes)) {
-                return;
-            }
+    void requireIn(List<Path> testClasses) throws MojoFailureException {
+        var wanted = new TestListResolver(names);
+        if (testClasses.stream().map(Path::toFile).flatMap(ClassNames::files)
+                .anyMatch(file -> file.endsWith(".class") && wanted.shouldRun(file, null))) {
+            return;
         }
         throw new MojoFailureException("No tests ran, because no module has a class that matches [-Dtest=" + names
                 + "]: expected a test class or method, such as -Dtest=StockTest or -Dtest=StockTest#soldOut");
-    }
-
-    private boolean isIn(Path classes) throws IOException {
-        if (!Files.isDirectory(classes)) {
-            return false;
-        }
-        var wanted = new TestListResolver(names);
-        try (var files = Files.walk(classes)) {
-            return files.map(file -> classes.relativize(file).toString().replace('\\', '/'))
-                    .filter(file -> file.endsWith(".class")).anyMatch(file -> wanted.shouldRun(file, null));
-        }
     }
 }

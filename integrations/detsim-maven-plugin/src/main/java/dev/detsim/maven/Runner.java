@@ -1,11 +1,13 @@
 package dev.detsim.maven;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.maven.artifact.versioning.ComparableVersion;
 import org.apache.maven.model.Dependency;
 import org.apache.maven.model.Plugin;
+import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.project.MavenProject;
 import org.codehaus.plexus.util.xml.Xpp3Dom;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +79,13 @@ enum Runner {
                 .map(run -> describe(run) + " is not simulated, because of its phase. Bind it to an earlier phase than"
                         + " [install], or select its tests with -Dtest")
                 .toList();
+    }
+
+    /** Returns the directory of an execution's reports. */
+    Path reports(MavenProject project, TestExecution run, Expressions expressions) throws MojoExecutionException {
+        String own = expressions.text(Dom.value(run.configuration(), "reportsDirectory").orElse(""));
+        return own.isEmpty() ? Path.of(project.getBuild().getDirectory(), prefix().replace(".", "-reports"))
+                : project.getBasedir().toPath().resolve(own);
     }
 
     /** Returns the subject of a sentence about an execution. */

@@ -17,10 +17,12 @@ import org.codehaus.plexus.util.xml.Xpp3Dom;
  * What TestNG's suite files select and set, in the terms of the JUnit Platform. TestNG's engine cannot read them.
  *
  * @param patterns   the tests, for Surefire's parameter {@code test}
+ * @param classes    the listed classes, each with the names of its parameters
  * @param properties the groups, the listeners and the parameters, which TestNG also takes from system properties
  * @param ignored    the attributes that have no counterpart, and do not select tests
  */
-record SuiteFiles(Set<String> patterns, Map<String, String> properties, Set<String> ignored) {
+record SuiteFiles(Set<String> patterns, Map<String, Set<String>> classes, Map<String, String> properties,
+        Set<String> ignored) {
     static final String GROUPS = "testng.groups";
     static final String EXCLUDED_GROUPS = "testng.excludedGroups";
     private static final String LISTENERS = "testng.listeners";
@@ -34,7 +36,7 @@ record SuiteFiles(Set<String> patterns, Map<String, String> properties, Set<Stri
             + "|parallel=(none|false)";
 
     static SuiteFiles read(List<File> files) throws MojoExecutionException, Untranslatable {
-        var suites = new SuiteFiles(new LinkedHashSet<>(), new TreeMap<>(), new TreeSet<>());
+        var suites = new SuiteFiles(new LinkedHashSet<>(), new TreeMap<>(), new TreeMap<>(), new TreeSet<>());
         var seen = new HashSet<File>();
         for (File file : files) {
             suites.addSuite(file, Map.of(), seen);
@@ -44,7 +46,20 @@ record SuiteFiles(Set<String> patterns, Map<String, String> properties, Set<Stri
         }
         suites.properties.entrySet().removeIf(
                 entry -> entry.getValue().isEmpty() && List.of(GROUPS, EXCLUDED_GROUPS).contains(entry.getKey()));
+        suites.classes.values().stream().flatMap(Set::stream)
+                .filter(name -> !suites.classes.values().stream().allMatch(names -> names.contains(name)))
+                .forEach(name -> suites.ignored.add("the scope of the parameter " + name));
         return suites;
+    }
+
+    /** Fails if a listed class does not exist, as TestNG does. A pattern would ignore it. */
+    void requireClasses(ClassNames present) throws MojoExecutionException {
+        for (String name : classes.keySet()) {
+            if (!present.named(name).contains(name)) {
+                throw new MojoExecutionException("a suite file lists the class [" + name
+                        + "]: expected a class on the test class path. Correct its name, or remove it");
+            }
+        }
     }
 
     private void addSuite(File file, Map<String, String> inherited, Set<File> seen)
@@ -105,7 +120,9 @@ record SuiteFiles(Set<String> patterns, Map<String, String> properties, Set<Stri
             addPattern(quoted(prefix.isEmpty() ? "" : prefix + ".") + (name.endsWith("*") ? ".+" : "[\\w$]+"), "");
         }
         for (var type : elements(test, "classes/class")) {
-            setAll(parameters(type, parameters));
+            var visible = parameters(type, parameters);
+            setAll(visible);
+            classes.put(String.valueOf(type.getAttribute("name")), visible.keySet());
             var included = values(type, "methods/include", "name");
             var excluded = values(type, "methods/exclude", "name");
             addPattern(quoted(String.valueOf(type.getAttribute("name"))), included.isEmpty() && excluded.isEmpty() ? ""
@@ -114,9 +131,9 @@ record SuiteFiles(Set<String> patterns, Map<String, String> properties, Set<Stri
         }
     }
 
-    /** Surefire matches the path of a class file, so a dot stands for a separator. */
+    /** Surefire matches the path of a class file, so a dot stands for a separator of directories. */
     private static String quoted(String name) {
-        return name.replace("$", "\\$").replace(".", "\\W");
+        return name.replace("$", "\\$").replace(".", "[^\\w$]");
     }
 
     private void addPattern(String classes, String methods) throws Untranslatable {

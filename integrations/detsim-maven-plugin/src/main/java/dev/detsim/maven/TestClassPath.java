@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.maven.artifact.Artifact;
+import org.apache.maven.artifact.ArtifactUtils;
 import org.apache.maven.artifact.versioning.ComparableVersion;
 import org.apache.maven.plugin.MojoExecutionException;
 
@@ -49,7 +50,7 @@ record TestClassPath(Set<Artifact> artifacts, Set<String> changes, Map<String, S
             var artifact = releases.get(library);
             all.put(artifact.getDependencyConflictId(), artifact);
         }
-        detsim.stream().filter(TestClassPath::isForTests)
+        detsim.stream().filter(TestClassPath::isForTests).map(TestClassPath::inTestScope)
                 .forEach(artifact -> all.merge(artifact.getDependencyConflictId(), artifact, TestClassPath::choose));
 
         var plain = new LinkedHashMap<String, Artifact>();
@@ -64,6 +65,14 @@ record TestClassPath(Set<Artifact> artifacts, Set<String> changes, Map<String, S
         return path;
     }
 
+    /** Returns the files on this class path that belong to detsim's own modules among these artifacts. */
+    List<String> filesOfDetsim(List<Artifact> modules) {
+        var names = modules.stream().filter(module -> module.getGroupId().equals("dev.detsim"))
+                .map(Artifact::getDependencyConflictId).toList();
+        return artifacts.stream().filter(artifact -> names.contains(artifact.getDependencyConflictId()))
+                .map(artifact -> artifact.getFile().getAbsolutePath()).toList();
+    }
+
     private static Library library(Artifact artifact) {
         return new Library(artifact.getGroupId(), artifact.getArtifactId(), artifact.getBaseVersion());
     }
@@ -73,6 +82,13 @@ record TestClassPath(Set<Artifact> artifacts, Set<String> changes, Map<String, S
         return artifact.getFile() != null && !Upgrade.JUNIT.covers(library(artifact))
                 && !artifact.getGroupId().matches("org\\.(apache\\.maven|codehaus).*")
                 && !artifact.getArtifactId().equals("detsim-maven-plugin");
+    }
+
+    /** In another scope, {@code classpathDependencyScopeExclude} would remove detsim, and the tests would run without simulation. */
+    private static Artifact inTestScope(Artifact artifact) {
+        var copy = ArtifactUtils.copyArtifact(artifact);
+        copy.setScope(Artifact.SCOPE_TEST);
+        return copy;
     }
 
     /** Of a library that both need, the newer version wins, unless the table of upgrades has decided. */

@@ -6,7 +6,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Properties;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,6 +27,8 @@ record TestSources(Runner runner, MavenProject module, Properties given) {
         return new SkipRules(runner, module, given).activeExecutions().stream()
                 .filter(run -> run.configuration().getChild("dependenciesToScan") != null
                         || run.configuration().getChild(SelectionTranslator.SUITE_FILES) != null
+                        || given.containsKey(runner.prefix() + SelectionTranslator.SUITE_FILES)
+                        || module.getProperties().containsKey(runner.prefix() + SelectionTranslator.SUITE_FILES)
                         || roots().anyMatch(root -> hasMatch(root, patterns(run.configuration()))));
     }
 
@@ -36,15 +37,10 @@ record TestSources(Runner runner, MavenProject module, Properties given) {
         if (!named.isBlank()) {
             return new TestListResolver(named);
         }
-        var includes = values(configuration, "includes");
+        var includes = Dom.values(configuration, "includes");
         var defaults = runner == Runner.FAILSAFE ? List.of("IT*", "*IT", "*ITCase")
                 : List.of("Test*", "*Test", "*Tests", "*TestCase");
-        return new TestListResolver(includes.isEmpty() ? defaults : includes, values(configuration, "excludes"));
-    }
-
-    private static List<String> values(Xpp3Dom configuration, String list) {
-        return Stream.ofNullable(configuration.getChild(list)).flatMap(parent -> Stream.of(parent.getChildren()))
-                .map(Xpp3Dom::getValue).filter(Objects::nonNull).toList();
+        return new TestListResolver(includes.isEmpty() ? defaults : includes, Dom.values(configuration, "excludes"));
     }
 
     /** Plugins add roots such as {@code src/test/kotlin} and {@code src/it/java} only when their module is built. */

@@ -1,6 +1,5 @@
 package dev.detsim.maven;
 
-import dev.detsim.agent.JdkVersion;
 import dev.detsim.runner.command.UserProperties;
 import dev.detsim.runner.launch.WorkLength;
 import dev.detsim.runner.summary.SummaryRow;
@@ -44,8 +43,6 @@ import org.eclipse.aether.resolution.DependencyResolutionException;
  * before this goal. So it is the copy that is tested.
  */
 abstract class WorldsMojo extends AbstractMojo {
-    private static final int SIMULATION_JDK = Integer.parseInt(JdkVersion.RANGE.replaceFirst("\\[(\\d+),.*", "$1"));
-    private static final String RERUNS = "rerunFailingTestsCount";
     /** Lets modules pass that do not have a test that was asked for. */
     private static final String IN_ALL_MODULES = "failIfNoSpecifiedTests=false";
 
@@ -68,10 +65,11 @@ abstract class WorldsMojo extends AbstractMojo {
     @Parameter(property = "detsim.all", defaultValue = "true")
     private String all;
 
-    /** Whether the goal passes although no test of the whole build was simulated. */
+    /** Whether the goal passes although an execution cannot be simulated, or no test of the whole build was. */
     @Parameter(property = "detsim.allowUnsimulated", defaultValue = "${env.DETSIM_ALLOW_UNSIMULATED}")
     private boolean allowUnsimulated;
 
+    private final Expressions expressions = this::text;
     private final List<Runner> runners;
     private final BuildPluginManager plugins;
     private final RepositorySystem repositories;
@@ -104,23 +102,15 @@ abstract class WorldsMojo extends AbstractMojo {
         if (summary.endModule()) {
             context().remove(execution.getGoal());
             requireNamedTests();
-            try {
-                summary.close(getLog(), !allowUnsimulated && !isDryRun() && !areTestsSkipped());
-            } catch (IOException e) {
-                throw new MojoExecutionException("Cannot read the results in [" + summary.directory(false) + "]: " + e,
-                        e);
-            }
+            summary.close(getLog(), !allowUnsimulated && !isDryRun() && !areTestsSkipped());
         }
     }
 
     /** A goal on the command line runs in every module. One that a POM binds to a phase may not, so each module gets its own table. */
     private BuildSummary summary() {
-        boolean isForAll = execution.getSource() == MojoExecution.Source.CLI;
-        var owner = isForAll ? session.getProjects().get(0) : project;
-        var directory = Path.of(owner.getBuild().getDirectory(), "detsim-summary");
-        return !isForAll ? new BuildSummary(directory, 1)
+        return execution.getSource() != MojoExecution.Source.CLI ? new BuildSummary(1)
                 : (BuildSummary) context().computeIfAbsent(execution.getGoal(),
-                        goal -> new BuildSummary(directory, session.getProjects().size()));
+                        goal -> new BuildSummary(session.getProjects().size()));
     }
 
     private Map<String, Object> context() {
@@ -160,17 +150,12 @@ abstract class WorldsMojo extends AbstractMojo {
             if (runs.isEmpty()) {
                 return;
             }
-            selectJdk();
+            jdk().select(others());
             var path = classPath();
             tested.setArtifacts(path.artifacts());
-            var selection = new SelectionTranslator(runner, project, this::text,
-                    warning -> summary.addWarning(project.getArtifactId(), warning));
-            var simulated = new ArrayList<TestExecution>();
-            for (var run : runs) {
-                selection.translate(run).ifPresent(simulated::add);
-            }
+            var simulated = adapted(runner, runs, summary);
             for (var run : simulated) {
-                run(runner, run, path, summary);
+                runAndCollect(runner, run, path, summary);
             }
             for (var run : runner.verdict().isPresent() ? simulated : List.<TestExecution>of()) {
                 others().run(runner.of(tested), runner.verdict().orElseThrow(), run);
@@ -180,44 +165,41 @@ abstract class WorldsMojo extends AbstractMojo {
         }
     }
 
+    /** Returns the executions as they run in a simulation, and tells the summary what they leave out. */
+    private List<TestExecution> adapted(Runner runner, List<TestExecution> runs, BuildSummary summary)
+            throws MojoExecutionException {
+        String module = project.getArtifactId();
+        var selection =
+                new SelectionTranslator(runner, project, expressions, warning -> summary.addWarning(module, warning));
+        var adapted = new ArrayList<TestExecution>();
+        for (var run : runs) {
+            try {
+                var ignored = IgnoredSettings.of(runner, selection.translate(run).configuration(),
+                        Path.of(project.getBuild().getTestOutputDirectory()), expressions);
+                if (!ignored.names().isEmpty()) {
+                    summary.addWarning(module,
+                            runner.describe(run) + " is simulated without these settings: " + ignored.names());
+                }
+                adapted.add(new TestExecution(run.id(), ignored.configuration()));
+            } catch (Untranslatable e) {
+                summary.addOmission(module, runner.describe(run) + " is not simulated: " + e.getMessage());
+            }
+        }
+        return adapted;
+    }
+
     /** After the last module. Those of a parallel build may not be compiled yet. */
-    private void requireNamedTests() throws MojoExecutionException, MojoFailureException {
+    private void requireNamedTests() throws MojoFailureException {
         var names = session.getUserProperties().getProperty("test", "");
         var modules = session.getProjects();
         if (!names.isBlank() && !session.isParallel() && project.equals(modules.get(modules.size() - 1))) {
-            try {
-                new NamedTests(names).requireIn(modules.stream()
-                        .map(module -> Path.of(module.getBuild().getTestOutputDirectory())).toList());
-            } catch (IOException e) {
-                throw new MojoExecutionException("Cannot read the compiled test classes: " + e, e);
-            }
+            new NamedTests(names).requireIn(
+                    modules.stream().map(module -> Path.of(module.getBuild().getTestOutputDirectory())).toList());
         }
     }
 
-    /** Selects the JDK of the simulation. The project's own toolchain is noted first, because the selection replaces it. */
-    private void selectJdk() throws MojoExecutionException, MojoFailureException {
-        var own = ProjectJdk.selected(session, toolchains);
-        context().putIfAbsent(toolchainKey(), own.orElse(""));
-        // Where Maven's own JDK matches, the goal would otherwise leave the project's toolchain selected.
-        var configuration = Dom.of("configuration",
-                Map.of("version", JdkVersion.RANGE, "useJdk", own.isPresent() ? "Never" : "IfMatch"));
-        others().run(OtherPlugins.plugin("maven-toolchains-plugin", "3.3.0"), "select-jdk-toolchain",
-                new TestExecution("detsim", configuration));
-    }
-
-    private String toolchainKey() {
-        return "toolchain of " + project.getId();
-    }
-
-    /** Finds the JDK as Surefire does. */
-    private ProjectJdk ownJdk(Xpp3Dom configuration) throws MojoExecutionException {
-        var java = Optional.of(text(Dom.value(configuration, "jvm").orElse("${jvm}"))).filter(jvm -> !jvm.isEmpty())
-                .or(() -> ProjectJdk.required(configuration, session, toolchains))
-                .orElse((String) context().getOrDefault(toolchainKey(), ""));
-        return java.isEmpty() ? ProjectJdk.ofMaven() : ProjectJdk.of(java).orElseGet(() -> {
-            getLog().warn("Cannot start the project's JVM [" + java + "], so failures are compared with Maven's JDK");
-            return ProjectJdk.ofMaven();
-        });
+    private SimulationJdk jdk() {
+        return new SimulationJdk(session, toolchains, context(), getLog());
     }
 
     private TestClassPath classPath() throws MojoExecutionException {
@@ -250,15 +232,37 @@ abstract class WorldsMojo extends AbstractMojo {
         return new OtherPlugins(session, plugins);
     }
 
-    private void run(Runner runner, TestExecution run, TestClassPath path, BuildSummary summary)
+    private void runAndCollect(Runner runner, TestExecution run, TestClassPath path, BuildSummary summary)
+            throws MojoExecutionException, MojoFailureException {
+        var rows = Path.of(project.getBuild().getDirectory(), "detsim-rows");
+        String ignoresFailures =
+                expressions.value(run.configuration(), "testFailureIgnore", "maven.test.failure.ignore");
+        try {
+            var output = new ExecutionOutput(rows, runner.reports(project, run, expressions));
+            try {
+                run(runner, run, path, rows);
+            } finally {
+                summary.addRows(output.rows(), Boolean.parseBoolean(ignoresFailures));
+            }
+            if (output.ranWithoutDetsim()) {
+                summary.addOmission(project.getArtifactId(), runner.describe(run)
+                        + " ran tests for which detsim has no result."
+                        + " Unless its JVM crashed, check that junit.platform.execution.listeners.deactivate does not match dev.detsim");
+            }
+        } catch (IOException e) {
+            throw new MojoExecutionException("Cannot collect the results in [" + rows + "]: " + e, e);
+        }
+    }
+
+    private void run(Runner runner, TestExecution run, TestClassPath path, Path rows)
             throws MojoExecutionException, MojoFailureException {
         var tested = project.getExecutionProject();
         var given = run.configuration();
         var upgrade = JvmUpgrade.of(
-                ArgLine.of(agent(), text(Dom.value(given, "argLine").orElse("${argLine}")), tested.getProperties(),
+                ArgLine.of(agent(), expressions.value(given, "argLine", "argLine"), tested.getProperties(),
                         session.getUserProperties()),
-                given, ownJdk(given), path, new Libraries(session, repositories));
-        var own = upgrade.configuration();
+                given, jdk().own(given, expressions), path, new Libraries(session, repositories));
+        var own = SurefireConfiguration.keeping(path.filesOfDetsim(artifacts), upgrade.configuration(), expressions);
         var environment = new HashMap<>(System.getenv());
         Optional.ofNullable(own.getChild("environmentVariables")).stream().flatMap(all -> Stream.of(all.getChildren()))
                 .forEach(variable -> environment.put(variable.getName(), String.valueOf(variable.getValue())));
@@ -267,15 +271,12 @@ abstract class WorldsMojo extends AbstractMojo {
         var work = WorkLength.of(tested.getBasedir() + " " + runner.goal() + " " + run.id(), options);
         var argLine = ArgLine.tuned(upgrade.argLine(), session.getUserProperties(), environment,
                 work.flatMap(WorkLength::isCheaperWithC1));
-        if (!text(Dom.value(own, RERUNS).orElse("${" + runner.prefix() + RERUNS + "}")).matches("0?")) {
-            getLog().info(
-                    "Ignoring " + RERUNS + ": a failing seed is reproducible, so failed tests are not retried");
-        }
-        var properties = properties(summary.directory(ignoresFailures(own)));
+        var properties = properties(rows,
+                !text(Dom.value(own, "promoteUserPropertiesToSystemProperties").orElse("")).equals("false"));
         properties.put(ProjectJvm.PROPERTY, announce(upgrade.own(), runner.prefix() + run.id()).toString());
         work.ifPresent(length -> properties.put(WorkLength.PROPERTY, length.file()));
         var configuration = runner.only(session.getUserProperties().getProperty("test"),
-                forked(SurefireConfiguration.of(own, argLine, properties)));
+                onSimulationJdk(SurefireConfiguration.of(own, argLine, properties, expressions)));
         if (!isDryRun() && (isSet("hunt") || isSet("budget"))) {
             runInSharedTime(runner, run.id(), configuration);
         } else {
@@ -283,21 +284,15 @@ abstract class WorldsMojo extends AbstractMojo {
         }
     }
 
-    /** Surefire also reads {@code forkCount} and {@code jvm} from properties. */
-    private Xpp3Dom forked(Xpp3Dom configuration) throws MojoExecutionException {
-        var values = new TreeMap<String, String>();
-        if (text(Dom.value(configuration, "forkCount").orElse("${forkCount}")).strip().matches("[0.]+C?")) {
-            values.put("forkCount", "1");
-        }
-        if (!text("${jvm}").isEmpty()) {
-            values.put("jvm", ProjectJdk.selected(session, toolchains).orElse(ProjectJdk.ofMaven().java()));
-        }
-        return Xpp3Dom.mergeXpp3Dom(Dom.of("configuration", values), configuration);
+    /** Surefire also reads {@code jvm} from a property. */
+    private Xpp3Dom onSimulationJdk(Xpp3Dom configuration) throws MojoExecutionException {
+        return text("${jvm}").isEmpty() ? configuration
+                : Xpp3Dom.mergeXpp3Dom(Dom.of("configuration", Dom.leaf("jvm", jdk().java())), configuration);
     }
 
     /** Prints the upgrades, and returns the file from which the test JVM learns how to undo them. */
     private Path announce(ProjectJvm own, String id) throws MojoExecutionException {
-        var upgrades = own.upgrades(SIMULATION_JDK);
+        var upgrades = own.upgrades(SimulationJdk.FEATURE);
         if (!upgrades.isEmpty()) {
             getLog().info(ProjectJvm.notice(upgrades));
         }
@@ -311,11 +306,6 @@ abstract class WorldsMojo extends AbstractMojo {
         }
     }
 
-    private boolean ignoresFailures(Xpp3Dom configuration) throws MojoExecutionException {
-        return Boolean.parseBoolean(
-                text(Dom.value(configuration, "testFailureIgnore").orElse("${maven.test.failure.ignore}")));
-    }
-
     private boolean isSet(String option) {
         return session.getUserProperties().containsKey("detsim." + option)
                 || System.getenv("DETSIM_" + option.toUpperCase(Locale.ROOT)) != null;
@@ -326,7 +316,7 @@ abstract class WorldsMojo extends AbstractMojo {
         var tested = project.getExecutionProject();
         var hunt = (HuntTime) context().computeIfAbsent("time of " + execution.getGoal(),
                 key -> new HuntTime(runsWithTests()));
-        boolean isIsolated = text(Dom.value(configuration, "reuseForks").orElse("${reuseForks}")).equals("false");
+        boolean isIsolated = expressions.value(configuration, "reuseForks", "reuseForks").equals("false");
         try {
             var properties = new TreeMap<>(hunt.begin(runName(tested, runner, id)));
             properties.put("dev.detsim.isolated", Boolean.toString(isIsolated));
@@ -359,7 +349,7 @@ abstract class WorldsMojo extends AbstractMojo {
     }
 
     /** Surefire hands on what the user has given, and warns of what is given twice. */
-    private Map<String, String> properties(Path rows) {
+    private Map<String, String> properties(Path rows, boolean getsUserProperties) {
         var properties = new TreeMap<String, String>();
         properties.put("detsim.all", all);
         properties.put(SummaryRow.DIRECTORY, rows.toString());
@@ -369,7 +359,13 @@ abstract class WorldsMojo extends AbstractMojo {
         }
         var given = session.getRepositorySession().getUserProperties(); // as they were when Maven began
         properties.put(UserProperties.PROPERTY, UserProperties.of("-D", given).encoded());
-        properties.keySet().removeAll(session.getUserProperties().keySet());
+        var user = session.getUserProperties();
+        if (getsUserProperties) {
+            properties.keySet().removeAll(user.keySet());
+        } else {
+            user.stringPropertyNames().stream().filter(name -> name.startsWith("detsim."))
+                    .forEach(name -> properties.put(name, user.getProperty(name)));
+        }
         return properties;
     }
 

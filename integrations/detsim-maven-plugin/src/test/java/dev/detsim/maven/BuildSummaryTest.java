@@ -6,20 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.detsim.runner.summary.SummaryRow;
 import dev.detsim.runner.summary.SummaryRow.Section;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugin.logging.SystemStreamLog;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class BuildSummaryTest {
     private static final List<SummaryRow> ONE_TEST = List.of(new SummaryRow(Section.SIMULATED, "", 1, ""));
 
     @Test
-    void aFailureFailsTheBuildAfterTheLastModule(@TempDir Path directory) {
-        var summary = new BuildSummary(directory, 2);
+    void aFailureFailsTheBuildAfterTheLastModule() {
+        var summary = new BuildSummary(2);
         summary.addFailure("orders", new MojoFailureException("There are test failures."));
         assertThat(summary.endModule()).isFalse();
         assertThat(summary.endModule()).isTrue();
@@ -28,18 +25,27 @@ class BuildSummaryTest {
     }
 
     @Test
-    void oneSimulatedTestInAnyModuleIsEnough(@TempDir Path directory) throws IOException {
-        var summary = new BuildSummary(directory, 2);
-        SummaryRow.save(ONE_TEST, summary.directory(false));
-        SummaryRow.save(List.of(new SummaryRow(Section.UNSIMULATED, "DbTest", 3, "a reason")),
-                summary.directory(false));
+    void oneSimulatedTestInAnyModuleIsEnough() {
+        var summary = new BuildSummary(2);
+        summary.addRows(ONE_TEST, false);
+        summary.addRows(List.of(new SummaryRow(Section.UNSIMULATED, "DbTest", 3, "a reason")), false);
         assertThatCode(() -> summary.close(new SystemStreamLog(), true)).doesNotThrowAnyException();
     }
 
     @Test
-    void theTestsOfAnEarlierBuildDoNotCount(@TempDir Path directory) throws IOException {
-        SummaryRow.save(ONE_TEST, new BuildSummary(directory, 1).directory(false));
-        var summary = new BuildSummary(directory, 1);
+    void anExecutionThatIsLeftOutFailsTheBuildUnlessThatIsAllowed() {
+        var summary = new BuildSummary(2);
+        summary.addRows(ONE_TEST, false);
+        summary.addOmission("orders", "its suite file is in YAML");
+
+        assertThatThrownBy(() -> summary.close(new SystemStreamLog(), true)).hasMessageContainingAll("[orders]",
+                "detsim.allowUnsimulated");
+        assertThatCode(() -> summary.close(new SystemStreamLog(), false)).doesNotThrowAnyException();
+    }
+
+    @Test
+    void aBuildWithoutASimulatedTestFailsUnlessThatIsAllowed() {
+        var summary = new BuildSummary(1);
         assertThatThrownBy(() -> summary.close(new SystemStreamLog(), true)).hasMessageContainingAll(
                 "No test was simulated",
                 "detsim.allowUnsimulated");
@@ -47,13 +53,12 @@ class BuildSummaryTest {
     }
 
     @Test
-    void aFailureInTheTableFailsTheBuildUnlessItsOwnExecutionIgnoresFailures(@TempDir Path directory)
-            throws IOException {
-        var summary = new BuildSummary(directory, 2);
-        SummaryRow.save(List.of(new SummaryRow(Section.FAILED, "a", "OldTest.pays", 1, "")), summary.directory(true));
+    void aFailureInTheTableFailsTheBuildUnlessItsOwnExecutionIgnoresFailures() {
+        var summary = new BuildSummary(2);
+        summary.addRows(List.of(new SummaryRow(Section.FAILED, "a", "OldTest.pays", 1, "")), true);
         assertThatCode(() -> summary.close(new SystemStreamLog(), false)).doesNotThrowAnyException();
 
-        SummaryRow.save(List.of(new SummaryRow(Section.FAILED, "a", "NewTest.pays", 1, "")), summary.directory(false));
+        summary.addRows(List.of(new SummaryRow(Section.FAILED, "a", "NewTest.pays", 1, "")), false);
         assertThatThrownBy(() -> summary.close(new SystemStreamLog(), false)).isInstanceOf(MojoFailureException.class)
                 .hasMessageContaining("[NewTest.pays]");
     }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -49,6 +50,13 @@ final class MavenBuilds {
         return new MavenBuilds(folder, Map.of("JAVA_TOOL_OPTIONS", BuildShell.SHORT_LIVED));
     }
 
+    /** Returns builds that inherit one more environment variable. */
+    MavenBuilds with(String variable, String value) {
+        var all = new HashMap<>(variables);
+        all.put(variable, value);
+        return new MavenBuilds(folder, all);
+    }
+
     /** Returns a new copy of a test project. */
     Path project(String name) throws IOException {
         var copy = Files.createTempDirectory(folder, name).resolve(name);
@@ -73,7 +81,8 @@ final class MavenBuilds {
         return ProcessResult.of(builder).output();
     }
 
-    private static void copy(Path from, Path to) throws IOException {
+    /** Adds the files of a directory to another one, without build output. */
+    static void copy(Path from, Path to) throws IOException {
         try (var files = Files.walk(from)) {
             files.filter(file -> Stream.of("target", ".git").noneMatch(
                     name -> Stream.of(from.relativize(file).toString().split("/", -1)).anyMatch(name::equals)))
@@ -83,7 +92,11 @@ final class MavenBuilds {
 
     private static void copyOne(Path file, Path to) {
         try {
-            Files.copy(file, to);
+            if (Files.isDirectory(file)) {
+                Files.createDirectories(to);
+            } else {
+                Files.copy(file, to);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

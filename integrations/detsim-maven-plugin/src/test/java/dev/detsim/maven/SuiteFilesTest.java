@@ -7,6 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.surefire.api.testset.TestListResolver;
 import org.junit.jupiter.api.Test;
@@ -77,6 +85,47 @@ class SuiteFilesTest {
                 () -> read("<suite><parameter name='tax' value='19'/><test>%s</test><test>%s%1$s</test></suite>"
                         .formatted(CART, element)))
                 .isInstanceOf(Untranslatable.class).hasMessageContaining(reason);
+    }
+
+    @Test
+    void aParameterOfOneTestIsNamedBecauseAllClassesGetIt() throws Exception {
+        var suites = read("<suite><test><parameter name='tax' value='7'/>%s</test><test>%s</test></suite>"
+                .formatted(CART, CART.replace("Cart", "Pay")));
+
+        assertThat(suites.ignored()).containsExactly("the scope of the parameter tax");
+    }
+
+    @Test
+    void aListedClassMustExist() throws Exception {
+        var suites = read("<suite><test>%s%s</test></suite>".formatted(CART, CART.replace("Cart", "Pay")));
+        Files.createFile(directory.resolve("Cart.class"));
+        Files.createFile(Files.createDirectory(directory.resolve("shop")).resolve("Pay.class"));
+
+        assertThatThrownBy(() -> suites.requireClasses(new ClassNames(List.of(directory.toFile()))))
+                .hasMessageContaining("[Pay]");
+    }
+
+    @Property(tries = 200, seed = "106")
+    void selectsExactlyTheListedClasses(@ForAll("classNames") Set<String> listed,
+            @ForAll("classNames") Set<String> others) throws Exception {
+        Path file = Files.createTempFile("suite", ".xml");
+        try {
+            Files.writeString(file, listed.stream().map(name -> CART.replace("Cart", name))
+                    .collect(Collectors.joining("", "<suite><test>", "</test></suite>")));
+            var resolver = new TestListResolver(String.join(",", SuiteFiles.read(List.of(file.toFile())).patterns()));
+
+            assertThat(Stream.concat(listed.stream(), others.stream())
+                    .filter(name -> resolver.shouldRun(name.replace('.', '/') + ".class", "any")).distinct())
+                    .containsExactlyInAnyOrderElementsOf(listed);
+        } finally {
+            Files.delete(file);
+        }
+    }
+
+    @Provide
+    Arbitrary<Set<String>> classNames() {
+        return Arbitraries.of("a", "b", "a.b", "a$b", "ab", "_").list().ofMinSize(1).ofMaxSize(2)
+                .map(parts -> String.join(".", parts)).set().ofMinSize(1).ofMaxSize(8);
     }
 
     @Test

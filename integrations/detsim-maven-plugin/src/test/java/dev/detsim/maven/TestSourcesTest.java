@@ -23,6 +23,7 @@ class TestSourcesTest {
             SUREFIRE, src/test/java/shop/StockTest.java, skipTests=true, 0
             SUREFIRE, src/test/java/shop/StockTest.java, test=Other,     0
             SUREFIRE, src/test/java/shop/Other.java,     test=Other#one, 1
+            SUREFIRE, src/test/java/shop/Other.java,     surefire.suiteXmlFiles=all.xml, 1
             FAILSAFE, src/test/java/shop/StockTest.java, '',             0
             FAILSAFE, src/test/java/shop/StockIT.java,   '',             1
             """)

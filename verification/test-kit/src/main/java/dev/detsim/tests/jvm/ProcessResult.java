@@ -55,6 +55,12 @@ public record ProcessResult(List<String> command, int status, String output) {
                 .orElseThrow(() -> new AssertionError("no match for [" + pattern + "] in:\n" + text)).group(1);
     }
 
+    /** Returns the first group of each match of a pattern, sorted and without duplicates. */
+    public static List<String> foundAll(String pattern, String text) {
+        return Pattern.compile(pattern).matcher(text).results().map(match -> match.group(1)).distinct().sorted()
+                .toList();
+    }
+
     /** Returns the lines of the output. */
     public List<String> lines() {
         return output.lines().toList();

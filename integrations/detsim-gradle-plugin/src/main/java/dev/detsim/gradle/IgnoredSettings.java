@@ -1,0 +1,107 @@
+package dev.detsim.gradle;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.gradle.api.Action;
+import org.gradle.api.Project;
+import org.gradle.api.Task;
+import org.gradle.api.provider.Provider;
+import org.gradle.api.specs.Spec;
+import org.gradle.api.tasks.testing.Test;
+import org.gradle.api.tasks.testing.testng.TestNGOptions;
+
+/**
+ * Names the tests and the settings of a project that {@code detsimTest} leaves out. It is not a record, because Gradle's configuration cache
+ * has to store it.
+ */
+final class IgnoredSettings implements Action<Task> {
+    /** Number of actions that the plugin gives only to {@code detsimTest}: this one and {@link JvmUpgrade}. */
+    private static final int OWN_ACTIONS = 2;
+    /** Whether a task uses a setting, by the setting's name. */
+    private static final Map<String, Predicate<Test>> SETTINGS = Map.of(
+            "bootstrapClasspath", task -> !task.getBootstrapClasspath().isEmpty(),
+            "failFast", Test::getFailFast,
+            "finalizedBy", task -> !task.getFinalizedBy().getDependencies(task).isEmpty(),
+            "forkEvery", task -> task.getForkEvery() > 0,
+            "ignoreFailures", Test::getIgnoreFailures,
+            "maxParallelForks", task -> task.getMaxParallelForks() > 1,
+            "timeout", task -> task.getTimeout().isPresent());
+    private static final Map<String, Predicate<TestNGOptions>> TESTNG_SETTINGS = Map.of(
+            "configFailurePolicy",
+            options -> !TestNGOptions.DEFAULT_CONFIG_FAILURE_POLICY.equals(options.getConfigFailurePolicy()),
+            "groupByInstances", TestNGOptions::getGroupByInstances,
+            "parallel", options -> options.getParallel() != null);
+
+    private final Provider<List<String>> settings;
+    private final Provider<List<String>> tasks;
+    private final Provider<Boolean> skipsTestNg;
+    private final Provider<Boolean> dropsModulePath;
+
+    IgnoredSettings(Project project, Test from, Test to) {
+        settings = project.provider(() -> find(from, to));
+        tasks = project.provider(() -> project.getTasks().withType(Test.class).getNames().stream()
+                .filter(name -> !name.equals(from.getName()) && !name.equals(to.getName())).toList());
+        skipsTestNg = project.provider(() -> Frameworks.usesTestNg(from) && !Frameworks.canSimulateTestNg(from));
+        dropsModulePath = project.provider(
+                () -> from.getModularity().getInferModulePath().get()
+                        && !to.getModularity().getInferModulePath().get());
+    }
+
+    private static List<String> find(Test from, Test to) {
+        var names = new TreeSet<String>();
+        SETTINGS.forEach((name, isUsed) -> {
+            if (isUsed.test(from) && !isUsed.test(to)) {
+                names.add(name);
+            }
+        });
+        TESTNG_SETTINGS.forEach((name, isUsed) -> {
+            if (from.getOptions() instanceof TestNGOptions options && isUsed.test(options)) {
+                names.add(name);
+            }
+        });
+        if (from.getActions().size() > to.getActions().size() - OWN_ACTIONS) {
+            names.add("doFirst or doLast");
+        }
+        if (!runs(from)) {
+            names.add("enabled or onlyIf");
+        }
+        return new ArrayList<>(names);
+    }
+
+    /** Gradle has no public getter for the conditions of a task. A condition may throw if it is evaluated before its task's turn. */
+    @SuppressWarnings("unchecked")
+    private static boolean runs(Test task) {
+        try {
+            return ((Spec<Task>) task.property("onlyIf")).isSatisfiedBy(task);
+        } catch (RuntimeException unknown) {
+            return false;
+        }
+    }
+
+    @Override
+    public void execute(Task task) {
+        var names = new ArrayList<>(settings.get());
+        if (dropsModulePath.get() && ClassPaths.isModule(((Test) task).getTestClassesDirs())) {
+            names.add("inferModulePath");
+        }
+        var log = task.getLogger();
+        if (!names.isEmpty()) {
+            log.warn("detsim: [{}] ignores these settings of the task test: {}",
+                    task.getPath(), names);
+        }
+        if (!tasks.get().isEmpty()) {
+            log.warn("detsim: [{}] simulates the tests of the task test, and not those of {}", task.getPath(),
+                    tasks.get());
+        }
+        if (skipsTestNg.get()) {
+            log.warn(
+                    """
+                            detsim: [{}] does not simulate TestNG tests that have a suite file or listeners, and skips them unless a TestNG engine \
+                            for the JUnit Platform is on the class path: run them with the task test""",
+                    task.getPath());
+        }
+    }
+}

@@ -1,0 +1,3 @@
+<suite name="all">
+  <suite-files><suite-file path="nested.xml"/></suite-files>
+</suite>

@@ -1,0 +1,11 @@
+package checks;
+
+import org.junit.runner.Description;
+import org.junit.runner.notification.RunListener;
+
+public class Listener extends RunListener {
+    @Override
+    public void testStarted(Description test) {
+        System.setProperty("color", "listener");
+    }
+}

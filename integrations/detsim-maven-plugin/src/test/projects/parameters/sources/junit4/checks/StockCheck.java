@@ -1,0 +1,16 @@
+package checks;
+
+import org.junit.Test;
+import shop.Probe;
+
+public class StockCheck {
+    @Test
+    public void first() {
+        Probe.show("StockCheck.first");
+    }
+
+    @Test
+    public void second() {
+        Probe.show("StockCheck.second");
+    }
+}

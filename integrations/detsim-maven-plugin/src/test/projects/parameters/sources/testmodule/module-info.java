@@ -1,0 +1,4 @@
+open module checks {
+    requires shop;
+    requires org.junit.jupiter.api;
+}
