@@ -69,7 +69,7 @@
         <configuration>
           <argLine>@{argLine} "-javaagent:${project.basedir}/../../detsim-agent/target/detsim-agent.jar"</argLine>
           <!-- ExampleOnJava17Test runs these if their servers are installed. -->
-          <excludes><exclude>**/ReplicaTest.java</exclude><exclude>**/EtcdTest.java</exclude><exclude>**/*$*</exclude></excludes>
+          <excludes><exclude>**/ReplicaTest.java</exclude><exclude>**/RedisClusterTest.java</exclude><exclude>**/EtcdTest.java</exclude><exclude>**/*$*</exclude></excludes>
           <systemPropertyVariables><cc>${cc}</cc></systemPropertyVariables>
         </configuration>
       </plugin>

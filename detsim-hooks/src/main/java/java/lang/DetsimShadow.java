@@ -14,8 +14,8 @@ final class DetsimShadow extends WeakReference<Object> {
     final int hash;
     @Nullable
     DetsimShadow next;
-    /** The hash codes of the lines whose calls reach the object through the simulator or a trusted part of the JDK; null if there are none. */
-    private @Nullable DetsimLongSet trustedLines;
+    /** The lines whose calls reach the object through the simulator or a trusted part of the JDK; null if there are none. */
+    private @Nullable Line trustedLines;
     /** Whether the object is a task, and the program's code has run while it was submitted. */
     boolean needsOrderOfQueue;
     /** Open addressing, at most half full. */
@@ -23,6 +23,16 @@ final class DetsimShadow extends WeakReference<Object> {
     private int size;
     private @Nullable Range ranges;
     private @Nullable Variable variables;
+
+    private static final class Line {
+        final String place;
+        final @Nullable Line next;
+
+        Line(String place, @Nullable Line next) {
+            this.place = place;
+            this.next = next;
+        }
+    }
 
     /** A volatile field by its offset, or one of the variables that {@link DetsimRaceTable} names. */
     private static final class Variable {
@@ -61,12 +71,17 @@ final class DetsimShadow extends WeakReference<Object> {
 
     /** Stops the recording of the accesses that calls from a line make to the object. */
     void trust(String place) {
-        trustedLines = trustedLines == null ? new DetsimLongSet() : trustedLines;
-        trustedLines.add(place.hashCode());
+        if (!trusts(place)) {
+            trustedLines = new Line(place, trustedLines);
+        }
     }
 
     boolean trusts(String place) {
-        return trustedLines != null && trustedLines.contains(place.hashCode());
+        Line line = trustedLines;
+        while (line != null && !(line.place.hashCode() == place.hashCode() && line.place.equals(place))) {
+            line = line.next;
+        }
+        return line != null;
     }
 
     /** Records a single access, and reports the races that it shows. A write has a {@code value} if it is what a cache keeps. */

@@ -61,8 +61,13 @@ public interface Calls {
     default void usesOtherProtocol(Host client, Host server) {
     }
 
-    /** Returns the error for the HTTP request that the running thread begins now, and counts it as injected. */
-    default Optional<ErrorReply> takeError(Host client, Host server) {
+    /** Returns whether an HTTP request may get an error that keeps it from the server, now or later in this run. */
+    default boolean mayRejectRequests() {
+        return false;
+    }
+
+    /** Returns the error for the HTTP request that the running thread begins now, and counts it as injected. Rejections need {@code canReject}. */
+    default Optional<ErrorReply> takeError(Host client, Host server, boolean canReject) {
         return Optional.empty();
     }
 }

@@ -54,6 +54,11 @@ public enum ErrorReply {
         return code + " " + reason;
     }
 
+    /** Returns whether it is an error of HTTP calls that keeps the request from the server. */
+    public boolean isRejection() {
+        return this == TOO_MANY_REQUESTS || this == UNAVAILABLE;
+    }
+
     /** Returns whether it is an error of HTTP calls. */
     public boolean isHttp() {
         return HTTP.contains(this);

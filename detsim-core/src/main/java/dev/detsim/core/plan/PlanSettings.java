@@ -54,6 +54,8 @@ public record PlanSettings(Map<Option, String> options) {
         TARGETS("containers or dependencies"),
         /** The test does not end until a node that has crashed before an operation has had time to restart. */
         RESTARTS("awaited"),
+        /** Servers accept a connection only once its client writes, as in a test that enables error replies. */
+        ACCEPTS("deferred"),
         /** The small scenario that an {@code ObjectWorkload} runs, in place of the one that the seed chooses. */
         SCENARIO("a positive number of at most nine digits"),
         /** {@code detsim.after}: the plain tests that run first in the same simulation. */
@@ -73,7 +75,7 @@ public record PlanSettings(Map<Option, String> options) {
                 case SYMPTOMS -> SymptomRules.parse(value).filter(rules -> !rules.inPlan().isEmpty()).isPresent();
                 case MEMORY, SHARE -> !value.contains(" ");
                 case AFTER -> !value.isBlank();
-                case POINTS, STATICS, STRICT, LOCALE, RESTARTS, OTHERS -> value.equals(expected);
+                case POINTS, STATICS, STRICT, LOCALE, RESTARTS, ACCEPTS, OTHERS -> value.equals(expected);
                 case TARGETS -> value.equals("containers") || value.equals(DEPENDENCIES);
                 case SCENARIO -> value.matches("[1-9]\\d{0,8}");
                 case FAULTRATE -> isFaultRate(value);

@@ -1,6 +1,8 @@
 package dev.detsim.core.vm;
 
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import jdk.internal.misc.Unsafe;
 
 /**
@@ -23,6 +25,7 @@ public final class MonitorOwner {
     private static final long SUCCESSOR_OF_MONITOR =
             DetsimVm.fieldOffset("ObjectMonitor", "_recursions") + 3 * Long.BYTES;
     private static final long THREAD_ID = U.objectFieldOffset(Thread.class, "tid");
+    private static final Comparator<SimThread> LATEST_FIRST = Comparator.comparingLong(t -> -t.lastRan);
 
     private MonitorOwner() {
     }
@@ -38,13 +41,24 @@ public final class MonitorOwner {
     private static boolean isOwnedBy(Threads threads, SimThread waiter, Object monitor) {
         SimThread last = threads.lastOwner;
         if (last == null || !last.linked || last.process != waiter.process || !owns(last, monitor)) {
-            last = threads.list().stream().filter(t -> t != waiter)
-                    .sorted(Comparator.<SimThread, Boolean>comparing(t -> t.process != waiter.process)
-                            .thenComparingLong(t -> -t.lastRan))
-                    .filter(t -> owns(t, monitor)).findFirst().orElse(null);
+            last = findOwner(threads, waiter, monitor);
             threads.lastOwner = last;
         }
         return last != null;
+    }
+
+    /** Has no lambda, because linking one takes locks of the JDK: see {@link Snapshot#warmUp}. */
+    private static SimThread findOwner(Threads threads, SimThread waiter, Object monitor) {
+        List<SimThread> candidates = new ArrayList<>(threads.list());
+        candidates.sort(LATEST_FIRST);
+        for (boolean isSameProcess : new boolean[] {true, false}) {
+            for (SimThread t : candidates) {
+                if (t != waiter && (t.process == waiter.process) == isSameProcess && owns(t, monitor)) {
+                    return t;
+                }
+            }
+        }
+        return null;
     }
 
     private static boolean owns(SimThread t, Object monitor) {
@@ -99,7 +113,6 @@ public final class MonitorOwner {
      */
     static void check(Thread blocked, Object monitor) {
         long address = monitorOf(blocked);
-        Snapshot.of(blocked).owned();
         DetsimHashes.findMonitors();
         int hash = System.identityHashCode(monitor);
         boolean found = DetsimHashes.stored(monitor) == hash
@@ -110,5 +123,6 @@ public final class MonitorOwner {
                     + " monitor [" + Long.toHexString(address) + "], owner [" + owner
                     + "]. Run the simulation on a JDK 25 such as Eclipse Temurin.");
         }
+        Snapshot.warmUp(blocked, monitor);
     }
 }

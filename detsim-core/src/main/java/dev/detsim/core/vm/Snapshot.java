@@ -18,14 +18,44 @@ public final class Snapshot {
     private static final Method WAITING_ON = method("waitingOn");
     private static final Method OWNS_ANY = method("ownsMonitors");
     private static final Method OWNED = method("ownedMonitorsAt", int.class);
+    /** Number of calls after which the JDK has generated its last code for a method handle: {@code CUSTOMIZE_THRESHOLD}, plus one. */
+    private static final int WARM_UP_CALLS = 128;
+    private static volatile boolean isWarm;
     private final Object snapshot;
     private final Object waitsFor;
 
     private Snapshot(Thread vehicle, Object snapshot) {
         this.snapshot = snapshot;
         Object blocker = blocker();
-        waitsFor = blocker != null || !isInWait() ? blocker
-                : locked().filter(m -> m != null && MonitorOwner.isAwaited(vehicle, m)).findFirst().orElse(null);
+        waitsFor = blocker != null || !isInWait() ? blocker : lockedAndAwaitedBy(vehicle);
+    }
+
+    /**
+     * Makes the JDK generate all code that snapshots need. That takes locks of the JDK, for which a carrier could otherwise queue behind the
+     * virtual thread that it is inspecting, and deadlock.
+     *
+     * @param blocked waits for {@code monitor}, which the caller owns
+     */
+    static void warmUp(Thread blocked, Object monitor) {
+        if (isWarm) {
+            return;
+        }
+        of(blocked).owned();
+        Snapshot own = of(Thread.currentThread());
+        own.owns(monitor);
+        own.lockedAndAwaitedBy(blocked);
+        for (int call = 0; call < WARM_UP_CALLS; call++) {
+            Object s = invoke(OF, null, blocked);
+            invoke(OWNED, s, 0);
+            for (Method getter : List.of(STATE, STACK, PARK_BLOCKER, BLOCKED_ON, WAITING_ON, OWNS_ANY)) {
+                try {
+                    invoke(getter, s);
+                } catch (IllegalStateException _) {
+                    // The getter is for another state of the thread. The call counts all the same.
+                }
+            }
+        }
+        isWarm = true;
     }
 
     /** Looks at a virtual thread; null if it has ended. */
@@ -75,8 +105,9 @@ public final class Snapshot {
         return stack.length > 0 && stack[0].getMethodName().equals("wait0");
     }
 
-    private Stream<?> locked() {
-        return IntStream.range(0, stack().length).boxed().flatMap(depth -> (Stream<?>) invoke(OWNED, snapshot, depth));
+    private Object lockedAndAwaitedBy(Thread vehicle) {
+        return IntStream.range(0, stack().length).boxed().flatMap(depth -> (Stream<?>) invoke(OWNED, snapshot, depth))
+                .filter(m -> m != null && MonitorOwner.isAwaited(vehicle, m)).findFirst().orElse(null);
     }
 
     /** The monitors that it owns. A thread in {@code Object.wait} still lists the one that it waits on: left out. */

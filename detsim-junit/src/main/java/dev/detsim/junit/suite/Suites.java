@@ -12,6 +12,7 @@ import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.session.SubjectRunner;
 import dev.detsim.runner.session.TestSession;
+import dev.detsim.runner.summary.SummaryRow;
 import dev.detsim.runner.sweep.Seeds;
 import dev.detsim.runner.trial.Defaults;
 import dev.detsim.runner.trial.Planner;
@@ -273,6 +274,8 @@ public final class Suites implements SuiteEntry.Found {
                 means().hunt.ifPresent(Hunt::print);
                 missing().forEach(runner::print);
             }
+        } else {
+            SummaryRow.saveForBuild(List.of(), System.getProperties()); // No file would mean that detsim is missing.
         }
     }
 

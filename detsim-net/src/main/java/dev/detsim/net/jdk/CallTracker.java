@@ -86,7 +86,8 @@ final class CallTracker {
             hasOtherProtocol = true;
             calls.usesOtherProtocol(process.host(), peer);
         }
-        return isHttpRequest && peer != null && end.isEstablished() ? calls.takeError(process.host(), peer)
+        return isHttpRequest && peer != null && end.isEstablished()
+                ? calls.takeError(process.host(), peer, end.canBeRejected())
                 : Optional.empty();
     }
 

@@ -33,7 +33,7 @@ final class FailingGateway {
         this.context = context;
         this.end = end;
         this.onReadable = onReadable;
-        forwards = error == ErrorReply.GATEWAY_TIMEOUT;
+        forwards = !error.isRejection();
         this.error = error;
         context.event(Kind.FAULT, () -> "the HTTP call to port " + end.remote().getPort() + " gets " + error.text()
                 + (forwards ? " after it has taken effect" : ", and does not reach the server"));

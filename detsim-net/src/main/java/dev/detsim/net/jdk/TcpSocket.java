@@ -10,6 +10,7 @@ import dev.detsim.net.model.Errno;
 import dev.detsim.net.model.ErrnoException;
 import dev.detsim.net.model.HostStack;
 import dev.detsim.net.model.Pollable;
+import dev.detsim.net.model.tcp.DeferredAccept;
 import dev.detsim.net.model.tcp.Endpoint;
 import dev.detsim.net.model.tcp.Listener;
 import java.net.InetAddress;
@@ -36,6 +37,8 @@ final class TcpSocket implements InetSocket, StreamSocket {
     private @Nullable CallTracker calls;
     /** Null unless a request on this connection gets an error reply. */
     private @Nullable FailingGateway gateway;
+    /** Null unless the first request on this connection may be rejected. */
+    private @Nullable DeferredAccept deferred;
     /** Whether the other side has opened the connection. */
     private boolean accepted;
     private boolean inputClosed;
@@ -119,6 +122,7 @@ final class TcpSocket implements InetSocket, StreamSocket {
         Binding from = binding != null ? binding : host().bindFor(sockets.now(), remote);
         endpoint = Endpoint.connect(sockets.now(), from, remote, options.settings());
         binding = null;
+        deferred = sockets.context.calls().mayRejectRequests() ? endpoint.deferAccept() : null;
         calls = new CallTracker(sockets, process, endpoint, false);
         endpoint.watch(watcher);
         if (error != null) {
@@ -184,6 +188,11 @@ final class TcpSocket implements InetSocket, StreamSocket {
         if (error.isPresent()) {
             gateway = new FailingGateway(sockets.context, connected(), error.get(), () -> watcher.ready(READ));
         }
+        if (deferred != null && error.filter(ErrorReply::isRejection).isPresent()) {
+            deferred.reject();
+        } else if (deferred != null) {
+            deferred.release(sockets.now());
+        }
         if (closed) {
             throw new ErrnoException(Errno.EPIPE); // Another thread has closed it while a fault was injected.
         }
@@ -223,6 +232,9 @@ final class TcpSocket implements InetSocket, StreamSocket {
             listener.close(now);
         } else if (binding != null) {
             binding.release();
+        }
+        if (deferred != null) {
+            deferred.close(now);
         }
         if (endpoint != null && options.linger() == 0) {
             endpoint.abort(now);

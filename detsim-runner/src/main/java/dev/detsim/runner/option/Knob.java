@@ -31,7 +31,7 @@ public enum Knob {
             "File of known failures, which do not fail the build"),
     /** Only the Maven plugin reads this option. */
     ALLOW_UNSIMULATED("detsim.allowUnsimulated", Form.FLAG, "false", false,
-            "Lets a goal of the Maven plugin pass although no test was simulated"),
+            "Lets a goal of the Maven plugin pass if it simulates no test, or if an execution is not simulated"),
     /** Skips simulations. The engine reads this option itself, because it needs no JDK 25 then. */
     SKIP("detsim.skip", Form.FLAG, "false", false,
             "Skips all @Simulation tests, and prints their number"),

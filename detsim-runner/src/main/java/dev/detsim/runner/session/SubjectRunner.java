@@ -20,8 +20,6 @@ import dev.detsim.runner.trial.RunFiles;
 import dev.detsim.runner.trial.Surroundings;
 import dev.detsim.runner.verdict.Check;
 import dev.detsim.runner.verdict.TestResult;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -210,15 +208,8 @@ public final class SubjectRunner implements AutoCloseable {
         settings.execution().budget().ifPresent(budget -> resources.summary().addBudgetFactor(Check.RACES, budget,
                 resources.time().factorForAllChecks()));
         var table = resources.summary().table();
-        String directory = around.system().getProperty(SummaryRow.DIRECTORY);
-        if (directory != null) {
-            try {
-                SummaryRow.save(table.rows(), Path.of(directory));
-            } catch (IOException e) {
-                throw new UncheckedIOException(
-                        "[" + directory + "]: expected a writable directory for the closing table", e);
-            }
-        } else if ((hasPlainTests || hasBudget() || settings.files().baseline().isPresent()) && hasSwept()) {
+        if (!SummaryRow.saveForBuild(table.rows(), around.system())
+                && (hasPlainTests || hasBudget() || settings.files().baseline().isPresent()) && hasSwept()) {
             table.lines().forEach(this::print);
         }
     }

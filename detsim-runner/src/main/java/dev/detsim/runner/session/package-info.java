@@ -1,4 +1,26 @@
-/** Runs tests one after the other in the mode that the options select, and keeps their result files. */
+/**
+ * Runs tests one after the other in the mode that the options select, and keeps their result files.
+ *
+ * <h2>Shares of the time budget</h2>
+ *
+ * <p>Every test first runs one seed on each worker. If time allows, a second seed shows its cost without class loading.
+ * The tests then divide the remaining time by these weights:
+ *
+ * <ul>
+ * <li>100 if the runs reach new interleavings or faults, or include an exhaustive search;
+ * <li>10 if they have several threads, but fewer than 1 seed in 100 had a new interleaving;
+ * <li>10 if they have one thread, and use random values or generated arguments, or differ in a counter;
+ * <li>1 if they have one thread, and look alike.
+ * </ul>
+ *
+ * <p>The weight can change during a sweep, and the test's checks then divide the new share. Each check first reserves
+ * an equal part, and can use all the time that later checks have not reserved. The race detector reserves at most 5 s,
+ * and a schedule search at most its own limit.
+ *
+ * <p>The reports of one test get half of the time that is left, or all of it for the last test. If that time is short,
+ * a plain class with a failure ends its sweep after half of its share, or as soon as all of its tests have failed,
+ * unless {@code detsim.failures} asks for more.
+ */
 @NullMarked
 package dev.detsim.runner.session;
 

@@ -1,6 +1,7 @@
 package dev.detsim.runner.summary;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,7 +25,7 @@ import java.util.stream.Stream;
  * @param group   the cause of a failure, if other failures may have it too
  */
 public record SummaryRow(Section section, String rank, String subject, long tests, String text, Optional<Group> group) {
-    /** The system property with the directory that collects the rows of all JVMs of a build. */
+    /** The system property with the directory that collects the rows of all test JVMs of one execution. */
     public static final String DIRECTORY = "dev.detsim.summary";
 
     /** Separates how often a test failed from its diagnosis. */
@@ -112,6 +114,20 @@ public record SummaryRow(Section section, String rank, String subject, long test
     public static void save(List<SummaryRow> rows, Path directory) throws IOException {
         Files.write(Files.createTempFile(Files.createDirectories(directory), "rows", ".txt"),
                 rows.stream().map(SummaryRow::line).toList());
+    }
+
+    /** Saves the rows for the Maven plugin, and returns whether that plugin has asked for them in the system properties. */
+    public static boolean saveForBuild(List<SummaryRow> rows, Properties system) {
+        String directory = system.getProperty(DIRECTORY);
+        try {
+            if (directory != null) {
+                save(rows, Path.of(directory));
+            }
+            return directory != null;
+        } catch (IOException e) {
+            throw new UncheckedIOException("[" + directory + "]: expected a writable directory for the closing table",
+                    e);
+        }
     }
 
     /** Reads all rows that have been saved in a directory. */

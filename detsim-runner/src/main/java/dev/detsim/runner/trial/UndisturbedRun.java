@@ -1,6 +1,7 @@
 package dev.detsim.runner.trial;
 
 import dev.detsim.Delays;
+import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.plan.Printing;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
@@ -29,6 +30,8 @@ public final class UndisturbedRun {
     public static RunOptions baseOf(Trial trial, SwitchRates points) {
         var first = trial.plan().options(trial.plan().seeds().at(0));
         var plan = first.plan().onProcessors(first.plan().processors().orElse(RunPlan.USUAL_PROCESSORS));
+        plan = plan.with(plan.settings().with(PlanSettings.Option.ACCEPTS,
+                trial.searches().errorReplies() ? "deferred" : ""));
         return first.planned(of(plan, points)).shown(Printing.NOTHING);
     }
 }

@@ -37,6 +37,7 @@ public final class CallFaults implements Calls {
     private final Set<Route> otherProtocols = new LinkedHashSet<>();
     private @Nullable Callers callers;
     private boolean surveysStubs;
+    private boolean mayRejectRequests;
     private CallPart part = CallPart.OTHER;
     private String location = "";
 
@@ -64,11 +65,21 @@ public final class CallFaults implements Calls {
         return () -> pending.remove(added);
     }
 
+    /** Makes {@link #mayRejectRequests} true. It changes the run, so it must not depend on the faults that a plan lists. */
+    public void expectRejections() {
+        mayRejectRequests = true;
+    }
+
     @Override
-    public Optional<ErrorReply> takeError(Host client, Host server) {
+    public boolean mayRejectRequests() {
+        return mayRejectRequests;
+    }
+
+    @Override
+    public Optional<ErrorReply> takeError(Host client, Host server, boolean canReject) {
         for (Pending each : pending) {
             if (each.error.isHttp() && (each.node.equals(client.name()) || each.node.equals(server.name()))
-                    && each.isCaller.getAsBoolean()) {
+                    && (canReject || !each.error.isRejection()) && each.isCaller.getAsBoolean()) {
                 use(each);
                 return Optional.of(each.error);
             }

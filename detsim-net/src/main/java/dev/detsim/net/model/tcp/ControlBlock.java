@@ -28,6 +28,9 @@ final class ControlBlock {
     /** Whether the first retransmission timeout ends the connection. */
     boolean givesUpEarly;
     Pollable.Watcher watcher = Pollable.Watcher.NONE;
+    /** Null unless this end is a client whose server accepts the connection late. */
+    @Nullable
+    DeferredAccept deferred;
     private final HostStack host;
     private final int boots;
     private final KeepAlive keepAlive = new KeepAlive(this);

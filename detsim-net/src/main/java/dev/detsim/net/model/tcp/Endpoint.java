@@ -36,6 +36,18 @@ public final class Endpoint implements Pollable {
         return new Endpoint(block);
     }
 
+    /** Hides the connection from the server for now. Call it directly after {@link #connect}. */
+    public DeferredAccept deferAccept() {
+        var deferred = new DeferredAccept();
+        block.deferred = deferred;
+        return deferred;
+    }
+
+    /** Returns whether a gateway could reject the next request without leaving the server with an empty connection. */
+    public boolean canBeRejected() {
+        return block.deferred == null || !block.deferred.hasExpired();
+    }
+
     /** Its own address and port. */
     public InetSocketAddress local() {
         return block.local;

@@ -97,11 +97,12 @@ public final class Listener implements Pollable {
 
     /** A handshake has succeeded. */
     void complete(long now, ControlBlock block) {
-        if (open) {
+        DeferredAccept deferred = block.outgoing().to.deferred;
+        if (!open) {
+            block.abort(now);
+        } else if (deferred == null || !deferred.holds(now, this, block)) {
             established.add(new Endpoint(block));
             watcher.ready(Pollable.READ);
-        } else {
-            block.abort(now);
         }
     }
 }

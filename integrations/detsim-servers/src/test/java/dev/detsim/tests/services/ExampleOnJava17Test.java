@@ -23,13 +23,14 @@ class ExampleOnJava17Test {
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "--release", "17", "-proc:none", "-d",
                 classes.toString(),
                 "src/test/java/dev/detsim/tests/services/ReplicaTest.java",
+                "src/test/java/dev/detsim/tests/services/RedisClusterTest.java",
                 "src/test/java/dev/detsim/tests/services/EtcdTest.java")).isZero();
     }
 
     @Machine.Traces
     @Tag("slow")
     @ParameterizedTest
-    @CsvSource({"ReplicaTest, redis-server", "EtcdTest, etcd"})
+    @CsvSource({"ReplicaTest, redis-server", "RedisClusterTest, redis-server", "EtcdTest, etcd"})
     void anExamplePasses(String example, String program) throws IOException {
         Machine.require(program);
         var listener = new SummaryGeneratingListener();

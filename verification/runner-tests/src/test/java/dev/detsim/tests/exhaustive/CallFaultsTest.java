@@ -42,6 +42,13 @@ class CallFaultsTest {
                 .contains("connection reset before the rest of a stub's reply to Catalog.download(");
     }
 
+    @ParameterizedTest
+    @CsvSource({"handWrittenStub, error reply 503 on calls to stubs", "handWrittenServer, 0 failed",
+        "clientWritesLate, 0 failed", "serverWritesFirst, 0 failed"})
+    void aServerDoesNotAcceptTheConnectionOfARejectedRequest(String program, String printed) {
+        assertThat(Outcome.of(StubPrograms.class, program).passed()).contains(printed);
+    }
+
     @Test
     void errorRepliesAreOptIn() {
         assertThat(Outcome.of(StubPrograms.class, "ignoresStatus").passed())

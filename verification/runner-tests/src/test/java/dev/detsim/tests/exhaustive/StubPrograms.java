@@ -1,5 +1,6 @@
 package dev.detsim.tests.exhaustive;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -9,12 +10,16 @@ import dev.detsim.FaultKind;
 import dev.detsim.Faults;
 import dev.detsim.Node;
 import dev.detsim.Sim;
+import dev.detsim.api.Detsim;
 import dev.detsim.junit.Simulation;
 import dev.detsim.tests.exhaustive.Checkout.Flaw;
 import dev.detsim.tests.exhaustive.Checkout.Transport;
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -105,6 +110,74 @@ class StubPrograms {
     @Simulation(seeds = 30)
     void newKeyOnANode(Sim sim) throws Exception {
         chargesRemotely(sim, Flaw.NEW_KEY_AFTER_STATUS);
+    }
+
+    @Simulation(seeds = 1, enumerate = "error-replies")
+    void handWrittenStub() throws Exception {
+        try (var stub = new ServerSocket(0)) {
+            Thread.ofPlatform().daemon().start(() -> answer(stub));
+            new Checkout(URI.create("http://localhost:" + stub.getLocalPort()), asynchronous(false), Flaw.NONE)
+                    .charge("a");
+            Thread.sleep(1000);
+        }
+    }
+
+    @Simulation(seeds = 30)
+    void handWrittenServer(Sim sim) throws Exception {
+        Node provider = sim.node("provider").main(() -> answer(new ServerSocket(80))).start();
+        Thread.sleep(1000);
+        sim.faults(Faults.swarm().only(FaultKind.ERROR_REPLY), List.of(provider));
+        Transport transport = asynchronous(false);
+        for (int order = 0; order < 10; order++) {
+            new Checkout(URI.create("http://provider"), transport, Flaw.NONE).charge("order");
+            Thread.sleep(100);
+        }
+    }
+
+    @Simulation(seeds = 30)
+    void clientWritesLate(Sim sim) throws Exception {
+        Node provider = sim.node("provider").main(() -> answer(new ServerSocket(80))).start();
+        Thread.sleep(1000);
+        sim.faults(Faults.swarm().only(FaultKind.ERROR_REPLY), List.of(provider));
+        for (int order = 0; order < 10; order++) {
+            try (var socket = new Socket(InetAddress.getAllByName("provider")[0], 80)) {
+                Thread.sleep(1000);
+                socket.getOutputStream().write("POST / HTTP/1.1\r\nContent-Length: 0\r\n\r\n".getBytes(US_ASCII));
+                String status = new String(socket.getInputStream().readNBytes(12), US_ASCII);
+                socket.getInputStream().readAllBytes();
+                assertThat(status).isIn("HTTP/1.1 204", "HTTP/1.1 504");
+                Detsim.sometimes(status.endsWith("504"), "a gateway timeout");
+            }
+        }
+    }
+
+    @Simulation(seeds = 3)
+    void serverWritesFirst(Sim sim) throws Exception {
+        Node greeter = sim.node("greeter").main(() -> {
+            try (var server = new ServerSocket(25); var socket = server.accept()) {
+                socket.getOutputStream().write(7);
+            }
+        }).start();
+        Thread.sleep(1000);
+        sim.faults(Faults.swarm().only(FaultKind.ERROR_REPLY, FaultKind.CLOCK_JUMP), List.of(greeter));
+        try (var socket = new Socket(InetAddress.getAllByName("greeter")[0], 25)) {
+            assertThat(socket.getInputStream().read()).isEqualTo(7);
+        }
+    }
+
+    /** Throws if a client closes its connection without a request. */
+    private static void answer(ServerSocket server) {
+        while (!server.isClosed()) {
+            try (var socket = server.accept()) {
+                assertThat(socket.getInputStream().read()).isEqualTo('P');
+                socket.getOutputStream()
+                        .write("HTTP/1.1 204 No Content\r\nConnection: close\r\n\r\n".getBytes(US_ASCII));
+                socket.shutdownOutput();
+                socket.getInputStream().readAllBytes();
+            } catch (IOException _) {
+                // An injected reset ends only this connection.
+            }
+        }
     }
 
     private void chargesRemotely(Sim sim, Flaw flaw) throws Exception {

@@ -14,6 +14,8 @@ import dev.detsim.core.trace.Watch;
 import dev.detsim.tests.statics.made.MakingLoader;
 import dev.detsim.tests.statics.made.User;
 import java.io.InputStream;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -102,6 +104,30 @@ class WritesTest {
                 _ -> new Seldom().value++);
         assertThat(told(run)).hasSize(1);
         assertThat(made.getClassLoader()).isInstanceOf(MakingLoader.class); // and so is still there
+    }
+
+    /** A class that each run loads for itself. */
+    public static final class Plugin {
+        public int starts;
+
+        public Plugin() {
+            starts++;
+        }
+    }
+
+    /** The copies of earlier runs get no hooks, so each later copy must get them when it is defined. */
+    @Test
+    void aClassThatEachRunLoadsIsWatchedInLaterRuns() {
+        URL[] classes = {Plugin.class.getProtectionDomain().getCodeSource().getLocation()};
+        SimBody body = _ -> {
+            try (var loader = new URLClassLoader(classes, ClassLoader.getPlatformClassLoader())) {
+                loader.loadClass(Plugin.class.getName()).getConstructor().newInstance();
+            }
+        };
+        assertThat(run(1, Watch.NONE, body).failure()).isEmpty();
+
+        assertThat(told(run(1, new Watch(List.of(Plugin.class.getName() + ".starts"), List.of()), body)))
+                .singleElement().asString().contains(".starts = 1 at ");
     }
 
     /** Two threads meet at these fields, and what they do depends on identity hashes, too. */
