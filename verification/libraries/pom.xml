@@ -127,6 +127,8 @@
         <configuration>
           <!-- Loggers are a process's own here, and of what Netty and Scala do to memory the JVM says nothing. -->
           <argLine>@{argLine} "-javaagent:@{org.mockito:mockito-core:jar}" "-javaagent:${project.basedir}/../../detsim-agent/target/detsim-agent.jar" -Ddetsim.share=-org.slf4j.,-ch.qos.logback. --sun-misc-unsafe-memory-access=allow</argLine>
+          <!-- Mockito rewrites the JDK's collections when a test mocks them, which makes SharedPollingTest several times slower. So that test runs earlier. -->
+          <runOrder>reversealphabetical</runOrder>
         </configuration>
       </plugin>
     </plugins>

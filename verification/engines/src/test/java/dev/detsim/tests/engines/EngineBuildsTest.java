@@ -4,6 +4,7 @@ import static dev.detsim.tests.jvm.ProcessResult.found;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.tests.jvm.AnotherJvm;
 import dev.detsim.tests.jvm.BuildShell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -86,7 +87,7 @@ class EngineBuildsTest {
     }
 
     @Test
-    void junitOnTheModulePathFailsWithTheRemedy() throws Exception {
+    void junitOnTheModulePathFailsWithTheRemedyWhichThePluginApplies() throws Exception {
         writePom("oldest");
         Path pom = project.resolve("pom.xml");
         Files.writeString(pom, Files.readString(pom).replaceFirst("<testOutputDirectory>.*</testOutputDirectory>", """
@@ -101,7 +102,17 @@ class EngineBuildsTest {
         Files.writeString(project.resolve("src/test/java/module-info.java"),
                 "open module tests { requires org.junit.jupiter.api; }");
 
-        assertThat(run(GOAL + "-Dmaven.compiler.release=17"))
+        assertThat(run(GOAL + "-Dmaven.compiler.release=17 -Ddetsim.seeds=1 -Ddetsim.races=off"))
+                .contains("1 test simulated", "without these settings: [useModulePath]", "BUILD SUCCESS");
+
+        Files.writeString(pom,
+                Files.readString(pom).replace("</dependencies>",
+                        """
+                                <dependency><groupId>dev.detsim</groupId><artifactId>detsim-junit</artifactId><version>%s</version></dependency>
+                                </dependencies>"""
+                                .formatted(version("project"))));
+        assertThat(run(
+                "mvn test -Dmaven.compiler.release=17 -Ddetsim.all=true '-DargLine=" + AnotherJvm.detsimAgent() + "'"))
                 .contains("-Dsurefire.useModulePath=false", "BUILD FAILURE").doesNotContain("internal error");
     }
 

@@ -87,7 +87,7 @@ class DocumentsTest {
     void everyNameInTheCodeIsDocumentedAndKnown(String name) {
         String key = Arrays.stream(Knob.values()).flatMap(knob -> knob.keys().stream())
                 .filter(option -> Knob.variable(option).equals(name)).findFirst().orElse(name);
-        assertThat(Repository.text(OPTIONS) + Repository.text("docs/reference/stability.md"))
+        assertThat(Repository.text(OPTIONS) + Repository.text("docs/upgrading.md"))
                 .contains("`" + key + "`");
         assertThat(Knobs.read(new KnobSource(_ -> Optional.empty(), Set.of(name), Map.of(name, ""))).unknown())
                 .noneMatch(warning -> warning.contains("is not a detsim option"));

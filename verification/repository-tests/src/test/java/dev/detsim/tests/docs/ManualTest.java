@@ -27,7 +27,9 @@ class ManualTest {
     /** Terms that the manual has replaced with standard ones. */
     private static final Pattern RETIRED_TERMS = Pattern.compile("(?i)\\b(hold-ups?|held up|makes? room|made room"
             + "|what it takes|as ever|mend(s|ed)?|threads meet|with a sentence|losse?s? of power|whoever|twins?"
-            + "|doors?|knobs?)\\b");
+            + "|doors?|knobs?|fault enumeration)\\b");
+    private static final Pattern DIARY =
+            Pattern.compile("\\b(?=\\d*[a-f])(?=[a-f]*\\d)[0-9a-f]{7,40}\\b|(?i:\\b(first tr(y|ied|ies)|one-off)\\b)");
 
     @Test
     void linksLeadToFilesAndHeadings() {
@@ -57,14 +59,21 @@ class ManualTest {
 
     @Test
     void noDocumentUsesARetiredTerm() {
-        assertThat(DOCUMENTS.stream().flatMap(document -> retiredTerms(document)
+        assertThat(DOCUMENTS.stream().flatMap(document -> matches(RETIRED_TERMS, document)
                 .map(term -> name(document) + ": " + term))).isEmpty();
     }
 
-    private static Stream<String> retiredTerms(Path document) {
+    /** Another project's revision belongs in the address of a link. */
+    @Test
+    void noDocumentNamesACommitOrTellsOfATry() {
+        assertThat(DOCUMENTS.stream().flatMap(document -> matches(DIARY, document)
+                .map(text -> name(document) + ": " + text))).isEmpty();
+    }
+
+    private static Stream<String> matches(Pattern pattern, Path document) {
         String text = CODE_SPAN.matcher(withoutCodeBlocks(document)).replaceAll("`");
-        String prose = LINK.matcher(text).replaceAll("]").replaceAll("\\s+", " ");
-        return RETIRED_TERMS.matcher(prose).results().map(MatchResult::group);
+        String prose = text.replaceAll("\\]\\([^)]+\\)", "]").replaceAll("\\s+", " ");
+        return pattern.matcher(prose).results().map(MatchResult::group);
     }
 
     private static boolean resolves(Path document, String link) {

@@ -20,6 +20,8 @@ class ReadmeTest {
     private static final String SOURCE =
             "verification/runner-tests/src/test/java/dev/detsim/tests/readme/FirstTest.java";
     private static final String REPORT = reportOf("com.example.lessons.LastSeat");
+    private static final String REPORT_START =
+            Shown.withoutNumbers(REPORT.substring(0, REPORT.indexOf("Interleaving of"))) + FENCE;
 
     /** The README must show the test whose report it shows. */
     @Test
@@ -41,15 +43,15 @@ class ReadmeTest {
 
     @Test
     void theFailureIsTheOneThatTheReadmeShows() {
-        assertThat(Shown.withoutNumbers(Repository.text("README.md"))).contains(Shown.withoutNumbers(REPORT));
+        assertThat(Shown.withoutNumbers(Repository.text("README.md"))).contains(REPORT_START);
+        assertThat(Shown.withoutNumbers(Repository.text("docs/reference/reports.md")))
+                .contains(Shown.withoutNumbers(REPORT));
     }
 
     @Test
     void theGuideToFixingABugShowsTheStartOfTheSameReport() {
-        String start = REPORT.substring(0, REPORT.indexOf("Interleaving of"));
-
         assertThat(Shown.withoutNumbers(Repository.text("docs/how-to/fix-a-bug.md")))
-                .contains(Shown.withoutNumbers(start) + FENCE);
+                .contains(REPORT_START);
     }
 
     /** From any folder, with an exit status. */

@@ -23,14 +23,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Measures the tables of {@code docs/contributing/bug-detection.md}, and fails if the search has become weaker than they state. The measured
- * rows go to {@code target/bugs.md}.
+ * Measures the detection rates of {@code detection-rates.txt}, and fails if the search has become weaker than that file states. The measured
+ * counts go to {@code target/detection-rates.txt}.
  */
 @Tag("slow")
 class BugTablesTest {
+    private static final String THRESHOLDS =
+            "verification/world-tests/src/test/resources/dev/detsim/tests/bugs/detection-rates.txt";
     private static final List<String> MEASURED = new ArrayList<>();
 
-    /** The programs of a section of the page, in the order of its rows. */
+    /** The programs of a group of the file, in the order of its lines. */
     record Table(String heading, int seeds, List<Hunt> programs) {
         @Override
         public String toString() {
@@ -63,32 +65,30 @@ class BugTablesTest {
 
     @ParameterizedTest
     @MethodSource("tables")
-    void findsBugsAsOftenAsTheManualStates(Table table) {
+    void findsBugsAsOftenAsTheFileStates(Table table) {
         List<Integer> documented = documentedCounts(table.heading());
-        assertThat(documented).as("rows under the heading").hasSameSizeAs(table.programs());
+        assertThat(documented).as("lines of the group").hasSameSizeAs(table.programs());
         List<DetectionRate> rates = new ArrayList<>();
-        MEASURED.add("\n## " + table.heading());
+        MEASURED.add("\n[" + table.heading() + "]");
         for (Hunt program : table.programs()) {
             List<Long> failing = program.failing(table.seeds());
             rates.add(new DetectionRate(program.name(), documented.get(rates.size()), failing.size(), table.seeds()));
-            MEASURED.add("| %s | %d | %s |".formatted(program.name(), failing.size(),
-                    failing.isEmpty() ? "" : failing.getFirst()));
+            MEASURED.add(failing.size() + " " + program.name());
         }
 
         assertThat(DetectionRate.regressions(rates))
-                .as("rates below the manual's. If the loss is intended, copy the rows from target/bugs.md").isEmpty();
+                .as("rates below the thresholds. If the loss is intended, copy the counts from target/detection-rates.txt")
+                .isEmpty();
     }
 
-    /** Returns the second column of the table under a heading. */
     private static List<Integer> documentedCounts(String heading) {
-        return Repository.text("docs/contributing/bug-detection.md").lines()
-                .dropWhile(line -> !line.equals("## " + heading)).skip(1).takeWhile(line -> !line.startsWith("#"))
-                .filter(line -> line.startsWith("|")).skip(2).map(row -> Integer.valueOf(row.split("\\|")[2].strip()))
-                .toList();
+        return Repository.text(THRESHOLDS).lines().dropWhile(line -> !line.equals("[" + heading + "]")).skip(1)
+                .takeWhile(line -> !line.isBlank()).filter(line -> !line.startsWith("#"))
+                .map(line -> Integer.valueOf(line.substring(0, line.indexOf(' ')))).toList();
     }
 
     @AfterAll
     static void writeRows() throws IOException {
-        Files.write(Path.of("target/bugs.md"), MEASURED);
+        Files.write(Path.of("target/detection-rates.txt"), MEASURED);
     }
 }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How many seeds find a bug, according to the manual and to a new measurement. A change of the scheduler changes the run of every seed, so the two
+ * How many seeds find a bug, according to the thresholds and to a new measurement. A change of the scheduler changes the run of every seed, so the two
  * counts are independent binomial samples.
  */
 record DetectionRate(String program, int documented, int measured, int seeds) {
