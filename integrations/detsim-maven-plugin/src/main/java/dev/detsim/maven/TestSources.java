@@ -22,13 +22,12 @@ import org.codehaus.plexus.util.xml.Xpp3Dom;
 record TestSources(Runner runner, MavenProject module, Properties given) {
     private static final Pattern SOURCE = Pattern.compile("\\.(java|kt|groovy|scala)$");
 
-    /** Returns the executions that are not skipped, and whose patterns match a source file. */
+    /** Returns the executions that are not skipped, and whose patterns match a source file or are in a file of their own. */
     Stream<TestExecution> executionsWithTests() {
         return new SkipRules(runner, module, given).activeExecutions().stream()
                 .filter(run -> run.configuration().getChild("dependenciesToScan") != null
-                        || run.configuration().getChild(SelectionTranslator.SUITE_FILES) != null
-                        || given.containsKey(runner.prefix() + SelectionTranslator.SUITE_FILES)
-                        || module.getProperties().containsKey(runner.prefix() + SelectionTranslator.SUITE_FILES)
+                        || !list(run.configuration(), SelectionTranslator.SUITE_FILES).isEmpty()
+                        || !list(run.configuration(), "includesFile").isEmpty()
                         || roots().anyMatch(root -> hasMatch(root, patterns(run.configuration()))));
     }
 
@@ -37,10 +36,18 @@ record TestSources(Runner runner, MavenProject module, Properties given) {
         if (!named.isBlank()) {
             return new TestListResolver(named);
         }
-        var includes = Dom.values(configuration, "includes");
+        var includes = list(configuration, "includes");
         var defaults = runner == Runner.FAILSAFE ? List.of("IT*", "*IT", "*ITCase")
                 : List.of("Test*", "*Test", "*Tests", "*TestCase");
-        return new TestListResolver(includes.isEmpty() ? defaults : includes, Dom.values(configuration, "excludes"));
+        return new TestListResolver(includes.isEmpty() ? defaults : includes, list(configuration, "excludes"));
+    }
+
+    /** Returns the elements of a list parameter. As in Maven, a comma-separated value or the property wins over child elements. */
+    private List<String> list(Xpp3Dom configuration, String parameter) {
+        String property = runner.prefix() + parameter;
+        String value = Dom.value(configuration, parameter).filter(text -> !text.isEmpty())
+                .orElse(given.getProperty(property, module.getProperties().getProperty(property, "")));
+        return value.isBlank() ? Dom.values(configuration, parameter) : List.of(value.split(",", -1));
     }
 
     /** Plugins add roots such as {@code src/test/kotlin} and {@code src/it/java} only when their module is built. */

@@ -24,6 +24,12 @@ class TestSourcesTest {
             SUREFIRE, src/test/java/shop/StockTest.java, test=Other,     0
             SUREFIRE, src/test/java/shop/Other.java,     test=Other#one, 1
             SUREFIRE, src/test/java/shop/Other.java,     surefire.suiteXmlFiles=all.xml, 1
+            SUREFIRE, src/test/java/shop/Other.java,     'surefire.includes=Some*,Other*', 1
+            SUREFIRE, src/test/java/shop/StockTest.java, surefire.includes=Other*, 0
+            SUREFIRE, src/test/java/shop/StockTest.java, surefire.excludes=Stock*, 0
+            SUREFIRE, src/test/java/shop/Other.java,     surefire.includesFile=tests.txt, 1
+            FAILSAFE, src/test/java/shop/Other.java,     failsafe.includes=Other*, 1
+            FAILSAFE, src/test/java/shop/Other.java,     surefire.includes=Other*, 0
             FAILSAFE, src/test/java/shop/StockTest.java, '',             0
             FAILSAFE, src/test/java/shop/StockIT.java,   '',             1
             """)
