@@ -10,7 +10,7 @@ public final class Shown {
 
     /** The text with a sign for each number, hash and fingerprint. This is a build of several modules, whose commands have an option more. */
     public static String withoutNumbers(String text) {
-        return withoutPropertiesOfThisBuild(text).replaceAll(" \"?-Ddetsim.fingerprint=props:\\S*", "")
+        return withoutOptionsOfThisBuild(text).replaceAll(" \"?-Ddetsim.fingerprint=props:\\S*", "")
                 .replaceAll("(?m)^(# environment fingerprint|Fingerprint:) .*$", "fingerprint")
                 .replaceAll("(?<= by detsim )\\S+", "")
                 .replaceAll("(?m)^(Fast replay|Node output|Full report|Trace viewer): .*/detsim/", "$1: ")
@@ -21,10 +21,12 @@ public final class Shown {
                 .replaceAll(" *[0-9][0-9,.]*", " #");
     }
 
-    /** A reproduce command repeats the properties with which these tests were started, such as {@code -Dgroups=slow}. */
-    private static String withoutPropertiesOfThisBuild(String text) {
-        var properties = LaunchTool.of(System.getProperties(), System.getenv()).properties();
-        return properties.printable().map(Shell::word).reduce(text, (rest, word) -> rest.replace(" " + word, ""))
+    /** A reproduce command repeats the options with which these tests were started, such as {@code -Pquick} or {@code -Dgroups=slow}. */
+    private static String withoutOptionsOfThisBuild(String text) {
+        var tool = LaunchTool.of(System.getProperties(), System.getenv());
+        var properties = tool.properties();
+        String plain = text.replace("mvn " + tool.task() + " ", "mvn test ");
+        return properties.printable().map(Shell::word).reduce(plain, (rest, word) -> rest.replace(" " + word, ""))
                 .replace(properties.advice().map("\n  "::concat).orElse(""), "");
     }
 }
