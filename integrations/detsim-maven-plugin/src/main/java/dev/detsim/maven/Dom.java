@@ -78,6 +78,16 @@ final class Dom {
                 .map(Xpp3Dom::getValue).filter(Objects::nonNull).toList();
     }
 
+    /** Returns the text of a plugin's parameter, or a reference to its property if the configuration has none. */
+    static String expression(Xpp3Dom configuration, String parameter, String property) {
+        return value(configuration, parameter).filter(text -> !text.isEmpty()).orElse("${" + property + "}");
+    }
+
+    /** Returns the elements of a list parameter. As in Maven, its evaluated, comma-separated value wins over child elements. */
+    static List<String> list(Xpp3Dom configuration, String parameter, String value) {
+        return value.isBlank() ? values(configuration, parameter) : List.of(value.split(",", -1));
+    }
+
     /** Returns a copy in which a child replaces those of the same name. */
     static Xpp3Dom with(Xpp3Dom dom, Xpp3Dom child) {
         var copy = without(dom, child.getName());

@@ -11,12 +11,11 @@ interface Expressions {
 
     /** Returns the value of a plugin's parameter, which comes from a property unless the configuration has it. */
     default String value(Xpp3Dom configuration, String parameter, String property) throws MojoExecutionException {
-        return text(Dom.value(configuration, parameter).filter(text -> !text.isEmpty()).orElse("${" + property + "}"));
+        return text(Dom.expression(configuration, parameter, property));
     }
 
-    /** Returns the elements of a list parameter. As in Maven, a comma-separated value or the property wins over child elements. */
+    /** Returns the elements of a list parameter. */
     default List<String> list(Xpp3Dom configuration, String parameter, String property) throws MojoExecutionException {
-        String value = value(configuration, parameter, property);
-        return value.isBlank() ? Dom.values(configuration, parameter) : List.of(value.split(",", -1));
+        return Dom.list(configuration, parameter, value(configuration, parameter, property));
     }
 }

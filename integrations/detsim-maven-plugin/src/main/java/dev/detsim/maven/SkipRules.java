@@ -2,7 +2,6 @@ package dev.detsim.maven;
 
 import java.util.List;
 import java.util.Properties;
-import java.util.regex.Pattern;
 import org.apache.maven.project.MavenProject;
 import org.codehaus.plexus.util.xml.Xpp3Dom;
 
@@ -12,8 +11,6 @@ import org.codehaus.plexus.util.xml.Xpp3Dom;
  * @param given Maven's system properties and those on its command line, which override the module's
  */
 record SkipRules(Runner runner, MavenProject module, Properties given) {
-    private static final Pattern PROPERTY = Pattern.compile("\\$\\{([^}]+)}");
-
     /** Returns whether these modules skip all of their executions. If they have none, their properties decide. */
     static boolean skipEverything(List<SkipRules> modules) {
         var testing = modules.stream().filter(rules -> !rules.runner.executions(rules.module).isEmpty()).toList();
@@ -33,12 +30,7 @@ record SkipRules(Runner runner, MavenProject module, Properties given) {
                 || (runner == Runner.FAILSAFE && isOn(configuration, "skipITs", "skipITs"));
     }
 
-    /** A parameter still names a property if a plugin defines that property during the build. */
     private boolean isOn(Xpp3Dom configuration, String parameter, String property) {
-        String value =
-                Dom.value(configuration, parameter).filter(text -> !text.isEmpty()).orElse("${" + property + "}");
-        var reference = PROPERTY.matcher(value);
-        return Boolean.parseBoolean(!reference.matches() ? value
-                : given.getProperty(reference.group(1), module.getProperties().getProperty(reference.group(1), "")));
+        return Boolean.parseBoolean(new ModuleParameters(module, given).value(configuration, parameter, property));
     }
 }

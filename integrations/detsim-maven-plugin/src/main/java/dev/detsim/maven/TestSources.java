@@ -42,12 +42,8 @@ record TestSources(Runner runner, MavenProject module, Properties given) {
         return new TestListResolver(includes.isEmpty() ? defaults : includes, list(configuration, "excludes"));
     }
 
-    /** Returns the elements of a list parameter. As in Maven, a comma-separated value or the property wins over child elements. */
     private List<String> list(Xpp3Dom configuration, String parameter) {
-        String property = runner.prefix() + parameter;
-        String value = Dom.value(configuration, parameter).filter(text -> !text.isEmpty())
-                .orElse(given.getProperty(property, module.getProperties().getProperty(property, "")));
-        return value.isBlank() ? Dom.values(configuration, parameter) : List.of(value.split(",", -1));
+        return new ModuleParameters(module, given).list(configuration, parameter, runner.prefix() + parameter);
     }
 
     /** Plugins add roots such as {@code src/test/kotlin} and {@code src/it/java} only when their module is built. */
