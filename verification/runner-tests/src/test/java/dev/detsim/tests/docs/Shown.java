@@ -2,6 +2,7 @@ package dev.detsim.tests.docs;
 
 import dev.detsim.runner.command.Shell;
 import dev.detsim.runner.report.LaunchTool;
+import java.util.stream.Stream;
 
 /** Output that documents show. Numbers are compared as such, whatever they are: they follow each change of the scheduler. */
 public final class Shown {
@@ -25,8 +26,9 @@ public final class Shown {
     private static String withoutOptionsOfThisBuild(String text) {
         var tool = LaunchTool.of(System.getProperties(), System.getenv());
         var properties = tool.properties();
-        String plain = text.replace("mvn " + tool.task() + " ", "mvn test ");
-        return properties.printable().map(Shell::word).reduce(plain, (rest, word) -> rest.replace(" " + word, ""))
+        var profiles = Stream.of(tool.task().split(" ")).filter(word -> word.startsWith("-P"));
+        return Stream.concat(profiles, properties.printable().map(Shell::word))
+                .reduce(text, (rest, word) -> rest.replace(" " + word, ""))
                 .replace(properties.advice().map("\n  "::concat).orElse(""), "");
     }
 }
