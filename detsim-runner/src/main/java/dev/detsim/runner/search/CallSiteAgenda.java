@@ -76,19 +76,6 @@ final class CallSiteAgenda {
     }
 
     /**
-     * A run whose calls are starting points.
-     *
-     * @param steps its faults up to the last one that the search has placed, in words
-     * @param depth the number of faults that the search has placed in it
-     */
-    record Origin(RunPlan plan, List<String> steps, int depth, boolean hasFailed) {
-        /** Creates an origin without a fault of the search. */
-        Origin(RunPlan plan, boolean hasFailed) {
-            this(plan, List.of(), 0, hasFailed);
-        }
-    }
-
-    /**
      * A plan with one more fault than its origin.
      *
      * @param steps  its faults, in words
@@ -274,7 +261,7 @@ final class CallSiteAgenda {
     /** An action that has failed in more than half of its cases at a kind of call probably hits one bug everywhere. */
     private boolean resemblesFailure(Choice choice) {
         var record = outcomesOf(choice.site, choice.action.noun());
-        return choice.start.origin.hasFailed || choice.site.triggers.contains(choice.action.noun())
+        return choice.start.origin.hasFailed() || choice.site.triggers.contains(choice.action.noun())
                 || (record.failures > 1 && 2 * record.failures > record.tries);
     }
 
@@ -290,14 +277,14 @@ final class CallSiteAgenda {
         site.line.add(choice.action);
         var faults = Stream.concat(start.faults.stream().map(FaultEvent.class::cast),
                 CallSiteFaults.faults(choice.action, start.sample, duration).stream());
-        return new Case(CaseRuns.withFaults(start.origin.plan, faults.toList()), stepsOf(choice),
-                start.origin.depth + 1, site.id, site.call, choice.action.noun());
+        return new Case(CaseRuns.withFaults(start.origin.plan(), faults.toList()), stepsOf(choice),
+                start.origin.depth() + 1, site.id, site.call, choice.action.noun());
     }
 
     /** A restart forms one step with the fault before it, so that reports tell restarts apart by that fault. */
     private static List<String> stepsOf(Choice choice) {
         Start start = choice.start;
-        var steps = new ArrayList<>(start.origin.depth > 0 || start.faults.isEmpty() ? start.origin.steps
+        var steps = new ArrayList<>(start.origin.depth() > 0 || start.faults.isEmpty() ? start.origin.steps()
                 : List.of(Figures.count(start.faults.size(), "random fault")));
         String before = choice.site.group == Group.RESTARTS ? steps.removeLast() + ", then " : "";
         steps.add(before + choice.action.location());

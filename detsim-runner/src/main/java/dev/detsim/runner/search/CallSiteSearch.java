@@ -117,7 +117,7 @@ public final class CallSiteSearch implements CaseSearch {
             seeds = hasRandomFaults() ? Math.ceilDiv(Math.max(0, runs.trial().plan().seeds().count() - shard), shards)
                     : 0;
             agenda = new CallSiteAgenda(base.key(), shard, shards);
-            agenda.addBase(new CallSiteAgenda.Origin(base, hasFailed(first)), first.outcome().run());
+            agenda.addBase(new Origin(base, hasFailed(first)), first.outcome().run());
             cover(first);
         }
 
@@ -202,7 +202,7 @@ public final class CallSiteSearch implements CaseSearch {
             if (job.chosen.isEmpty()) {
                 ranSeeds++;
                 seedSteps += ran.outcome().run().steps();
-                agenda.addSeed(new CallSiteAgenda.Origin(job.plan, hasFailed(ran)), ran.outcome().run());
+                agenda.addSeed(new Origin(job.plan, hasFailed(ran)), ran.outcome().run());
                 return;
             }
             ranCases++;

@@ -3,7 +3,6 @@ package dev.detsim.runner.search;
 import dev.detsim.core.random.Draws;
 import dev.detsim.core.trace.CallSurvey;
 import dev.detsim.core.trace.Disturbance;
-import dev.detsim.runner.search.CallSiteAgenda.Origin;
 import dev.detsim.runner.search.CallSiteFaults.Action;
 import java.util.ArrayList;
 import java.util.List;

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 /** The order of the cases, with scripted runs. Each call site has three calls, and the only fault is a kill. */
 @NullMarked
 class CallSiteAgendaTest {
-    private static final CallSiteAgenda.Origin BASE =
-            new CallSiteAgenda.Origin(RunPlan.of(0).struck(List.of()), false);
+    private static final Origin BASE =
+            new Origin(RunPlan.of(0).struck(List.of()), false);
 
     /** Stands for the site of a restart. */
     private static final long RESTART = 0;
@@ -109,7 +109,7 @@ class CallSiteAgendaTest {
 
     @Test
     void passingRunsDoNotDisplaceTheCallsOfAFailingOne() {
-        agenda.addSeed(new CallSiteAgenda.Origin(RunPlan.of(1), true), reaching(1));
+        agenda.addSeed(new Origin(RunPlan.of(1), true), reaching(1));
         IntStream.range(0, 100).forEach(_ -> agenda.addSeed(BASE, reaching(1)));
         assertThat(Stream.generate(agenda::next).takeWhile(Optional::isPresent)
                 .map(next -> next.orElseThrow().plan().seed()))
@@ -126,7 +126,7 @@ class CallSiteAgendaTest {
 
     @Test
     void theCallsOfAFailingSeedGoLast() {
-        agenda.addSeed(new CallSiteAgenda.Origin(RunPlan.of(1), true), reaching(1));
+        agenda.addSeed(new Origin(RunPlan.of(1), true), reaching(1));
         agenda.addBase(BASE, reaching(2));
 
         assertThat(rest(agenda)).containsExactly(2L, 2L, 2L, 1L, 1L, 1L);
