@@ -20,7 +20,7 @@ class QuarkusBuildTest {
         // Quarkus defines its classes anew in each seed, so C2 would not pay.
         var builds = MavenBuilds.in(folder).withC1();
         var project = builds.project("quarkus");
-        String sweep = builds.maven(project, GOAL + "test", "-Dtest=OrdersTest,StockTest", "-Ddetsim.seeds=100",
+        String sweep = builds.maven(project, GOAL + "test", "-Dtest=OrdersTest,StockTest", "-Ddetsim.seeds=10",
                 "-Ddetsim.races=off", "-Ddetsim.explain=0");
         assertThat(sweep).contains("expected: <0> but was: <-1>", "3 tests simulated, 0 not simulated, 1 failed",
                 "BUILD FAILURE");

@@ -86,12 +86,11 @@ class BugLifecycleTest {
 
     /**
      * Checks what depends on the build tool: each of the three replays reaches the tests once. {@code ReproduceCommandTest} and {@code
-     * SavedFailureTest} check the rest for each search, without a build tool.
+     * SavedFailureTest} check the rest for each search, without a build tool. Only the long form has Failsafe, and Gradle without the plugin.
      */
     @ParameterizedTest
-    @CsvSource({"SUREFIRE, ANNOTATIONS, FaultsTest", "FAILSAFE, OPTIONS, RaceOptionTest",
-        "MAVEN_PLUGIN, ORDER, OrderTest",
-        "GRADLE_PLUGIN, OPTIONS, FaultOptionTest", "GRADLE, PLAIN, PlainTest"})
+    @CsvSource({"SUREFIRE, ANNOTATIONS, FaultsTest", "MAVEN_PLUGIN, ORDER, OrderTest",
+        "GRADLE_PLUGIN, OPTIONS, FaultOptionTest"})
     void eachReplayWorksWithEachTool(BuildTool tool, Searches searches, String test,
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
         var project = tool.create(directory, searches.hasPlainTests());

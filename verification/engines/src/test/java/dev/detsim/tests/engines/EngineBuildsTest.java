@@ -4,6 +4,7 @@ import static dev.detsim.tests.jvm.ProcessResult.found;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.tests.LongTest;
 import dev.detsim.tests.jvm.AnotherJvm;
 import dev.detsim.tests.jvm.BuildShell;
 import java.io.IOException;
@@ -56,9 +57,19 @@ class EngineBuildsTest {
         assertReproduces(run(GOAL + "'-Dtest=" + sample + "'" + OPTIONS));
     }
 
+    @Test
+    void gradleReproducesARaceOfSpock() throws Exception {
+        assertGradleReproduces("spock", "SpockSeat");
+    }
+
+    @LongTest(quickForm = "gradleReproducesARaceOfSpock")
     @ParameterizedTest
-    @CsvSource({"spock, SpockSeat", "kotest, KotestSeat", "cucumber, SuiteSamples$CucumberSeat"})
+    @CsvSource({"kotest, KotestSeat", "cucumber, SuiteSamples$CucumberSeat"})
     void gradleReproducesARace(String engine, String sample) throws Exception {
+        assertGradleReproduces(engine, sample);
+    }
+
+    private void assertGradleReproduces(String engine, String sample) throws Exception {
         Files.writeString(project.resolve("settings.gradle"),
                 "pluginManagement { repositories { mavenLocal(); mavenCentral() } }");
         Files.writeString(project.resolve("build.gradle"), """

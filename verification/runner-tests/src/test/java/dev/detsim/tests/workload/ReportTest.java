@@ -19,7 +19,7 @@ class ReportTest {
     private static final Pattern VIEWER = Pattern.compile("Trace viewer: (.*)");
 
     private static void staleCache(Sim sim) throws Exception {
-        Systems.keyValue(new Server(sim), true).keys(1).operations(20).run(sim);
+        StaleCache.keyValue(new Server(sim)).keys(1).operations(20).run(sim);
     }
 
     @Tag("slow")

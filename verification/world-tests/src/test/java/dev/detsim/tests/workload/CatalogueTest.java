@@ -3,21 +3,28 @@ package dev.detsim.tests.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.RunResult;
+import dev.detsim.SimBody;
 import dev.detsim.Simulator;
 import dev.detsim.check.Delivery;
 import dev.detsim.check.Isolation;
 import dev.detsim.check.Ordering;
+import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.run.Worlds;
+import dev.detsim.core.trace.RecordingPlan;
+import dev.detsim.core.trace.Watch;
 import dev.detsim.workload.ListAppendWorkload;
 import dev.detsim.workload.QueueWorkload;
 import dev.detsim.workload.Workload;
 import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs each workload against each {@link Behavior}. Odd seeds also kill and pause the server. The long form is {@code -Dcatalogue.seeds=20}. */
@@ -54,10 +61,19 @@ class CatalogueTest {
 
     record Cell(Behavior behavior, String system, String verdict) {
         RunResult run(long seed) {
-            return Simulator.seed(seed)
-                    .result(sim -> workload(system,
-                            new Store(sim, seed % 2 == 1 ? Server.faulty(sim) : new Server(sim), behavior))
-                            .neverHappened(ConcurrentModificationException.class::isInstance).operations(30).run(sim));
+            return Simulator.seed(seed).result(body(seed));
+        }
+
+        /** Only a traced run minimizes its history. */
+        RunResult runForReport(long seed) {
+            var traced = new RecordingPlan(Long.MAX_VALUE, Optional.empty(), Watch.NONE.tracing(List.of()));
+            return Worlds.run(RunOptions.of(seed).recorded(traced), body(seed));
+        }
+
+        private SimBody body(long seed) {
+            return sim -> workload(system,
+                    new Store(sim, seed % 2 == 1 ? Server.faulty(sim) : new Server(sim), behavior))
+                    .neverHappened(ConcurrentModificationException.class::isInstance).operations(30).run(sim);
         }
     }
 
@@ -110,8 +126,14 @@ class CatalogueTest {
     @ParameterizedTest
     @MethodSource("legal")
     void aLegalSystemPasses(Cell cell) {
-        LongStream.rangeClosed(1, PASSING_SEEDS)
-                .forEach(seed -> assertThat(cell.run(seed).failure()).as("seed " + seed).isEmpty());
+        var runs = LongStream.rangeClosed(1, PASSING_SEEDS).mapToObj(cell::run).toList();
+
+        runs.forEach(run -> assertThat(run.failure()).as("seed " + run.seed()).isEmpty());
+        if (cell.behavior == Behavior.CORRECT) {
+            assertThat(runs).allMatch(run -> run.counters().getOrDefault("operations", 0L) >= 30);
+        } else if (cell.behavior == Behavior.LOSES_REPLIES) {
+            assertThat(runs).anyMatch(run -> run.counters().getOrDefault("unsuccessful operations", 0L) > 0);
+        }
     }
 
     @ParameterizedTest
@@ -125,6 +147,19 @@ class CatalogueTest {
             case FAILS_ASSERTION -> "own check";
             default -> "(?s)^java.lang.AssertionError: [\\w -]+: .*client\\d";
         });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DROPS, set, lost", "DROPS, q>=1, lost", "DUPLICATES, q<=1, duplicate", "DROPS, log=1, lost",
+        "DUPLICATES, bank, negative balance", "DUPLICATES, counter, too high", "LAGS, ids, duplicate",
+        "LAGS, lock, two holders", "LAGS, kv, not linearizable", "LAGS, strict, G-single-realtime"})
+    void aShortReportNamesTheAnomaly(Behavior behavior, String system, String anomaly) {
+        var cell = new Cell(behavior, system, "F");
+        var failure = LongStream.range(0, MOST_SEEDS_TO_FAIL).mapToObj(cell::run).filter(run -> !run.passed())
+                .findFirst().flatMap(run -> cell.runForReport(run.seed()).failure());
+
+        assertThat(failure).get().extracting(Throwable::getMessage).asString().startsWith(anomaly + ": ")
+                .contains("client").satisfies(text -> assertThat(text.lines()).hasSizeBetween(2, 8));
     }
 
     @ParameterizedTest
