@@ -66,6 +66,7 @@
         <maven.test.skip>false</maven.test.skip>
         <!-- C2 pays off in a long sweep. -->
         <jvm.options>-XX:+UseSerialGC</jvm.options>
+        <excludedGroups>proof</excludedGroups>
         <test>RaftSimulationTest</test>
       </properties>
     </profile>

@@ -13,8 +13,6 @@
   <name>runner-tests</name>
   <description>Tests of verdicts, reports, plain suites and saved files. They need the runner or the JUnit engine</description>
   <properties>
-    <!-- This module is the last to end, and would leave a core idle. -->
-    <forkCount>2</forkCount>
     <!-- The long tests of this module are many short runs, for which C2 does not pay. -->
     <jvm.options>${c1.options}</jvm.options>
   </properties>

@@ -7,10 +7,12 @@ import dev.detsim.tests.jvm.ProcessResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The agent's jar in JVMs of their own. */
+@Tag("slow")
 class AgentJvmTest {
     private static final String HELLO = "hello true [5, 4, 3, 2, 1]\n";
 

@@ -14,10 +14,12 @@ import java.util.function.UnaryOperator;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A JDK that detsim does not know, played by this one and an agent with other expectations. */
+@Tag("slow")
 class OtherJdkTest {
     private static final String HOME = System.getProperty("java.home");
     private static final Map<String, UnaryOperator<byte[]>> OTHER_MEMBERS = Map.of(

@@ -27,6 +27,7 @@ class BudgetSharesTest {
     private final Map<String, String> options = new HashMap<>(Map.of("detsim.parallel", "1", "detsim.progress", "0",
             "detsim.races", "off", "detsim.explain", "0", "detsim.budget", "600s", "detsim.seeds", "1000000"));
 
+    @Tag("slow")
     @Test
     void eachTestGetsOneSeedAndThenTimeByItsVariety() {
         run("alike", "draws", "interleaves").assertStatistics(tests -> tests.succeeded(3));
@@ -41,6 +42,7 @@ class BudgetSharesTest {
                 .containsPattern("interleaves +\\d+ of .* new interleavings");
     }
 
+    @Tag("slow")
     @Test
     void aTestWhoseLaterSeedsInterleaveGetsTheLargerShare() {
         run("failsLate", "interleaves").assertStatistics(tests -> tests.failed(1).succeeded(1));

@@ -65,6 +65,7 @@ class CorpusTest {
     }
 
     /** On real worlds: the plan has all that decides about the run. */
+    @Tag("slow")
     @Test
     void theKeptPlanIsTheSameRun() {
         var engine = new RealEngine();

@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.testkit.engine.Events;
@@ -89,6 +90,7 @@ class InterruptedSweepTest {
         assertThat(directory.toFile().list()).hasSize(2);
     }
 
+    @Tag("slow")
     @Test
     void theReportOfAUnitStaysUnfinishedUntilTheMerge() throws IOException {
         bench.parameters.putAll(Map.of("detsim.units", "1", "detsim.unit", "0", "detsim.results",

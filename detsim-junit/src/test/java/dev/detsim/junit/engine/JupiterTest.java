@@ -36,6 +36,7 @@ class JupiterTest {
                 .toList());
     }
 
+    @Tag("slow")
     @Test
     void eachArgumentSetHasItsOwnSweepAndNeverRunsOutside() {
         var ended = platform.run(method(JupiterSamples.Parameterized.class, "sells"));
@@ -55,6 +56,7 @@ class JupiterTest {
         assertThat(Collections.frequency(EVENTS, "late")).isGreaterThan(early / 2);
     }
 
+    @Tag("slow")
     @Test
     void thePlanOfOneArgumentSetRunsOnlyThatSet(@TempDir Path directory) {
         var plan = directory.resolve("plan.txt").toString();

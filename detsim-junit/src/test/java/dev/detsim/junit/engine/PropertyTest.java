@@ -28,6 +28,7 @@ class PropertyTest {
         return ended.getFirst();
     }
 
+    @Tag("slow")
     @Test
     void eachSeedGeneratesOneInputInItsWorld() {
         assertThat(run("varies")).hasToString("varies(int, Sim) SUCCESSFUL");

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.TestAbortedException;
@@ -76,6 +77,7 @@ class SeedSweepTest {
                         .anyMatch(frame -> frame.getMethodName().equals("appliesItsDateAndTimeLimit")));
     }
 
+    @Tag("slow")
     @Test
     void shrinksABodyThatCannotBeCopiedInThisJvmAndSaysSo() {
         assertThatThrownBy(() -> SeedSweep.seeds(100).run(_ -> {

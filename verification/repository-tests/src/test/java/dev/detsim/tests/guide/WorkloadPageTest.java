@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The whole test on the page about workloads. */
+@Tag("slow")
 class WorkloadPageTest {
     @TempDir
     Path directory;

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -63,6 +64,7 @@ class AnswersTest {
         assertThat(run("sh", "-c", "chmod 600 /tmp")).endsWith("127");
     }
 
+    @Tag("slow")
     @Simulation(seeds = 3)
     void aSlowProgramTimesOutAndIsDestroyed(Sim sim) throws Exception {
         sim.command("backup", _ -> {

@@ -12,6 +12,7 @@ import dev.detsim.junit.Simulation;
 import java.io.IOException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A helper program blocks while a pipe of its output is full. */
@@ -37,6 +38,7 @@ class FullPipesTest {
         assertDeadlock("output", sim -> start(sim, MUCH, 1).getErrorStream().read());
     }
 
+    @Tag("slow")
     @Simulation(seeds = 10)
     void aThreadForEachPipeGetsAllOutput(Sim sim) throws Exception {
         Process git = start(sim, MUCH, MUCH);

@@ -9,6 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Faults on calls to stubs, and error replies. */
 class CallFaultsTest {
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"correct", "blocking", "expectsContinue", "behindAServer"})
     void eachCallOfTheApplicationGetsSixFaultsAndThoseOfTheTestNone(String program) {
@@ -42,6 +43,7 @@ class CallFaultsTest {
                 .contains("connection reset before the rest of a stub's reply to Catalog.download(");
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"handWrittenStub, error reply 503 on calls to stubs", "handWrittenServer, 0 failed",
         "clientWritesLate, 0 failed", "serverWritesFirst, 0 failed"})
@@ -61,6 +63,7 @@ class CallFaultsTest {
                 .contains("only if application code makes them");
     }
 
+    @Tag("slow")
     @Test
     void aNodeGetsErrorRepliesAtRandomAndByEnumeration() {
         assertThat(Outcome.of(StubPrograms.class, "onANode", "enumerate", "faults").passed()).contains("15 cases")

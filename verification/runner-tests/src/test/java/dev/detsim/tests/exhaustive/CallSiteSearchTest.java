@@ -21,6 +21,7 @@ class CallSiteSearchTest {
         return Outcome.of(CallSitePrograms.class, program, options);
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             stopsAccepting | single EMFILE in accept at CallSitePrograms.greets(
@@ -74,6 +75,7 @@ class CallSiteSearchTest {
         assertThat(search("dropsAMessage").failed()).doesNotContain("single ECONNRESET");
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"keepsAccepting", "recovers", "retriesAFailedWrite", "keepsAMessage"})
     void theFixedProgramsPassWithEveryStackTried(String program) {
@@ -116,6 +118,7 @@ class CallSiteSearchTest {
                 "no case is left");
     }
 
+    @Tag("slow")
     @Test
     void theResultDoesNotDependOnTheNumberOfWorkers() {
         Function<String, List<String>> cases =
@@ -126,6 +129,7 @@ class CallSiteSearchTest {
         assertThat(cases.apply("4")).isNotEmpty().isEqualTo(cases.apply("1"));
     }
 
+    @Tag("slow")
     @Test
     void shardsShareTheStacksOfBothSearches(@TempDir Path results) {
         Function<String, Outcome> shard = which -> search("losesTheBackupInRecovery", "enumerate", "faults,call-sites",

@@ -79,6 +79,7 @@ class FaultSearchTest {
                 .contains("no case at all for 1 code location");
     }
 
+    @Tag("slow")
     @Test
     void theResultDoesNotDependOnTheNumberOfWorkers() throws IOException {
         var alone = Outcome.of(StoragePrograms.class, "noChecksum", "parallel", "1", "date", "2027-01-01");
@@ -88,6 +89,7 @@ class FaultSearchTest {
         assertThat(together.printed().lines().findFirst()).isEqualTo(alone.printed().lines().findFirst());
     }
 
+    @Tag("slow")
     @Test
     void shardsShareTheCasesAndTheMergeStepNeedsThemAll(@TempDir Path results) {
         Function<String, Outcome> shard = which -> Outcome.of(PaymentPrograms.class, "paysTwice", "shards", "2",

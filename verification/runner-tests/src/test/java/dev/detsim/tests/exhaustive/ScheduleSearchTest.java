@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The search of schedules reaches what theory predicts, ends, and never claims more than it has shown. */
+@Tag("slow")
 class ScheduleSearchTest {
     private static final SwitchRates ALL_POINTS = new SwitchRates(0, 0, 0, true, true);
 
@@ -57,7 +58,6 @@ class ScheduleSearchTest {
     }
 
     /** An order of two threads with three steps each needs one preemption less than it has switches. */
-    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"0, 2", "1, 6", "2, 14", "3, 18", "4, 20"})
     @SuppressWarnings("JdkObsolete") // Each synchronized append is one step.
@@ -80,13 +80,11 @@ class ScheduleSearchTest {
 
     @ParameterizedTest
     @MethodSource("programs")
-    @Tag("slow")
     void aFixedProgramGivesNoFalseAlarm(Mistake program) {
         assertThat(schedules(_ -> program.right().run(), 2, 300))
                 .allSatisfy(run -> assertThat(run.failure()).isEmpty());
     }
 
-    @Tag("slow")
     @Test
     void findsABugWithTheFewestPreemptionsAndItsPlanReplays() {
         var found = Outcome.of(ThreadPrograms.class, "givesUp");

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -76,6 +77,7 @@ class RollingRestartTest {
         assertThat(nodes).allMatch(node -> node.exit().orElseThrow().status() == 143);
     }
 
+    @Tag("slow")
     @Simulation(seeds = 20)
     void otherFaultsDoNotBreakTheQuorumMeanwhile(Sim sim) throws Exception {
         var nodes = cluster(sim, 1000);
@@ -122,6 +124,7 @@ class RollingRestartTest {
         assertThat(Faults.swarm().kinds()).doesNotContain(FaultKind.ROLLING_RESTART);
     }
 
+    @Tag("slow")
     @Simulation(seeds = 5)
     void aTestCanWaitForAPortAndAnExit(Sim sim) throws Exception {
         var node = sim.node("n").main(server("n", 1000));

@@ -3,9 +3,11 @@ package dev.detsim.tests.jvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the JDK does once in a JVM is not seen by the world that happens to be the first. */
+@Tag("slow")
 class FirstWorldTest {
     @Test
     void theFirstWorldOfAJvmIsAsTheNext() throws Exception {

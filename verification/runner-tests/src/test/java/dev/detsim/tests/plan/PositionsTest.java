@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -119,6 +120,7 @@ class PositionsTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void shrunkPlansHaveOnlyPositionsAndSurviveUnrelatedEdits() throws IOException {
         var reducer =

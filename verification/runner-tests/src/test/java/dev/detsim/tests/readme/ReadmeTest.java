@@ -10,11 +10,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** Checks the README's test and report, and the example in the Javadoc of {@code Sim}. */
+@Tag("slow")
 class ReadmeTest {
     private static final String FENCE = "```";
     private static final String SOURCE =

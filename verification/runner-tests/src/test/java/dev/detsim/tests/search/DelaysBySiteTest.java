@@ -35,6 +35,7 @@ class DelaysBySiteTest {
                 .filter(run -> !run.passed());
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @EnumSource
     void theRaceIsFoundAndItsFixPasses(LongRun program) {

@@ -20,6 +20,7 @@ class OldSuiteTest {
     private static final Map<String, String> IN_WORLDS =
             Map.of("detsim.all", "true", "detsim.seeds", "1", "detsim.explain", "0");
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(classes = {OldFeatures.All.class, OldFeatures.Off.class, OldFeatures.Outside.class})
     void isTheSameInWorlds(Class<?> suite) {
@@ -89,6 +90,7 @@ class OldSuiteTest {
     }
 
     /** On a plain JVM the race is hardly ever lost. Under the seed that was printed, it is lost each time. */
+    @Tag("slow")
     @Test
     void theSeedOfARaceFailsAgain() {
         var message = failure(Map.of("detsim.all", "true", "detsim.seeds", "100", "detsim.explain", "0", "detsim.date",

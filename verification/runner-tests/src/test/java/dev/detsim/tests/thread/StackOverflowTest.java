@@ -103,6 +103,7 @@ class StackOverflowTest {
     }
 
     /** The simulator's frames are the deepest at each level, so the stack would end inside them. */
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"sleep", "wait", "yield", "spin", "clock", "atomic", "lock", "handoff", "start",
         "interrupt", "file", "socket"})

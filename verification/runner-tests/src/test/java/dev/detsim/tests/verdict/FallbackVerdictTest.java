@@ -21,6 +21,7 @@ class FallbackVerdictTest {
     @TempDir
     Path home;
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(classes = {PlainSamples.FailsBeforeTheNextMethodFallsBack.class,
         PlainSamples.FailsBeforeALaterSeedFallsBack.class, PlainSamples.FailsBeforeItsTeardownFallsBack.class,

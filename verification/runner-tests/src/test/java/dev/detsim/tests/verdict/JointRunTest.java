@@ -63,11 +63,13 @@ class JointRunTest {
         assertThat(plain(Leak.class, OtherLeak.class, BrokenTool.class).run().console()).contains(LEAKED);
     }
 
+    @Tag("slow")
     @Test
     void knownFailuresOfClassesNeedNoSecondEntry() throws Exception {
         plain(Broken.class, Clean.class, Leak.class, TwoLeaks.class).acceptingFailures().run().expectStatus(0);
     }
 
+    @Tag("slow")
     @Test
     void knownFailureDoesNotHideALaterTest() throws Exception {
         var build = plain(Clean.class, Victim.class, WeakVictim.class).acceptingFailures();
@@ -91,6 +93,7 @@ class JointRunTest {
                 .doesNotContain("not verified");
     }
 
+    @Tag("slow")
     @Test
     void savedPlanReplaysIt() throws Exception {
         var build = plain(FixedLeak.class, Leak.class);

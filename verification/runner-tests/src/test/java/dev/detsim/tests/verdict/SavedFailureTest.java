@@ -44,6 +44,7 @@ class SavedFailureTest {
         simulation("movedBug").with("prove=" + before.reportFile()).runEdited().expect("movedBug", FAILED);
     }
 
+    @Tag("slow")
     @Test
     void proveRunsAsManySeedsAsWereRequestedBeforeASearchFailed() throws Exception {
         var build = simulation("staleLock").with("enumerate=faults");

@@ -19,6 +19,7 @@ class SearchVerdictTest {
     @TempDir
     Path home;
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"twoMessages", "twoMessagesAfterFaults", "twoCauses", "twoWrappedCauses"})
     void differentBugsAtOneLineAreBothReported(String test) throws Exception {
@@ -34,6 +35,7 @@ class SearchVerdictTest {
         assertThat(result.console()).containsOnlyOnce("Fingerprint:");
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"staleLock, faults, faults", "lostPages, disk-states, faults",
         "preemptedWriter, schedules:1h, schedules"})

@@ -13,6 +13,7 @@ import dev.detsim.runner.jvm.Codec;
 import dev.detsim.runner.jvm.RemoteThrowable;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ class SecondBugTest {
     Path home;
 
     /** The entries come from the first seed alone, and must excuse the same bug in the second. */
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"blocks, waits in", "polls, retryForever", "deadlocksInAHelper, waits in",
         "waitsForALeakedLock, waits in",
@@ -44,6 +46,7 @@ class SecondBugTest {
     }
 
     /** Never edit these identifiers, which an earlier build has printed. */
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"blocks, f348bc7fa93f", "deadlocksInAHelper, abf83d54f0f9", "collectsInATask, 4122b1aa775e",
         "losesToo, 028c92150eb1"})

@@ -50,6 +50,7 @@ class SymptomReportsTest {
                         "(?s)the log is empty.*the disk is full.*exits with status 1[^\n]*\n +java.io.IOException: the log is empty");
     }
 
+    @Tag("slow")
     @Test
     void crashLoopsAreGroupedByTheirExceptions() throws Exception {
         assertThat(build("crashLoops").with("failures=all").run().expectStatus(1).console())
@@ -66,6 +67,7 @@ class SymptomReportsTest {
                 "epoch 0 is too old");
     }
 
+    @Tag("slow")
     @Test
     void aNewBaselineEntryExcusesOnlyItsOwnCause() throws Exception {
         var all = build("crashLoops").with("failures=all");

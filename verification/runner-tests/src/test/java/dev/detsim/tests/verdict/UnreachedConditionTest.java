@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.detsim.core.run.AssertionPlaces;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +48,7 @@ class UnreachedConditionTest {
                 .contains("never true in this sweep: [sometimes in a branch]");
     }
 
+    @Tag("slow")
     @Test
     void itFailsNoOtherTest() throws Exception {
         assertThat(build("inOneSeed", "withoutACondition", "inALaterInvocation").run().expectStatus(0).console())

@@ -43,11 +43,13 @@ class ObjectWorkloadTest {
                 .flatMap(run -> run.failure().stream()).findFirst().orElseThrow();
     }
 
+    @Tag("slow")
     @Simulation(seeds = 100)
     void aConcurrentMapPasses(Sim sim) throws Exception {
         assertThat(map(new ConcurrentSkipListMap<>()).run(sim).operations()).hasSize(18);
     }
 
+    @Tag("slow")
     @Simulation(seeds = 50)
     void exceptionsAndLiveViewsAreResults(Sim sim) throws Exception {
         var history = new ObjectWorkload<Deque<Integer>>(new LinkedBlockingDeque<>(), ArrayDeque::new)

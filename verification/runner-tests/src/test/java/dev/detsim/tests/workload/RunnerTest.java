@@ -38,6 +38,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How the runner treats unknown outcomes, dead systems and bad options. */
@@ -156,6 +157,7 @@ class RunnerTest {
         assertThat(messages).isEmpty();
     }
 
+    @Tag("slow")
     @Simulation(seeds = 3)
     void everyConnectionIsClosedByTheThreadThatOpenedIt(Sim sim) throws Exception {
         var open = new CopyOnWriteArrayList<Thread>();
@@ -230,6 +232,7 @@ class RunnerTest {
         });
     }
 
+    @Tag("slow")
     @Simulation(seeds = 3)
     void aReplicaMayCatchUpDuringTheRecovery(Sim sim) throws Exception {
         withLaggingReplica().run(sim);
@@ -243,6 +246,7 @@ class RunnerTest {
                 .contains("lost: a final read lacks");
     }
 
+    @Tag("slow")
     @Simulation(seeds = 2)
     void episodesHaveTheirOwnOperations(Sim sim) throws Exception {
         var nodes = sim.nodes("client", 2);

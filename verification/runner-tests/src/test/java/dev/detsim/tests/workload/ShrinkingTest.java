@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Workloads shrink to the operations that race, and their checkers take no part in the run. */
+@Tag("slow")
 @SharesJvms
 class ShrinkingTest {
     /** An add that arrives during another's commit briefly exposes an old value. Seeing it takes two stops. */
@@ -86,7 +87,6 @@ class ShrinkingTest {
     }
 
     /** The bug needs two calls that race, and a third that hangs. A very long delay would exceed the time limit without the bug. */
-    @Tag("slow")
     @ParameterizedTest
     @ValueSource(ints = {0, 1_600})
     void aHangIsNotReplacedByADelayUntilTheTimeLimit(int firstSeed) {
@@ -101,7 +101,6 @@ class ShrinkingTest {
                 .operation("next", counter -> counter.next()).run(sim);
     }
 
-    @Tag("slow")
     @Test
     void aRaceWithTwoStopsKeepsAFewOperations() {
         assertThatThrownBy(() -> SeedSweep.seeds(2_000).run(sim -> {
@@ -111,7 +110,6 @@ class ShrinkingTest {
                 .containsPattern("a race on .*isOldValueVisible");
     }
 
-    @Tag("slow")
     @Test
     void theHeadlineHasTheHistoryOfTheMinimalRun() {
         assertThatThrownBy(() -> SeedSweep.seeds(200).run(sim -> count(sim, 0))).asString()

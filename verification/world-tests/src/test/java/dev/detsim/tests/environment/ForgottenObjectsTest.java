@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.FieldSource;
  * What a program has forgotten dies with its process: nothing is finalized or cleaned for a world that is over. It would be outside, where
  * the file that such code deletes is a real one.
  */
+@Tag("slow")
 class ForgottenObjectsTest {
     private static final int MOST_WORLDS = 50;
     private static final int ROUNDS = 5;

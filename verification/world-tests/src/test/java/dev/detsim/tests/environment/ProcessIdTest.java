@@ -18,9 +18,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Processes have ids of their own, but in containers: there each program is process 1, and again when it starts anew. */
+@Tag("slow")
 class ProcessIdTest {
     private static final int SEEDS = 200;
     private static final Path FILE = Path.of("/var/run/server.pid");

@@ -13,9 +13,11 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Under one seed of 16, processes may have no more files open than the kernel allows where nobody has raised that. */
+@Tag("slow")
 class TooManyFilesTest {
     private static final int SEEDS = 32;
     private static final int LIMIT = 4_096;

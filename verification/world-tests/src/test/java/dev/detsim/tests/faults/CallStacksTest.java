@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The list of a run's distinct call stacks, from which a search takes its cases. */
@@ -66,6 +67,7 @@ class CallStacksTest {
         });
     }
 
+    @Tag("slow")
     @Test
     void listingDoesNotChangeASeed() {
         for (long seed = 0; seed < 10; seed++) {
@@ -75,6 +77,7 @@ class CallStacksTest {
     }
 
     /** The counter is computed from the processes, independently of the faults that the samples were judged by. */
+    @Tag("slow")
     @Test
     void aCrashKeepsTheQuorumExactlyWhereItIsAllowed() {
         var body = cluster(Faults.swarm().only(FaultKind.KILL));

@@ -19,6 +19,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,6 +98,7 @@ class CoarseSchedulingTest {
                 .noneMatch(CoarseSchedulingTest::isCoarse);
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aLostUpdateInAServerIsStillFound(boolean isPlain) {
@@ -123,6 +125,7 @@ class CoarseSchedulingTest {
         assertThat(results).allMatch(RunResult::passed);
     }
 
+    @Tag("slow")
     @Test
     void aPlanSaysWhetherItsRunWasCoarseAndRepeatsIt(@TempDir Path directory) throws IOException {
         Path plan = directory.resolve("plan.txt");

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The nemesis does what it was asked for, no more and no less, and somebody feels it. */
+@Tag("slow")
 class NemesisTest {
     private static final int NODES = 5;
     private static final int QUORUM = 3;
@@ -74,7 +75,6 @@ class NemesisTest {
     }
 
     /** The nodes have all the operations that an early fault can wait for, both before and after the call of faults. */
-    @Tag("slow")
     @Test
     void threeQuartersOfTheSeedsInjectOneFaultByOperation() {
         List<RunResult> runs = IntStream.range(0, 200).mapToObj(seed -> passed(seed, sim -> {
@@ -94,7 +94,6 @@ class NemesisTest {
         assertThat(total(runs, "early.", FaultKind.KILL)).isBetween(131L, 169L);
     }
 
-    @Tag("slow")
     @ParameterizedTest
     @EnumSource(names = {"SLOW_STATEMENT", "ERROR_REPLY"}, mode = EnumSource.Mode.EXCLUDE)
     void kindThatIsAskedForIsTheOnlyOneAndIsFelt(FaultKind kind) {
@@ -110,7 +109,6 @@ class NemesisTest {
      * alone, and a quarter of the rest has late packets alone. In the others all kinds are alike, so each has its share of them, but for those
      * that the quorum forbids and for the luck of a hundred subsets of kinds.
      */
-    @Tag("slow")
     @Test
     void kindsAreDrawnAsOftenAsOneAnother() {
         List<RunResult> runs = sweep(100, Faults.swarm().with(FaultKind.DISK_ERROR).quorum(QUORUM));
@@ -158,7 +156,6 @@ class NemesisTest {
         assertThat(seen).containsExactly(3L, 4L, 5L);
     }
 
-    @Tag("slow")
     @ParameterizedTest
     @EnumSource
     void healingEndsTheFaultsOfAKind(FaultKind kind) {

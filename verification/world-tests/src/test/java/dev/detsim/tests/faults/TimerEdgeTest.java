@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Some outages end just when one of the program's timeouts expires. */
+@Tag("slow")
 class TimerEdgeTest {
     /** The bug: the server cannot handle a heartbeat in the 20 ms in which it removes an expired session. */
     private static void keepsASession(Sim sim) throws InterruptedException {

@@ -19,6 +19,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import jdk.jfr.Event;
 import jdk.jfr.FlightRecorder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Work that a JVM does once neither initializes a class for the running process, nor takes virtual time. */
@@ -54,6 +55,7 @@ class OneTimeWorkTest {
         static int countedEvents;
     }
 
+    @Tag("slow")
     @Test
     void aLoadedEventClassDoesNotPreventRecording() {
         SimBody body = _ -> {

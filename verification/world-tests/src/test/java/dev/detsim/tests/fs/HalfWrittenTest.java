@@ -17,11 +17,13 @@ import java.util.Arrays;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.locks.ReentrantLock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What one thread sees of a file that another one writes at the same time. ext4 copies page by page. */
+@Tag("slow")
 class HalfWrittenTest {
     private static final int SEEDS = 300;
     private static final int PAGE = 4096;

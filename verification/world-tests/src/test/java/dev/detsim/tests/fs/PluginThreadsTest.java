@@ -34,6 +34,7 @@ import java.util.stream.LongStream;
 import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
 import net.bytebuddy.agent.ByteBuddyAgent;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -120,6 +121,7 @@ class PluginThreadsTest {
                 .mapToObj(seed -> Simulator.seed(seed).watchdog(Duration.ofSeconds(3)).result(body)).toList();
     }
 
+    @Tag("slow")
     @Test
     void aRaceConditionInAPluginIsFound() {
         assertThat(sweep(60, _ -> {
@@ -143,6 +145,7 @@ class PluginThreadsTest {
         });
     }
 
+    @Tag("slow")
     @Test
     void aLoaderThatWaitsDuringARetransformationHidesNoClassFromTheAgent() {
         var instrumentation = ByteBuddyAgent.install();
@@ -259,6 +262,7 @@ class PluginThreadsTest {
         Files.delete(jar);
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @EnumSource
     void theJvmLoadsAClassWhileAnotherThreadIsInTheLoader(Locking locking) {

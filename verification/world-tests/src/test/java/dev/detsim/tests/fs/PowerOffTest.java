@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -84,12 +85,14 @@ class PowerOffTest {
         return states;
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @EnumSource
     void whatWasForcedIsThere(DiskProfile profile) {
         assertThat(after(Node::powerOff, profile, true)).containsExactly("written");
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @EnumSource
     void mappedFilesLoseWhatWasNotForced(DiskProfile profile) {
@@ -99,6 +102,7 @@ class PowerOffTest {
     }
 
     /** Of two pages the first one is forced, by another mapping of the file than that of the second. */
+    @Tag("slow")
     @ParameterizedTest
     @EnumSource
     void aForceOfAMappingLeavesTheRestOfTheFile(DiskProfile profile) {

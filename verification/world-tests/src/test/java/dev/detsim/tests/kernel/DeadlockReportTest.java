@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is said of a world that cannot go on. */
@@ -118,6 +119,7 @@ class DeadlockReportTest {
         assertThat(r.nanos()).isBetween(5_000_000_000L, 6_000_000_000L);
     }
 
+    @Tag("slow")
     @Test
     void aLoopThatOnlyYieldsOrSpinsMeetsTheTimeLimit() {
         for (Runnable turn : new Runnable[] {Thread::yield, Thread::onSpinWait}) {

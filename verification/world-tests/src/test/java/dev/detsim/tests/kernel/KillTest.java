@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A kill unwinds the threads of a process: locks become free, and nothing else happens. */
@@ -264,6 +265,7 @@ class KillTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void aThousandWorldsWithKillsLeaveNoThreads() {
         for (long seed = 0; seed < 20; seed++) {

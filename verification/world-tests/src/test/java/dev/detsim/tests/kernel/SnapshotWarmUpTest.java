@@ -8,12 +8,14 @@ import dev.detsim.tests.jvm.AnotherJvm;
 import java.lang.invoke.MethodHandle;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The JDK generates code for a method handle after many calls, under locks that simulated threads also take. A carrier that did so while it
  * inspects a blocked thread could deadlock, so that code must exist before the first run.
  */
+@Tag("slow")
 class SnapshotWarmUpTest {
     @Test
     void theJdkHasCustomizedEachMethodHandleAfterAnEmptyRun() throws Exception {

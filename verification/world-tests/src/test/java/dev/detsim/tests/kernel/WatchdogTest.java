@@ -12,9 +12,11 @@ import dev.detsim.core.run.Worlds;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A thread that never reaches a scheduling point. */
+@Tag("slow")
 class WatchdogTest {
     @Test
     void itIsStoppedWithItsStackAndTheNextWorldRuns() {

@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Worlds that run in parallel and contend for the same locks have the runs that each has alone. */
@@ -31,6 +32,7 @@ class ContendedLocksTest {
     private final Object monitor = new Object();
     private final ReentrantLock lock = new ReentrantLock();
 
+    @Tag("slow")
     @Test
     void worldsThatShareLocksAreAsIfAlone() throws Exception {
         List<RunResult> alone = new ArrayList<>();

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Waits may end for no reason: a loop around them is what their documentation asks for. */
+@Tag("slow")
 class WakeUpsTest {
     private static final int SEEDS = 1_000;
     private static final int FEWER = 200;
@@ -66,7 +67,6 @@ class WakeUpsTest {
         }
     }
 
-    @Tag("slow")
     @Test
     void aWaitWithoutALoopIsFound() {
         assertThat(failures(SEEDS, Delays.RANDOM, WakeUpsTest::waitOnce)).isBetween(1L, 20L);

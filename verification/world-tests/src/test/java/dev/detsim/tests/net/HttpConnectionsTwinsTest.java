@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which requests share a connection, and when it ends, with the JDK's own clients and server. */
@@ -81,6 +82,7 @@ class HttpConnectionsTwinsTest {
         }
     }
 
+    @Tag("slow")
     @TwinTest(seeds = 3)
     void handlersThatThrowCloseTheConnection(Seen seen) throws Exception {
         try (Server server = new Server(); HttpClient client = HttpClient.newHttpClient()) {

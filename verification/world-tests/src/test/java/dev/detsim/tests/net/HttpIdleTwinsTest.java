@@ -23,6 +23,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code Expect: 100-continue}, and connections that end while nobody uses them, with the JDK's HTTP client. */
@@ -140,6 +141,7 @@ class HttpIdleTwinsTest {
         }).failure()).isEmpty();
     }
 
+    @Tag("slow")
     @TwinTest(seeds = 3)
     void aConnectionThatTheServerHasClosedIsNotUsedAgain(Seen seen) throws Exception {
         try (Server server = new Server((connection, in) -> {
@@ -188,6 +190,7 @@ class HttpIdleTwinsTest {
      * The server closes an idle connection at the very moment at which the client uses it again. A GET is repeated and always
      * succeeds; a POST may have been done, and fails under some seeds.
      */
+    @Tag("slow")
     @Test
     void aRequestMayMeetTheEndOfItsConnection() {
         assertThat(endsOfRaces("GET")).containsExactly("200 ok");

@@ -29,6 +29,7 @@ import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.Tag;
 
 /** TLS sockets of the JDK over connections that end in other ways than they should. */
+@Tag("slow")
 class TlsTwinsTest {
     /** The key of {@code localhost} and its own certificate, made by keytool for these tests. */
     private static final char[] PASSWORD = "changeit".toCharArray();
@@ -105,7 +106,6 @@ class TlsTwinsTest {
         }
     }
 
-    @Tag("slow")
     @TwinTest(seeds = 2)
     void handshakesThatAreCutShort(Seen seen) throws Exception {
         for (boolean reset : new boolean[] {false, true}) {
@@ -197,7 +197,6 @@ class TlsTwinsTest {
     }
 
     /** A ticket of TLS 1.3 is taken by a read, and serves once; a session of TLS 1.2 serves again and again. */
-    @Tag("slow")
     @TwinTest(seeds = 2)
     void sessionsAreResumed(Seen seen) throws Exception {
         for (String protocol : new String[] {"TLSv1.3", "TLSv1.2"}) {

@@ -31,6 +31,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -87,6 +88,7 @@ class RunsFromPlansTest {
         return directory.resolve("run-" + seed);
     }
 
+    @Tag("slow")
     @Test
     void planIsTheSameRun() throws IOException {
         for (long seed = 0; seed < 3; seed++) {
@@ -103,6 +105,7 @@ class RunsFromPlansTest {
     }
 
     /** The first timed fault comes during the operations that the early one waits for, so the two often compete. */
+    @Tag("slow")
     @Test
     void planIsTheSameRunWithAFaultByOperation() throws IOException {
         SimBody busy = sim -> {

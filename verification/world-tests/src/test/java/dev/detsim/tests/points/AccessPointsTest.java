@@ -13,6 +13,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -46,6 +47,7 @@ class AccessPointsTest {
         }))).isTrue();
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("kinds")
     void underALockNoneIsLost(Cell.Kind kind) {
@@ -111,6 +113,7 @@ class AccessPointsTest {
     }
 
     /** Whatever access a kill strikes at, it is not made, and locks that the thread holds are given back. */
+    @Tag("slow")
     @Test
     void aThreadKilledAtAnAccessMakesItNotAndGivesItsLocksBack() {
         for (long seed = 0; seed < 100; seed++) {

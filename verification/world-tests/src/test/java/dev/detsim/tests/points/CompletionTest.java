@@ -19,10 +19,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A thread can see the last write of a task while the task is not done yet, or its thread is not waiting yet. */
+@Tag("slow")
 class CompletionTest {
     private static final Executor THREADS = task -> Thread.ofPlatform().daemon().start(task);
 

@@ -99,6 +99,7 @@ class SpellingsTest {
         assertThat(winners(source, name, true)).as(name).containsOnly(1);
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("threadSafe")
     void aSpinLoopEnds(Source source, String name) throws Exception {
@@ -114,6 +115,7 @@ class SpellingsTest {
     }
 
     /** In a new class loader, each access is a point, so any work that only the first run does changes its hash. */
+    @Tag("slow")
     @Test
     void theFirstRunOfASeedEqualsTheSecond() throws Exception {
         URL classes = Spellings.class.getProtectionDomain().getCodeSource().getLocation();

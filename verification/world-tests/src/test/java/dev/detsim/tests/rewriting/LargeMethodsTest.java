@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A method that would exceed 64 KB loses as little as possible, the rest of its class loses nothing, and the loss is reported. */
@@ -28,6 +29,7 @@ class LargeMethodsTest {
     private static final MethodTypeDesc INT = MethodTypeDesc.of(CD_int);
     private static final ClassDesc SYSTEM = ClassDesc.of("java.lang.System");
 
+    @Tag("slow")
     @Test
     void staticFieldsStayPerProcess() {
         var name = ClassDesc.of("large.Statics");

@@ -13,9 +13,11 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code ConcurrentLinkedDeque} is not linearizable on a real JVM (JDK-8256833), so its polls are not atomic in a simulation either. */
+@Tag("slow")
 class DequeTest {
     private static long failures(SimBody body) {
         return LongStream.range(0, 600).mapToObj(seed -> PlanText.parse("format 5\nseed " + seed))

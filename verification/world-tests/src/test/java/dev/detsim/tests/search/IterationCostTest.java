@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An iteration of a polling loop takes about as long as on a real machine, even if it accesses no shared memory. */
@@ -98,6 +99,7 @@ class IterationCostTest {
         });
     }
 
+    @Tag("slow")
     @Test
     void worldsThatRunAtOnceDoNotChangeEachOthersPrices() {
         SimBody body = _ -> {

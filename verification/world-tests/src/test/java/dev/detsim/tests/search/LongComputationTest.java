@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A test's thread that computes alone gets fewer scheduling points and delays. That must not hide the races in or after the computation. */
+@Tag("slow")
 class LongComputationTest {
     private static final int SEEDS = 40;
 
@@ -102,7 +103,6 @@ class LongComputationTest {
     }
 
     /** A run that writes or reads a plan counts every visit, and other runs skip those to hot sites. */
-    @Tag("slow")
     @Test
     void itsPlanIsTheSameRun(@TempDir Path directory) throws IOException {
         SimBody body = _ -> readerWakesDuringIt();

@@ -16,11 +16,13 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node's thread that computes alone is rarely preempted, but a second thread in its process brings the scheduling points back. */
+@Tag("slow")
 @SuppressWarnings({"UnnecessaryAsync", "ThreadPriorityCheck"}) // these calls provide scheduling points
 class SparsePointsTest {
     private static final String SCHEDULE = "seed 1\nswitches accesses 2 starts 0 others 1\ndelays none";

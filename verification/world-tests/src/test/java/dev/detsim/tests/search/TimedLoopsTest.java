@@ -18,10 +18,12 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
 /** A stress test that runs by the clock makes a bounded number of iterations, and one that counts its iterations does not time out. */
+@Tag("slow")
 class TimedLoopsTest {
     private static final String SCHEDULE = "\nseed 1\nswitches accesses 8 starts 0 others 1\ndelays none";
 

@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.FileHandler;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What nodes log and print becomes one symptom for each form, wherever it goes. */
 @SuppressWarnings("CatchAndPrintStackTrace")
 class LoggedSymptomsTest {
+    @Tag("slow")
     @Test
     void aFormKeepsItsFirstOccurrenceAndItsCountHoweverLongTheRunIs() {
         var symptoms = Runs.ofNode(() -> {
@@ -109,6 +111,7 @@ class LoggedSymptomsTest {
         assertThat(calls).hasValue(0);
     }
 
+    @Tag("slow")
     @Test
     void endlessVariantsStayBoundedAndPushOutNoError() {
         var symptoms = Runs.ofNode(() -> {

@@ -32,6 +32,7 @@ import java.util.function.IntPredicate;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -196,6 +197,7 @@ class WorkloadServersTest {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"1, false, passes", "1, true, passes", "2, false, a server does not answer while a minority is broken",
         "2, true, a server does not catch up while a minority is broken"})

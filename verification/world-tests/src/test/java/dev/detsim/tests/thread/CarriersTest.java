@@ -36,6 +36,7 @@ class CarriersTest {
     }
 
     /** A JVM with four processors does either, now and then for ever: each carrier looks for work where it found some last. */
+    @Tag("slow")
     @Test
     void whoYieldsMayGetTheCarrierAgainAndAgain() {
         Set<Boolean> opened = new HashSet<>();

@@ -11,6 +11,7 @@ import dev.detsim.core.run.Worlds;
 import dev.detsim.core.trace.CounterNames;
 import java.time.Duration;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A run with a cut-off time ends at that time, wherever it is, and is otherwise the same run. */
@@ -28,6 +29,7 @@ class CutOffTest {
         }));
     }
 
+    @Tag("slow")
     @Test
     void endsAStepThatOnlyComputes() {
         assertCutOff(Worlds.run(ENDLESS.cutOffAfter(new CutOff(SOON, NEVER)), _ -> {

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes of one world may have class paths of their own, so that a cluster can be upgraded while it runs. */
+@Tag("slow")
 class RollingUpgradeTest {
     private static final List<String> NAMES = List.of("a", "b", "c");
     private static final int SEEDS = 200;
@@ -70,7 +71,6 @@ class RollingUpgradeTest {
     }
 
     /** The bug needs a member that is down while another one contacts it. A real process is down for a while when it restarts. */
-    @Tag("slow")
     @Test
     void stateThatOldMembersDoNotKnowIsFound() {
         Restart withDowntime = member -> {
@@ -83,7 +83,6 @@ class RollingUpgradeTest {
     }
 
     /** Here the member is down only while the scheduler delays its start-up. */
-    @Tag("slow")
     @Test
     void stateThatOldMembersDoNotKnowIsFoundWithoutDowntime() {
         assertThat(new Hunt("careless", upgrade(careless)).finds(SEEDS_TO_FIND)).isTrue();
@@ -91,7 +90,6 @@ class RollingUpgradeTest {
     }
 
     @Test
-    @Tag("slow")
     void carefulUpgradePasses() {
         assertThat(new Hunt("careful", upgrade(careful)).failing(20)).isEmpty();
     }

@@ -19,9 +19,11 @@ import java.net.URLClassLoader;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each write to a watched field is recorded with its value, however it is made, and the run takes the same course. */
+@Tag("slow")
 class WritesTest {
     private static final String WRITTEN = Written.class.getName();
     private static final List<String> ALL = Stream.concat(Stream.of(Parent.class.getName() + ".inherited"),

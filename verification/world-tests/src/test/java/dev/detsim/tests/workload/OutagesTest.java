@@ -37,6 +37,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -97,6 +98,7 @@ class OutagesTest {
         return run.counters().getOrDefault(CounterNames.LONGEST_OUTAGE, 0L);
     }
 
+    @Tag("slow")
     @Test
     void aSystemThatReliesOnTcpSurvivesOutagesOfAllScales() {
         assertThat(sweep(100, sim -> proxied(sim, PARTITIONS, false, true).run(sim))).map(OutagesTest::longest)
@@ -134,6 +136,7 @@ class OutagesTest {
                 6L, 7L);
     }
 
+    @Tag("slow")
     @Test
     void thePlanOfEachSeedReplays(@TempDir Path directory) throws IOException {
         SimBody body = sim -> proxied(sim, Faults.swarm(), true, true).run(sim);
@@ -304,6 +307,7 @@ class OutagesTest {
         })).allSatisfy(run -> assertThat(run.failure()).isEmpty());
     }
 
+    @Tag("slow")
     @Test
     void aRebootTakesTimeAlsoAfterAnEarlyFaultAndAtTheEnd() {
         assertThat(sweep(200, sim -> {

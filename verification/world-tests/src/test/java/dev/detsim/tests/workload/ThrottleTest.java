@@ -26,10 +26,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that repeat themselves are slowed down while a workload waits. That must neither fail a correct system nor hide a broken one. */
+@Tag("slow")
 class ThrottleTest {
     private static final int PORT = 7000;
     /** The faults of a default workload end after 10 s, and its recovery after 70 s. */

@@ -16,6 +16,7 @@ class SmallServerTest {
         return SmallServer.ALL.stream();
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("all")
     void isFound(SmallServer server) {

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Mistakes are found within 1,000 seeds, and their corrected twins pass them all. */
+@Tag("slow")
 class MistakeTest {
     private static final int SEEDS = 1000;
 
@@ -37,7 +38,6 @@ class MistakeTest {
         assertThat(new Hunt(mistake.name(), _ -> mistake.wrong().run()).finds(SEEDS)).isTrue();
     }
 
-    @Tag("slow")
     @ParameterizedTest
     @MethodSource("all")
     void theCorrectedTwinPasses(Mistake mistake) {
