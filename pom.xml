@@ -47,9 +47,9 @@
     <maven.compiler.release>25</maven.compiler.release>
     <java17.sources>none</java17.sources>
     <java17.phase>none</java17.phase>
-    <lint.phase>initialize</lint.phase>
-    <format.phase>validate</format.phase>
-    <quick.build>false</quick.build>
+    <!-- Only the profile "lint" runs the linters and checks the format. -->
+    <lint>-XDlint=off</lint>
+    <lint.phase>none</lint.phase>
     <!-- Each further JVM has to load and compile the simulator again, so only the modules with many long tests use one for each core. -->
     <forkCount>1</forkCount>
     <largeModule.forks>1</largeModule.forks>
@@ -98,8 +98,8 @@
     <!-- NullAway checks these packages and their subpackages, with or without @NullMarked. -->
     <lint.packages>dev.detsim,com.example</lint.packages>
     <!-- Off is what this house does on purpose: objects of a world are compared by identity, operators bind as the language says, and
-         texts are split without another library. -->
-    <lint.checks>-Xep:ReferenceEquality:OFF -Xep:OperatorPrecedence:OFF -Xep:StringSplitter:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=${lint.packages} -XepOpt:NullAway:HandleTestAssertionLibraries=true</lint.checks>
+         texts are split without another library. An unused import is a dependency that the architecture tests cannot see in bytecode. -->
+    <lint.checks>-Xep:ReferenceEquality:OFF -Xep:OperatorPrecedence:OFF -Xep:StringSplitter:OFF -Xep:RemoveUnusedImports:ERROR -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=${lint.packages} -XepOpt:NullAway:HandleTestAssertionLibraries=true</lint.checks>
   </properties>
 
   <dependencyManagement>
@@ -171,7 +171,7 @@
               <!-- classfile: warns of annotations that third-party jars were compiled with. -->
               <arg>-Xlint:all,-classfile</arg>
               <arg>-Werror</arg>
-              <!-- Error Prone and NullAway: see the execution of this name. -->
+              <!-- Error Prone and NullAway: see the profile of this name. -->
               <arg>${lint}</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
@@ -194,10 +194,6 @@
               <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
               <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-              <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
-            </annotationProcessorPaths>
             <!-- A JVM that compiles one module is over before C2 would pay. -->
             <compilerArgument>-J-XX:TieredStopAtLevel=1</compilerArgument>
           </configuration>
@@ -275,7 +271,7 @@
                   }
                   return file.getName().endsWith(".java") && !older.contains(pathOf(file));
                 }
-                lint = "-XDlint=off";
+                errorprone = "-XDlint=off";
                 list = new File(root, "build/older-than-lint.txt");
                 sources = new File(project.getBasedir(), "src");
                 if (list.exists()) {
@@ -294,18 +290,18 @@
                         hooks.append(file.replaceAll("^.*?/java/|.java$", "").replace('/', '.') + ",");
                       }
                     }
-                    lint = "-Xplugin:ErrorProne -XepExcludedPaths:.*/(" + exempt + ") ${lint.checks}";
+                    errorprone = "-Xplugin:ErrorProne -XepExcludedPaths:.*/(" + exempt + ") ${lint.checks}";
                     // The exempt hooks do not declare where they accept null, so NullAway treats them as a library.
-                    if (hooks.length() > 0) lint += " -XepOpt:NullAway:UnannotatedClasses=" + hooks;
+                    if (hooks.length() > 0) errorprone += " -XepOpt:NullAway:UnannotatedClasses=" + hooks;
                   }
                 }
               ]]></source>
-              <properties><property>lint</property></properties>
+              <properties><property>errorprone</property></properties>
             </configuration>
           </execution>
           <execution>
-            <!-- After the profile "quick", the next full build must lint the module again if that profile has compiled any of its classes. -->
-            <id>recompile-after-quick</id>
+            <!-- The linters run in the compiler, so the profile "lint" must compile a module again if another build has compiled any of its classes. -->
+            <id>recompile-for-lint</id>
             <phase>initialize</phase>
             <goals><goal>bsh-property</goal></goals>
             <configuration>
@@ -322,7 +318,7 @@
                   if (file.isDirectory()) for (each : file.listFiles()) if (hasCompiled(each)) return true;
                   return file.getName().equals("createdFiles.lst") && file.lastModified() >= marker.lastModified();
                 }
-                if ("${quick.build}".equals("true")) {
+                if ("${lint.phase}".equals("none")) {
                   target.mkdirs();
                   marker.createNewFile();
                 } else if (marker.exists()) {
@@ -372,7 +368,7 @@
         <executions>
           <execution>
             <id>format</id>
-            <phase>${format.phase}</phase>
+            <phase>${lint.phase}</phase>
             <goals><goal>check</goal></goals>
           </execution>
         </executions>
@@ -408,17 +404,12 @@
       </modules>
     </profile>
     <profile>
-      <!-- mvn -Pquick -pl MODULE -am test -Dtest=NAME: runs any test but a long one. It compiles only changed files, without the linters
-           and the format check. -->
+      <!-- mvn -Pquick -pl MODULE -am test -Dtest=NAME: runs any test but a long one. It compiles only changed files. -->
       <id>quick</id>
       <modules>
         <module>verification</module>
       </modules>
       <properties>
-        <quick.build>true</quick.build>
-        <lint>-XDlint=off</lint>
-        <lint.phase>none</lint.phase>
-        <format.phase>none</format.phase>
         <excludedGroups>proof</excludedGroups>
         <slowModule.skip>false</slowModule.skip>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
@@ -427,6 +418,38 @@
         <!-- Despite its name, "true" compiles a whole module after any change. -->
         <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
       </properties>
+    </profile>
+    <profile>
+      <!-- mvn -Plint: compiles all modules with Error Prone and NullAway, and checks the format. It runs no test. It also writes the jars,
+           so that the next build has nothing to compile. -->
+      <id>lint</id>
+      <modules>
+        <module>verification</module>
+      </modules>
+      <properties>
+        <!-- The execution "lint" computes this argument for each module. -->
+        <lint>${errorprone}</lint>
+        <lint.phase>initialize</lint.phase>
+        <slowModule.skip>false</slowModule.skip>
+        <skipTests>true</skipTests>
+      </properties>
+      <build>
+        <defaultGoal>package</defaultGoal>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <annotationProcessorPaths>
+                  <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
+                  <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
+                </annotationProcessorPaths>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
     </profile>
     <profile>
       <!-- mvn -Pslow: builds all modules, and runs every test that "mvn verify" leaves out, except the long ones. -->
@@ -466,25 +489,11 @@
       </modules>
       <properties>
         <maven.test.skip>true</maven.test.skip>
-        <!-- Users need no linters. As after the profile "quick", the next full build compiles and lints again. -->
-        <quick.build>true</quick.build>
-        <lint>-XDlint=off</lint>
-        <lint.phase>none</lint.phase>
-        <format.phase>none</format.phase>
         <!-- Undone in the modules with a public API. -->
         <maven.javadoc.skip>true</maven.javadoc.skip>
       </properties>
       <build>
         <defaultGoal>install</defaultGoal>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-compiler-plugin</artifactId>
-              <configuration><annotationProcessorPaths combine.self="override"/></configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
@@ -553,23 +562,9 @@
         <test.quiet>false</test.quiet>
         <!-- Undone in raft-sample. -->
         <maven.test.skip>true</maven.test.skip>
-        <!-- Users need no linters. As after the profile "quick", the next full build compiles and lints again. -->
-        <quick.build>true</quick.build>
-        <lint>-XDlint=off</lint>
-        <lint.phase>none</lint.phase>
-        <format.phase>none</format.phase>
       </properties>
       <build>
         <defaultGoal>test</defaultGoal>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-compiler-plugin</artifactId>
-              <configuration><annotationProcessorPaths combine.self="override"/></configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
       </build>
     </profile>
     <profile>
@@ -587,7 +582,6 @@
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <test.quiet>false</test.quiet>
         <excludedGroups/>
-        <spotless.check.skip>true</spotless.check.skip>
       </properties>
       <build>
         <defaultGoal>verify</defaultGoal>
@@ -604,7 +598,6 @@
       </modules>
       <properties>
         <skipTests>true</skipTests>
-        <spotless.check.skip>true</spotless.check.skip>
       </properties>
       <build>
         <defaultGoal>verify</defaultGoal>
@@ -621,7 +614,6 @@
       </modules>
       <properties>
         <skipTests>true</skipTests>
-        <spotless.check.skip>true</spotless.check.skip>
       </properties>
       <build>
         <defaultGoal>verify</defaultGoal>

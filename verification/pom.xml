@@ -8,7 +8,7 @@
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>all-modules</name>
-  <description>Every module that the root does not always build, for the profiles slow, proof and quick</description>
+  <description>Every module that the root does not always build, for the profiles lint, slow, proof and quick</description>
   <modules>
     <module>../integrations/detsim-maven-plugin</module>
     <module>../integrations/with-c-compiler</module>
@@ -16,6 +16,7 @@
     <module>world-tests</module>
     <module>runner-tests</module>
     <module>repository-tests</module>
+    <module>ci</module>
     <module>../integrations/detsim-gradle-plugin</module>
     <module>../integrations/detsim-gradle-plugin/marker</module>
     <module>../integrations/detsim-spark</module>

@@ -17,6 +17,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <jvm.options>${c1.options}</jvm.options>
     <kotlin.compiler.daemon>false</kotlin.compiler.daemon>
+    <samples.phase>process-test-classes</samples.phase>
     <cucumber.version>7.34.8</cucumber.version>
     <groovy.version>4.0.32</groovy.version>
     <kotest.version>6.1.11</kotest.version>
@@ -72,7 +73,7 @@
         <executions>
           <execution>
             <id>compile-groovy</id>
-            <phase>process-test-classes</phase>
+            <phase>${samples.phase}</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
               <commandlineArgs>-XX:TieredStopAtLevel=1 -classpath %classpath org.codehaus.groovy.tools.FileSystemCompiler
@@ -81,7 +82,7 @@
           </execution>
           <execution>
             <id>compile-scala</id>
-            <phase>process-test-classes</phase>
+            <phase>${samples.phase}</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
               <commandlineArgs>-XX:TieredStopAtLevel=1 -classpath %classpath scala.tools.nsc.Main -usejavacp
@@ -97,7 +98,7 @@
         <executions>
           <execution>
             <id>compile-kotlin</id>
-            <phase>process-test-classes</phase>
+            <phase>${samples.phase}</phase>
             <goals><goal>test-compile</goal></goals>
             <configuration>
               <jvmTarget>17</jvmTarget>
@@ -126,4 +127,13 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <!-- The linters read only Java, so the samples in other languages are not compiled. -->
+      <id>lint</id>
+      <properties>
+        <samples.phase>none</samples.phase>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -13,7 +13,6 @@
   <description>Link 2 of 5 from detsim-junit to its default JUnit version; see the POM of detsim-junit</description>
   <properties>
     <lint.phase>none</lint.phase>
-    <format.phase>none</format.phase>
   </properties>
   <dependencies>
     <dependency><groupId>dev.detsim</groupId><artifactId>detsim-junit-fallback-3</artifactId><version>${project.version}</version><type>pom</type></dependency>

@@ -13,7 +13,6 @@
   <description>Link 5 of 5 from detsim-junit to its default JUnit version; see the POM of detsim-junit</description>
   <properties>
     <lint.phase>none</lint.phase>
-    <format.phase>none</format.phase>
   </properties>
   <dependencies>
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-commons</artifactId></dependency>

@@ -1,7 +1,6 @@
 package dev.detsim.junit.host;
 
 import dev.detsim.junit.engine.Annotations;
-import dev.detsim.junit.engine.Jupiter;
 import java.io.File;
 import java.io.IOException;
 import java.lang.annotation.Annotation;

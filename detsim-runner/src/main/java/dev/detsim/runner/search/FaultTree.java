@@ -3,7 +3,6 @@ package dev.detsim.runner.search;
 import dev.detsim.core.plan.DiskStates;
 import dev.detsim.core.plan.Exploration;
 import dev.detsim.core.plan.RunPlan;
-import dev.detsim.runner.executor.Runs;
 import dev.detsim.runner.option.Searches;
 import java.util.List;
 import java.util.Map;

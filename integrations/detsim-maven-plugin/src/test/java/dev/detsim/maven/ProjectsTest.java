@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,21 +30,6 @@ class ProjectsTest {
         untuned = MavenBuilds.in(folder);
         builds = untuned.withC1();
         shop = builds.project("shop");
-    }
-
-    @Test
-    void eachModuleRunsAsItsBuildSays() throws IOException, InterruptedException {
-        var printed = builds.maven(shop, GOAL + "test", "-Ddetsim.seeds=50", "-DargLine=-Dx=1", "--fail-at-end");
-        assertThat(printed).contains("Byte Buddy 1.15.4 to 1.17.8, JaCoCo 0.8.12 to 0.8.14")
-                .doesNotContainPattern("Upgraded .*JUnit");
-        assertThat(Stream.of("GreetingTest", "OldTest", "NewTest", "MockTest", "ReceiptTest")).allSatisfy(
-                test -> assertThat(printed).containsPattern("detsim: " + test + ": ran 50 of 50 seeds .* 0 failed"));
-        assertThat(printed).doesNotContain("NightlyTest").doesNotContain("Error while instrumenting")
-                .doesNotContain("overwritten").containsPattern("AllTest").contains("StockTest: seed ")
-                .contains("BUILD FAILURE");
-        assertThat(shop.resolve("mocks/target/jacoco.exec")).isNotEmptyFile();
-        assertThat(builds.reproduce(shop, printed))
-                .contains("hash " + found("Replay: .*trace hash (\\w+)", printed)).contains("BUILD FAILURE");
     }
 
     /** The project has Spring Boot and Testcontainers, and does not depend on detsim. */

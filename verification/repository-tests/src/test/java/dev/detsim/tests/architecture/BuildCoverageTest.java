@@ -24,13 +24,7 @@ class BuildCoverageTest {
     private static final String HOOKS = "detsim-hooks/";
 
     @Test
-    void continuousIntegrationRunsBothCommands() {
-        assertThat(Repository.text(".ci/run").lines()).containsSubsequence("step mvn -B verify",
-                "step mvn -B -Pslow -T1.5C -Dinstalled=true -Dservers.required");
-    }
-
-    @Test
-    void oneOfTheCommandsCompilesEachProjectWithTheLinters() {
+    void theProfileLintCompilesEachProjectWithTheLinters() {
         assertThat(unlintedProjects(ALL_MODULES)).isEmpty();
     }
 
@@ -64,12 +58,14 @@ class BuildCoverageTest {
         assertThat(isChecked(HOOKS + "src/main/java/Stray.java", "package java.lang;")).isFalse();
     }
 
-    /** Returns the directories of the projects whose sources neither command passes to the linters. */
+    /** Returns the directories of the projects whose sources {@code mvn -Plint} does not pass to the linters. */
     private static List<String> unlintedProjects(String allModules) {
         var always = matches(MODULE, ROOT_POM.substring(0, ROOT_POM.indexOf("</modules>")));
         var further = matches(MODULE, allModules).map(name -> ("verification/" + name).replace("verification/../", ""));
         Set<String> linted =
-                Stream.of(always, further, matches(MODULE, profile(ROOT_POM, "slow"))).flatMap(some -> some)
+                Stream.of(always, further,
+                        matches(MODULE, profile(ROOT_POM.substring(ROOT_POM.indexOf("<profiles>")), "lint")))
+                        .flatMap(some -> some)
                         .flatMap(BuildCoverageTest::projectsLintedBy).collect(Collectors.toSet());
         return FILES.stream().filter(file -> file.endsWith("/pom.xml")).map(file -> file.replace("/pom.xml", ""))
                 .filter(project -> !linted.contains(project)).toList();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** CI runs every test, or a quick form of it. {@link BuildCoverageTest} checks that CI builds every module. */
+/** Each long test has a quick form. {@link BuildCoverageTest} checks that CI builds every module, and {@code SlicesTest} that it runs every slow test. */
 class TestSelectionTest {
     /** The text of each test source of the build, by its path. */
     private static final Map<String, String> TESTS = Repository.sources().stream()
@@ -24,12 +24,6 @@ class TestSelectionTest {
     private static final Pattern LONG_TEST =
             Pattern.compile("@LongTest\\b(?:\\(\\s*(quickForm|noQuickForm) =\\s*\"([^\"]+)\"\\))?");
     private static final String ALL_TESTS = "<groups>${slowModule.groups}</groups>";
-
-    @Test
-    void continuousIntegrationSelectsNoTestOrModuleByName() {
-        assertThat(Repository.text(".ci/run"))
-                .doesNotContainPattern("-D(test|it\\.test|groups|excludedGroups|skip)| -pl ");
-    }
 
     @Test
     void eachLongTestHasAQuickFormOrAReason() {
