@@ -23,14 +23,14 @@ final class TestMethods {
     static Map<String, Tier> in(String source, Tier ofModule) {
         var methods = new TreeMap<String, Tier>();
         var annotations = new StringBuilder();
-        Tier ofClass = ofModule;
+        Tier ofClass = null;
         for (String line : withoutTextBlocks(source).lines().toList()) {
             if (ANNOTATION.matcher(line).matches()) {
                 annotations.append(line).append('\n');
             } else if (CLASS.matcher(line).matches()) {
                 ofClass = ofModule.max(tier(annotations.toString()));
                 annotations.setLength(0);
-            } else if (MEMBER.matcher(line).matches()) {
+            } else if (ofClass != null && MEMBER.matcher(line).matches()) {
                 var method = METHOD.matcher(line);
                 if (method.find() && TEST.matcher(annotations).find()) {
                     methods.put(method.group(1), ofClass.max(tier(annotations.toString())));

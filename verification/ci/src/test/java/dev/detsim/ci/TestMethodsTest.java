@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -35,6 +36,12 @@ class TestMethodsTest {
                 .flatMap(annotations -> Arbitraries.of(Tier.class).flatMap(
                         tier -> Arbitraries.of(OTHER_MEMBERS).map(before -> new Method(annotations, tier, before))))
                 .list().ofMaxSize(6);
+    }
+
+    @Example
+    void anAnnotationTypeHasNoTests() {
+        assertThat(TestMethods.in("@TestTemplate\npublic @interface TwinTest {\n    int seeds();\n}\n", Tier.FAST))
+                .isEmpty();
     }
 
     @Property(seed = "1", tries = 200)
