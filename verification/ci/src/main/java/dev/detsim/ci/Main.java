@@ -40,7 +40,11 @@ public final class Main {
 
     private void plan(List<String> name) {
         var planner = new Planner(root, out);
-        Plan plan = name.isEmpty() ? planner.forTurn() : planner.named(name.get(0));
+        Turn turn = Turn.read(root);
+        // Also for a named slice, which is where a contributor can notice a forgotten counter.
+        out.printf("Turn %d has the slice [%s]. The turn %s.%n", turn.number(), planner.sliceOf(turn), turn.age());
+        out.println("Raise .ci/turn by one in the first commit after a submission has landed, and at no other time.");
+        Plan plan = name.isEmpty() ? planner.forTurn(turn) : planner.named(name.get(0));
         if (plan.entries().isEmpty()) {
             throw new CiException("%s selects no test: expected a line for it in %s".formatted(name, Slices.FILE));
         }

@@ -35,13 +35,14 @@ final class Planner {
         return new Plan(entries(name.equals(ALL) ? parts : List.of(name)).toList());
     }
 
-    /** Selects the gate, the slice of the current turn, and the changed tests of the other slices. */
-    Plan forTurn() {
-        Turn turn = Turn.read(root);
-        String slice = slices.rotating().get(turn.number() % slices.rotating().size());
-        out.printf("Turn %d runs the slice [%s]. The turn %s.%n", turn.number(), slice, turn.age());
-        out.println("Raise .ci/turn by one in the first commit after a submission has landed, and at no other time.");
-        List<String> parts = List.of(Slices.GATE, slice);
+    /** Returns the slice of a turn. */
+    String sliceOf(Turn turn) {
+        return slices.rotating().get(turn.number() % slices.rotating().size());
+    }
+
+    /** Selects the gate, the slice of a turn, and the changed tests of the other slices. */
+    Plan forTurn(Turn turn) {
+        List<String> parts = List.of(Slices.GATE, sliceOf(turn));
         var others = classes.stream().filter(type -> type.hasSlowTests() && !parts.contains(slices.of(type))).toList();
         var changed = changed(others, turn).stream().map(type -> new Plan.Entry(CHANGED, type.id()));
         return new Plan(Stream.concat(entries(parts), changed).toList());

@@ -2,7 +2,7 @@ package dev.detsim.ci;
 
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,6 +24,10 @@ final class Summary {
     private record Part(String name, double wallMinutes, double cpuMinutes) {
         double share() {
             return SHARES.getOrDefault(name, SLICE_SHARE);
+        }
+
+        Part plus(Part other) {
+            return new Part(name, wallMinutes + other.wallMinutes, cpuMinutes + other.cpuMinutes);
         }
     }
 
@@ -51,16 +55,14 @@ final class Summary {
 
     /** Adds up the steps with the same name. The parts of the slow tests run at the same time, so they divide their step by class times. */
     private List<Part> parts(ClassTimes slow) {
-        var steps = new ArrayList<Part>();
+        var parts = new LinkedHashMap<String, Part>();
         for (var row : TextFiles.rows(run.resolve("steps"), "PART", "WALL", "USER", "SYSTEM")) {
             var step = new Part(row.get(0), minutes(row.get(1)), minutes(row.get(2)) + minutes(row.get(3)));
-            steps.addAll(step.name.equals(SLOW_STEP) && slow.total() > 0 ? divide(step, slow) : List.of(step));
+            for (Part part : step.name.equals(SLOW_STEP) && slow.total() > 0 ? divide(step, slow) : List.of(step)) {
+                parts.merge(part.name, part, Part::plus);
+            }
         }
-        return steps.stream().map(Part::name).distinct()
-                .map(name -> steps.stream().filter(step -> step.name.equals(name))
-                        .reduce(new Part(name, 0, 0),
-                                (a, b) -> new Part(name, a.wallMinutes + b.wallMinutes, a.cpuMinutes + b.cpuMinutes)))
-                .toList();
+        return List.copyOf(parts.values());
     }
 
     private List<Part> divide(Part step, ClassTimes slow) {

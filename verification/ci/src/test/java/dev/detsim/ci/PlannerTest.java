@@ -26,7 +26,7 @@ class PlannerTest {
     void onlyTheCounterRotatesTheSlice() {
         repository.write("README.md", "a further commit");
         repository.commit();
-        assertThat(repository.ci("plan")).contains("Turn 0 runs the slice [first]", "has 2 commit(s)");
+        assertThat(repository.ci("plan")).contains("Turn 0 has the slice [first]", "has 2 commit(s)");
         assertThat(repository.plan()).containsExactly(GATE, FIRST);
 
         repository.startTurn(1);

@@ -74,6 +74,6 @@ public final class Repository {
 
     private static boolean isWritten(Path file) {
         return ROOT.relativize(file).toString()
-                .matches(".*\\.(java|md|xml|txt|properties|yml)|LICENSE|\\.ci/run|.*/bin/[^/]*");
+                .matches(".*\\.(java|md|xml|txt|properties|yml)|LICENSE|\\.ci/.*|.*/bin/[^/]*");
     }
 }
