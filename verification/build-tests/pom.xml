@@ -20,18 +20,27 @@
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
-    <!-- For the order of the build: the projects use the jars of these modules. -->
-    <dependency>
-      <groupId>dev.detsim</groupId><artifactId>detsim-check</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.detsim</groupId><artifactId>detsim-maven-plugin</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.detsim</groupId><artifactId>detsim-gradle-plugin</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
   </dependencies>
+  <profiles>
+    <profile>
+      <!-- For the order of the build: the projects use the jars of these modules. With -Dinstalled=true they use the installed jars, and
+           need not wait for the tests of the plugins. -->
+      <id>not-installed</id>
+      <activation><property><name>installed</name><value>!true</value></property></activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.detsim</groupId><artifactId>detsim-check</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>dev.detsim</groupId><artifactId>detsim-maven-plugin</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>dev.detsim</groupId><artifactId>detsim-gradle-plugin</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -12,7 +12,7 @@ final class Planner {
     static final String ALL = "all";
     static final String CHANGED = "changed";
     /** Maximum cost of the changed tests, as a fraction of the time of all slow tests. */
-    private static final double CHANGED_SHARE = 0.06;
+    private static final double CHANGED_SHARE = 0.05;
 
     private final Path root;
     private final PrintStream out;

@@ -37,7 +37,6 @@ record UserProject(Path directory, Path jdk) {
             var module = Repository.ROOT.resolve("detsim-" + name);
             install("detsim-" + name, module.resolve("pom.xml"), ".pom");
             var jar = module.resolve("target/detsim-" + name + (name.equals("agent") ? "" : "-" + VERSION) + ".jar");
-            assertThat(jar).as("the jars, which the Maven phase [package] creates").exists();
             install("detsim-" + name, jar, ".jar");
         }
     }
@@ -51,7 +50,6 @@ record UserProject(Path directory, Path jdk) {
             var module = Repository.ROOT.resolve(path);
             var name = module.getFileName().toString();
             var jar = module.resolve("target/" + name + "-" + VERSION + ".jar");
-            assertThat(jar).as("the jars, which the Maven phase [package] creates").exists();
             install(name, module.resolve("pom.xml"), ".pom");
             install(name, jar, ".jar");
         }
@@ -61,6 +59,7 @@ record UserProject(Path directory, Path jdk) {
         if (IS_INSTALLED) {
             return;
         }
+        assertThat(file).as("the jars, which the Maven phase [package] creates").exists();
         var directory = Files.createDirectories(REPOSITORY.resolve("dev/detsim/" + artifact + "/" + VERSION));
         Files.copy(file, directory.resolve(artifact + "-" + VERSION + extension), StandardCopyOption.REPLACE_EXISTING);
     }
