@@ -14,8 +14,8 @@ final class Summary {
     private static final String SLOW_STEP = "slow";
     /** Minutes of wall time for each part but a slice. With one slice, the shares add up to 40. */
     private static final Map<String, Double> SHARES =
-            Map.of("lint", 7.0, "verify", 4.5, "install", 1.0, Slices.GATE, 8.0, Planner.CHANGED, 3.5);
-    private static final double SLICE_SHARE = 16;
+            Map.of("lint", 6.5, "verify", 5.0, "install", 1.0, Slices.GATE, 9.5, Planner.CHANGED, 3.0);
+    private static final double SLICE_SHARE = 15;
     private static final int SLOWEST = 10;
 
     private final Path run;
