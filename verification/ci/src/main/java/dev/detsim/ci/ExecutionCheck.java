@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 /** Checks that a build has executed each selected test. Maven passes if a test was skipped, or if a name has matched nothing. */
 final class ExecutionCheck {
     static final String FILE = ".ci/skips";
+    /** Only this entry also excuses a missing result, because Surefire reports just one method of a class that aborts. */
+    private static final String ALL_METHODS = "*";
 
     /** The rows of the file: a class, and a method or {@code *}. */
     private final List<List<String>> allowedSkips;
@@ -26,7 +28,7 @@ final class ExecutionCheck {
         Set<String> reported =
                 results.stream().map(result -> result.classId() + "#" + result.method()).collect(Collectors.toSet());
         var missing = selected.stream().flatMap(type -> type.methods(tier).stream()
-                .filter(method -> !reported.contains(type.id() + "#" + method) && !maySkip(type.id(), method))
+                .filter(method -> !reported.contains(type.id() + "#" + method) && !maySkip(type.id(), ALL_METHODS))
                 .map(method -> "[%s#%s] has no result. Check its tags, and that the build includes its module"
                         .formatted(type.id(), method)));
         var failed = having(Outcome.FAILED).map(result -> "[%s] has failed".formatted(result.id()));
@@ -53,6 +55,6 @@ final class ExecutionCheck {
 
     private boolean maySkip(String classId, String method) {
         return allowedSkips.stream().anyMatch(row -> TestClass.isNamed(classId, row.get(0))
-                && (row.get(1).equals("*") || row.get(1).equals(method)));
+                && (row.get(1).equals(ALL_METHODS) || row.get(1).equals(method)));
     }
 }

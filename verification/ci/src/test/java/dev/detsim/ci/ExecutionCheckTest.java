@@ -63,6 +63,15 @@ class ExecutionCheckTest {
     }
 
     @Test
+    void aMethodThatMayBeSkippedStillNeedsAResult() {
+        repository.write(".ci/skips", "MixedTest slow");
+        assertThatThrownBy(() -> repository.ci("check-slow")).hasMessageContaining("#slow] has no result");
+
+        repository.write(".ci/skips", "MixedTest *");
+        assertThat(repository.ci("check-slow")).contains("0 in all");
+    }
+
+    @Test
     void aTestMustRunInOneOfTwoExecutions() {
         repository.report(SLOW, "a", "MixedTest", 1, "slow(Row)<skipped/>");
         repository.report(SLOW, "a", "MixedTest(second)", 1, "slow(Row)[1]");
