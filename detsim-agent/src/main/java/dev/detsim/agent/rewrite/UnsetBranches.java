@@ -1,5 +1,6 @@
 package dev.detsim.agent.rewrite;
 
+import dev.detsim.agent.classfile.Jumps;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -12,9 +13,7 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
-import org.objectweb.asm.tree.LookupSwitchInsnNode;
 import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.tree.TableSwitchInsnNode;
 
 /**
  * Finds the fields that a method initializes lazily: it tests whether the field is unset, and writes it only if it is. Unset means null, 0, false
@@ -98,17 +97,8 @@ final class UnsetBranches {
     }
 
     private static List<AbstractInsnNode> successors(AbstractInsnNode i) {
-        List<AbstractInsnNode> next = new ArrayList<>();
+        List<AbstractInsnNode> next = new ArrayList<>(Jumps.targets(i));
         int opcode = i.getOpcode();
-        if (i instanceof JumpInsnNode jump) {
-            next.add(jump.label);
-        } else if (i instanceof TableSwitchInsnNode table) {
-            next.addAll(table.labels);
-            next.add(table.dflt);
-        } else if (i instanceof LookupSwitchInsnNode lookup) {
-            next.addAll(lookup.labels);
-            next.add(lookup.dflt);
-        }
         boolean ends = opcode == Opcodes.GOTO || opcode == Opcodes.ATHROW
                 || (opcode >= Opcodes.TABLESWITCH && opcode <= Opcodes.RETURN);
         if (!ends && i.getNext() != null) {

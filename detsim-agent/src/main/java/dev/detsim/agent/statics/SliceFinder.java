@@ -1,5 +1,6 @@
 package dev.detsim.agent.statics;
 
+import dev.detsim.agent.classfile.Jumps;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -10,11 +11,8 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.FrameNode;
-import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
-import org.objectweb.asm.tree.LookupSwitchInsnNode;
 import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.tree.TableSwitchInsnNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.analysis.AnalyzerException;
 import org.objectweb.asm.tree.analysis.BasicValue;
@@ -69,24 +67,9 @@ final class SliceFinder {
     }
 
     private void addJumps(int i) {
-        for (LabelNode target : targets(code[i])) {
+        for (LabelNode target : Jumps.targets(code[i])) {
             jumps.add(new int[] {i, at(target)});
         }
-    }
-
-    private static List<LabelNode> targets(AbstractInsnNode instruction) {
-        return switch (instruction) {
-            case JumpInsnNode jump -> List.of(jump.label);
-            case TableSwitchInsnNode table -> with(table.labels, table.dflt);
-            case LookupSwitchInsnNode lookup -> with(lookup.labels, lookup.dflt);
-            default -> List.of();
-        };
-    }
-
-    private static List<LabelNode> with(List<LabelNode> labels, LabelNode last) {
-        List<LabelNode> all = new ArrayList<>(labels);
-        all.add(last);
-        return all;
     }
 
     private void search() {
@@ -121,7 +104,7 @@ final class SliceFinder {
             if (i > from && isReal(i) && i >= reach && (flow.before(i) == null || hasEmptyStack(i))) {
                 return i;
             }
-            for (LabelNode target : targets(code[i])) {
+            for (LabelNode target : Jumps.targets(code[i])) {
                 reach = Math.max(reach, at(target));
             }
         }

@@ -22,6 +22,22 @@ public interface Calls {
     record Caller(boolean isApplication, String location, boolean isOnStack) {
     }
 
+    /** The other end of a call. */
+    enum Peer {
+        /** The call is on a file, or on a socket that listens. */
+        NONE,
+        /** The caller's process has accepted the connection. */
+        CLIENT,
+        LOCAL_SERVER,
+        /** A server on another host, such as a container. */
+        REMOTE_SERVER;
+
+        /** Returns whether the caller's process has opened the connection. */
+        public boolean isServer() {
+            return this == LOCAL_SERVER || this == REMOTE_SERVER;
+        }
+    }
+
     /** A socket that listens on a port. */
     interface Listener {
         int port();
@@ -48,6 +64,11 @@ public interface Calls {
     /** Does the same for a call on a file or directory. */
     default Optional<CallError> errorOfFile(SystemCall call, String path) {
         return errorOf(call, "");
+    }
+
+    /** Does the same for a call on a socket, whose other end {@code name} describes. */
+    default Optional<CallError> errorOfSocket(SystemCall call, String name, Peer peer) {
+        return errorOf(call, name);
     }
 
     /** Returns whether errors also hit the files that no node has changed, the connections within a host, and reads whose data has arrived. */

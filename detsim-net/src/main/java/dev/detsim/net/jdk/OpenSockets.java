@@ -1,5 +1,6 @@
 package dev.detsim.net.jdk;
 
+import dev.detsim.core.driver.Calls;
 import dev.detsim.core.driver.DriverContext;
 import dev.detsim.core.driver.Host;
 import dev.detsim.core.driver.Owner;
@@ -144,8 +145,8 @@ public final class OpenSockets {
     }
 
     /** Returns the error that a fault gives to the running thread's call. {@code peer} describes the other side. */
-    Optional<Errno> errorOf(SystemCall call, String peer) {
-        return context.calls().errorOf(call, peer).map(error -> Errno.valueOf(error.name()));
+    Optional<Errno> errorOf(SystemCall call, String name, Calls.Peer peer) {
+        return context.calls().errorOfSocket(call, name, peer).map(error -> Errno.valueOf(error.name()));
     }
 
     /** Passes the operations of both ends before a process writes to a connection. */

@@ -97,7 +97,8 @@ final class TcpSocket implements InetSocket, StreamSocket {
             sockets.context.calls().accepts(new AcceptState(this, listener, listener.address().getPort()));
         }
         if (hasCallErrors()
-                && sockets.errorOf(SystemCall.ACCEPT, "on port " + listener.address().getPort()).isPresent()) {
+                && sockets.errorOf(SystemCall.ACCEPT, "on port " + listener.address().getPort(), Calls.Peer.NONE)
+                        .isPresent()) {
             throw new ErrnoException(Errno.EMFILE);
         }
         Endpoint next = listener.accept();
@@ -131,7 +132,7 @@ final class TcpSocket implements InetSocket, StreamSocket {
         sockets.servers().call(address, port);
         InetSocketAddress remote = new InetSocketAddress(Addresses.reachable(address), port);
         Errno error = hasCallErrors() && (!sockets.isOwn(requested) || sockets.context.calls().failsAnyCall())
-                ? sockets.errorOf(SystemCall.CONNECT, "to " + sockets.name(remote)).orElse(null) : null;
+                ? sockets.errorOf(SystemCall.CONNECT, "to " + sockets.name(remote), peerAt(remote)).orElse(null) : null;
         if (error != null && error != Errno.ECONNREFUSED && error != Errno.EHOSTUNREACH) {
             throw new ErrnoException(error);
         }
@@ -150,6 +151,13 @@ final class TcpSocket implements InetSocket, StreamSocket {
         sockets.arm();
     }
 
+    private Calls.Peer peerAt(InetSocketAddress remote) {
+        if (accepted) {
+            return Calls.Peer.CLIENT;
+        }
+        return sockets.isOwn(remote.getAddress()) ? Calls.Peer.LOCAL_SERVER : Calls.Peer.REMOTE_SERVER;
+    }
+
     private boolean hasCallErrors() {
         return sockets.context.calls().hasCallErrors();
     }
@@ -159,7 +167,7 @@ final class TcpSocket implements InetSocket, StreamSocket {
         Endpoint end = connected();
         if (hasCallErrors() && end.isEstablished() && sockets.errorOf(call, direction + (accepted
                 ? " a client of port " + end.local().getPort() + " at " + end.remote().getAddress().getHostAddress()
-                : " " + sockets.name(end.remote()))).isPresent()) {
+                : " " + sockets.name(end.remote())), peerAt(end.remote())).isPresent()) {
             if (call == SystemCall.RECEIVE && sockets.context.calls().failsAnyCall() && end.available() > 0) {
                 // The reset takes the place of the data, which the call would otherwise still return.
                 var _ = end.read(sockets.now(), new byte[end.available()], 0, end.available());

@@ -2,6 +2,7 @@ package dev.detsim.core.world.handling;
 
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Threads;
+import dev.detsim.core.world.injection.WorkOrigins;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,16 +15,15 @@ import java.util.Optional;
 final class Delegations {
     private final MainCode code;
     private final Threads threads;
-    private final Map<Integer, Origin> starters = new HashMap<>(); // never iterated
-    private final Map<Integer, Origin> wakers = new HashMap<>(); // never iterated
+    private final WorkOrigins<Origin> starters = new WorkOrigins<>();
+    private final WorkOrigins<Origin> wakers = new WorkOrigins<>();
     /** The thread that has made each thread runnable, or has last blocked while it was. */
     private final Map<Integer, SimThread> lastSignals = new HashMap<>(); // never iterated
     /** The threads that have run the project's code. */
     private final BitSet ofProject = new BitSet();
-    private long sequence;
 
     /** The project's thread and stack that have handed work to a library. */
-    record Origin(SimThread thread, OwnStack stack, long sequence) {
+    record Origin(SimThread thread, OwnStack stack) {
     }
 
     Delegations(MainCode code, Threads threads) {
@@ -33,15 +33,14 @@ final class Delegations {
 
     /** Notes that the running thread starts another one. */
     void starts(SimThread running, OwnStack stack, SimThread started) {
-        originOf(running, stack, starters).ifPresent(origin -> starters.put(started.number, origin));
+        handOver(running, stack, started, starters);
         wakes(running, stack, started);
     }
 
     /** Notes that the running thread wakes another one. */
     void wakes(SimThread running, OwnStack stack, SimThread woken) {
         lastSignals.put(woken.number, running);
-        originOf(running, stack, wakers).ifPresent(origin -> wakers.merge(woken.number, origin,
-                (old, next) -> next.sequence > old.sequence ? next : old));
+        handOver(running, stack, woken, wakers);
     }
 
     /** Notes that a thread waits. It may have handed work to a library's thread that was runnable already, and so needed no wakeup. */
@@ -50,9 +49,9 @@ final class Delegations {
                 && !ofProject.get(other.number) && !hasMainWorkFrom(other, blocked)).toList();
         OwnStack stack = runnable.isEmpty() ? null : code.of(blocked);
         if (stack != null && !stack.own().isEmpty()) {
-            var origin = new Origin(blocked, stack, ++sequence);
+            var origin = new Origin(blocked, stack);
             runnable.forEach(other -> {
-                wakers.put(other.number, origin);
+                wakers.assign(other, origin);
                 lastSignals.put(other.number, blocked);
             });
         }
@@ -60,8 +59,8 @@ final class Delegations {
 
     @SuppressWarnings("ReferenceEquality")
     private boolean hasMainWorkFrom(SimThread worker, SimThread sender) {
-        Origin origin = wakers.get(worker.number);
-        return lastSignals.get(worker.number) == sender && origin != null && origin.stack.isOfMain();
+        return lastSignals.get(worker.number) == sender
+                && wakers.originOf(worker).filter(origin -> origin.stack.isOfMain()).isPresent();
     }
 
     private void noteProjectCode(SimThread running, OwnStack stack) {
@@ -70,23 +69,27 @@ final class Delegations {
         }
     }
 
-    private Optional<Origin> originOf(SimThread running, OwnStack stack, Map<Integer, Origin> known) {
+    private void handOver(SimThread running, OwnStack stack, SimThread worker, WorkOrigins<Origin> known) {
         noteProjectCode(running, stack);
-        return stack.own().isEmpty() ? Optional.ofNullable(known.get(running.number))
-                : Optional.of(new Origin(running, stack, ++sequence));
+        if (stack.own().isEmpty()) {
+            known.passOn(running, worker);
+        } else {
+            known.assign(worker, new Origin(running, stack));
+        }
     }
 
     /** Returns the stack of the running thread, with the frames of the main code for which it works. */
     OwnStack stackOf(SimThread running, boolean isOutgoing) {
         OwnStack stack = code.here();
         noteProjectCode(running, stack);
-        Origin origin = stack.own().isEmpty() ? (isOutgoing ? wakers : starters).get(running.number) : null;
-        return origin == null || !origin.stack.isOfMain() ? stack : stack.workingFor(origin.stack);
+        return (isOutgoing ? wakers : starters).originOf(running)
+                .filter(origin -> stack.own().isEmpty() && origin.stack.isOfMain())
+                .map(origin -> stack.workingFor(origin.stack)).orElse(stack);
     }
 
     /** Returns the thread for which a library's thread makes an outgoing call, if it is still in the method that has asked for that call. */
     Optional<SimThread> waiterFor(SimThread running) {
-        return Optional.ofNullable(wakers.get(running.number)).filter(origin -> {
+        return wakers.originOf(running).filter(origin -> {
             OwnStack now = code.of(origin.thread);
             return now.isOfMain() && origin.stack.isOfMain() && OwnStack.isSameMethod(now.place(), origin.stack.place())
                     && now.callers().equals(origin.stack.callers());

@@ -114,33 +114,33 @@ public final class ErrorHandling implements Calls, SymptomLog.Observer, TestLog.
 
     @Override
     public Optional<CallError> errorOfFile(SystemCall call, String path) {
-        return errorOf(call, "", path);
+        return errorOf(new IoCall(call, path, Peer.NONE));
     }
 
     @Override
-    public Optional<CallError> errorOf(SystemCall call, String peer) {
-        return errorOf(call, peer, peer);
+    public Optional<CallError> errorOfSocket(SystemCall call, String name, Peer peer) {
+        return errorOf(new IoCall(call, name, peer));
     }
 
-    private Optional<CallError> errorOf(SystemCall call, String peer, String subject) {
+    private Optional<CallError> errorOf(IoCall io) {
+        SystemCall call = io.call();
         if (call.errors().isEmpty() || planned.filter(own -> !own.call().equals(call.word())).isPresent()
                 || (isRepeated && errors.isEmpty())) {
             return Optional.empty();
         }
         boolean isBeforeError = error == null;
         Optional<CallError> result = observe(thread -> {
-            boolean isOutgoing = ErrorPath.isOutgoing(call, subject);
+            boolean isOutgoing = io.peer().isServer();
             OwnStack stack = delegations.stackOf(thread, isOutgoing);
             // A client loses its reply only once that has arrived. An earlier reset would lose the request, as the error of its send does.
             boolean isEarly = call == SystemCall.RECEIVE && !hasData && isOutgoing && stack.isInLibrary();
-            if (!thread.makesRoom() || !stack.isOfMain() || isEarly || SYSTEM_FILE.matcher(subject).matches()) {
+            if (!thread.makesRoom() || !stack.isOfMain() || isEarly || SYSTEM_FILE.matcher(io.subject()).matches()) {
                 return Optional.empty();
             } else if (planned.isEmpty()) {
                 calls.list(call, stack);
                 return Optional.empty();
             }
-            return error == null ? first(thread, call, peer, subject, stack)
-                    : later(error, thread, call, peer, subject, stack);
+            return error == null ? first(thread, io, stack) : later(error, thread, io, stack);
         });
         Runnable debugger = threads.world().stop;
         if (isBeforeError && result.isPresent() && debugger != null) {
@@ -149,14 +149,14 @@ public final class ErrorHandling implements Calls, SymptomLog.Observer, TestLog.
         return result;
     }
 
-    private Optional<CallError> first(SimThread thread, SystemCall call, String peer, String subject, OwnStack stack) {
+    private Optional<CallError> first(SimThread thread, IoCall io, OwnStack stack) {
         var own = planned.orElseThrow();
-        var fault = own.faultOf(call);
-        if (calls.count(call, stack) != own.number() || !calls.methodOf(stack).equals(own.method())
+        var fault = own.faultOf(io.call());
+        if (calls.count(io.call(), stack) != own.number() || !calls.methodOf(stack).equals(own.method())
                 || fault.isEmpty()) {
             return Optional.empty();
         }
-        var path = pathOf(thread, call, subject, stack);
+        var path = pathOf(thread, io, stack);
         error = path;
         Fault injected = errors.inject(fault.get(), thread.process.host().name(), thread);
         if (!own.isOnce()) {
@@ -165,13 +165,13 @@ public final class ErrorHandling implements Calls, SymptomLog.Observer, TestLog.
         if (judge.injected(path, calls.test()) || (!own.isOnce() && !path.isOfDriver())) {
             pauseTest(path);
         }
-        return errors.take(call, peer, () -> true);
+        return errors.take(io.call(), io.retryKey(), () -> true);
     }
 
-    private ErrorPath pathOf(SimThread thread, SystemCall call, String subject, OwnStack stack) {
-        var waiter = stack.own().isEmpty() && ErrorPath.isOutgoing(call, subject) ? delegations.waiterFor(thread)
+    private ErrorPath pathOf(SimThread thread, IoCall io, OwnStack stack) {
+        var waiter = stack.own().isEmpty() && io.peer().isServer() ? delegations.waiterFor(thread)
                 : Optional.<SimThread>empty();
-        var path = new ErrorPath(code, waiter.orElse(thread), call, planned.orElseThrow(), subject,
+        var path = new ErrorPath(code, waiter.orElse(thread), io, planned.orElseThrow(),
                 waiter.map(code::of).orElse(stack), clock);
         path.isDelegated = waiter.isPresent();
         return path;
@@ -198,11 +198,10 @@ public final class ErrorHandling implements Calls, SymptomLog.Observer, TestLog.
         var _ = clock.after(PAUSE_NANOS - 1, () -> judge.listeners.look(path));
     }
 
-    private Optional<CallError> later(ErrorPath path, SimThread thread, SystemCall call, String peer, String subject,
-            OwnStack stack) {
+    private Optional<CallError> later(ErrorPath path, SimThread thread, IoCall io, OwnStack stack) {
         isRepeated |= clock.now() - path.nanos < LASTING_NANOS && !path.hasReachedTest;
-        var again = errors.take(call, peer, () -> true);
-        again.ifPresent(_ -> judge.failsAgain(pathOf(thread, call, subject, stack)));
+        var again = errors.take(io.call(), io.retryKey(), () -> true);
+        again.ifPresent(_ -> judge.failsAgain(pathOf(thread, io, stack)));
         if (again.isPresent() && judge.retries.failed(path, thread, stack, clock.now())) {
             errors.clear();
         }

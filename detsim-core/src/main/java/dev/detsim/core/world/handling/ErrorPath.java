@@ -1,5 +1,6 @@
 package dev.detsim.core.world.handling;
 
+import dev.detsim.core.driver.Calls;
 import dev.detsim.core.plan.MainCallError;
 import dev.detsim.core.time.Clock;
 import dev.detsim.core.trace.CallError;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The path of an injected error: its call, the handlers that catch it, and the code that receives it. Use it in real mode. */
@@ -27,6 +27,7 @@ final class ErrorPath {
     final MainCallError planned;
     /** The file or the peer of the call. */
     final String subject;
+    final Calls.Peer peer;
     final OwnStack stack;
     final long nanos;
 
@@ -54,16 +55,15 @@ final class ErrorPath {
     private @Nullable Throwable first;
     private int followed;
 
-    ErrorPath(MainCode code, SimThread thread, SystemCall call, MainCallError planned, String subject, OwnStack stack,
-            Clock clock) {
+    ErrorPath(MainCode code, SimThread thread, IoCall io, MainCallError planned, OwnStack stack, Clock clock) {
         this.code = code;
         this.thread = thread;
-        this.call = call;
         this.planned = planned;
-        this.subject = subject;
         this.stack = stack;
+        call = io.call();
+        subject = io.subject();
+        peer = io.peer();
         nanos = clock.now();
-
     }
 
     /** Returns whether its thread is still in the call, and has got no exception from it. */
@@ -71,24 +71,9 @@ final class ErrorPath {
         return handlers.isEmpty() && !hasReachedFramework && code.of(thread).own().equals(stack.own());
     }
 
-    /** Returns whether a call is on a connection that its process has opened. */
-    static boolean isOutgoing(SystemCall call, String subject) {
-        return !call.isOfDisk() && call != SystemCall.ACCEPT && !isAcceptedConnection(subject);
-    }
-
-    /** Returns whether the subject of a call is a connection that its process has accepted. */
-    static boolean isAcceptedConnection(String subject) {
-        return subject.contains("a client of");
-    }
-
     /** Returns whether the call is a request that a client library makes, or its reply. */
     boolean isOfClient() {
-        return isOutgoing(call, subject) && stack.isInLibrary();
-    }
-
-    /** Returns whether the peer is another host, such as a container. */
-    boolean isRemote() {
-        return !subject.matches("\\w+ (127\\.|0:|" + Pattern.quote(thread.process.host().name()) + ":).*");
+        return peer.isServer() && stack.isInLibrary();
     }
 
     /** Returns whether the call was made in the thread that runs the test. */

@@ -1,5 +1,6 @@
 package dev.detsim.core.world.handling;
 
+import dev.detsim.core.driver.Calls;
 import dev.detsim.core.trace.HandlingOracle;
 import dev.detsim.core.trace.Location;
 import dev.detsim.core.trace.SystemCall;
@@ -101,7 +102,7 @@ final class ExceptionOracle {
                 .filter(frame -> !isOfConnection && error.hasLeft(frame, frames) && !isReplaced());
         if (loop.isPresent() && error.absorber().filter(Handler::reacts).isEmpty()) {
             verdicts.add(HandlingOracle.THREAD,
-                    !hasOwnHandler && (error.call.isOfDisk() || (error.isOfClient() && error.isRemote())),
+                    !hasOwnHandler && (error.call.isOfDisk() || (error.isOfClient() && error.peer == Calls.Peer.REMOTE_SERVER)),
                     error.absorber().map(handler -> handler.frame).orElse(loop.get()),
                     "the thread [%s] has left its loop at %s, and no thread replaces it".formatted(error.thread.name(),
                             Location.brief(loop.get())));

@@ -1,5 +1,6 @@
 package dev.detsim.core.world.handling;
 
+import dev.detsim.core.driver.Calls;
 import dev.detsim.core.trace.HandlingOracle;
 import dev.detsim.core.vm.SimThread;
 import java.util.HashMap;
@@ -41,7 +42,7 @@ final class RetryOracle {
         int count = failures.merge(stack.id(), 1, Integer::sum);
         // A server's reads and writes fail as often as its clients come back.
         if (count == MOST_FAILURES && now - error.nanos < WINDOW_NANOS && !error.hasReachedTest
-                && !ErrorPath.isAcceptedConnection(error.subject)) {
+                && error.peer != Calls.Peer.CLIENT) {
             boolean isAlone = thread == error.thread && !stack.own().isEmpty()
                     && (waits < MainCalls.FREQUENT || !error.call.isOfDisk());
             loop = new Loop(stack, isAlone, now - error.nanos);

@@ -2,8 +2,6 @@ package dev.detsim.core.world.injection;
 
 import dev.detsim.core.driver.Calls.Caller;
 import dev.detsim.core.vm.SimThread;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -13,31 +11,25 @@ import java.util.Optional;
 final class Callers {
     /** A framework can make calls for the application without running any of its code, as a gateway does. */
     private static final Caller LIBRARY = new Caller(true, "a library's thread", false);
-    private static final Origin UNKNOWN = new Origin(LIBRARY, 0);
 
     private final ProjectCode code = new ProjectCode();
-    private final Map<Integer, Origin> origins = new HashMap<>(); // never iterated
-    private long sequence;
-
-    private record Origin(Caller caller, long sequence) {
-    }
+    private final WorkOrigins<Caller> origins = new WorkOrigins<>();
 
     /** Returns the caller of the running thread. */
     Caller of(SimThread running) {
-        return onStack(running).orElseGet(() -> origins.getOrDefault(running.number, UNKNOWN).caller);
+        return onStack(running).or(() -> origins.originOf(running)).orElse(LIBRARY);
     }
 
     /** Passes the caller of the running thread on to a thread that it wakes. */
     void handOver(SimThread running, SimThread woken) {
-        onStack(running).ifPresent(caller -> origins.put(running.number,
-                new Origin(new Caller(caller.isApplication(), caller.location(), false), ++sequence)));
-        origins.merge(woken.number, origins.getOrDefault(running.number, UNKNOWN),
-                (old, next) -> next.sequence > old.sequence ? next : old);
+        onStack(running).ifPresent(caller -> origins.assign(running,
+                new Caller(caller.isApplication(), caller.location(), false)));
+        origins.passOn(running, woken);
     }
 
     /** Notes that a thread serves a request, so that it no longer works for the test that has started it. */
     void serves(SimThread thread) {
-        origins.put(thread.number, new Origin(LIBRARY, ++sequence));
+        origins.assign(thread, LIBRARY);
     }
 
     private Optional<Caller> onStack(SimThread running) {
