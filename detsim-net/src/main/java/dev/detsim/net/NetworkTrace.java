@@ -6,6 +6,7 @@ import dev.detsim.core.trace.Payload;
 import dev.detsim.net.model.HostStack;
 import dev.detsim.net.model.Link;
 import dev.detsim.net.model.Tap;
+import dev.detsim.net.protocol.EffectProtocols;
 import java.net.InetSocketAddress;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -17,6 +18,7 @@ final class NetworkTrace implements Tap {
     // Made when they are needed: a counter of nothing is not shown.
     private @Nullable LongConsumer segments;
     private @Nullable LongConsumer bytes;
+    private @Nullable EffectProtocols effects;
 
     NetworkTrace(DriverContext context) {
         this.context = context;
@@ -102,6 +104,14 @@ final class NetworkTrace implements Tap {
     @Override
     public void written(int peer, byte[] data, int offset, int length) {
         context.written(data, offset, length, () -> name(peer));
+    }
+
+    @Override
+    public EffectProtocols.@Nullable Connection effectsOf(HostStack server) {
+        if (effects == null) {
+            effects = context.calls().effectSink().map(EffectProtocols::new).orElse(null);
+        }
+        return effects == null ? null : effects.open(name(number(server)));
     }
 
     private String name(int station) {

@@ -1,5 +1,6 @@
 package dev.detsim.core.driver;
 
+import dev.detsim.core.effect.EffectSink;
 import dev.detsim.core.plan.ErrorReply;
 import dev.detsim.core.trace.CallError;
 import dev.detsim.core.trace.CallPart;
@@ -90,6 +91,11 @@ public interface Calls {
 
     /** Notes that the running thread calls {@code accept}. */
     default void accepts(Listener listener) {
+    }
+
+    /** Returns the collector of side effects; empty unless the run compares them. */
+    default Optional<EffectSink> effectSink() {
+        return Optional.empty();
     }
 
     /** Notes that a call has failed at a limit that the test has set, which explains symptoms as a fault does. */

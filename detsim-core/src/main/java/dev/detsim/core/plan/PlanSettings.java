@@ -66,8 +66,10 @@ public record PlanSettings(Map<Option, String> options) {
         ERROR(MainCallError.EXPECTED),
         /** {@code detsim.main}. */
         MAIN(MainNames.EXPECTED),
-        /** The hashes of the leaks, exceptions and frequent calls that the test has without its error too. */
+        /** The hashes of the leaks, exceptions, frequent calls and side effects that the test has without its error too. */
         USUAL("hashes of eight hexadecimal digits, separated by commas"),
+        /** The side effects of the run are recorded, and compared with these {@link ExpectedEffects}. */
+        EFFECTS(ExpectedEffects.EXPECTED),
         /** The oracle whose finding fails a run with an error, and the method in which it is expected. */
         ORACLE("an oracle and a method, such as leak in com.example.Log.open"),
         /** The plan does not record its options, so it takes those that it does not list from the JVM that runs it. */
@@ -87,6 +89,7 @@ public record PlanSettings(Map<Option, String> options) {
                 case AFTER -> !value.isBlank();
                 case ERROR -> value.equals(MainCallError.NONE) || MainCallError.parse(value).isPresent();
                 case MAIN -> MainNames.parse(value).isPresent();
+                case EFFECTS -> ExpectedEffects.parse(value).isPresent();
                 case USUAL -> Stream.of(value.split(",", -1)).allMatch(hash -> hash.matches("[0-9a-f]{8}"));
                 case ORACLE ->
                     value.matches("[a-z]+ in \\S.*") && HandlingOracle.named(value.split(" ", 2)[0]).isPresent();

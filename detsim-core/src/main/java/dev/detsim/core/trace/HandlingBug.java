@@ -22,7 +22,9 @@ public record HandlingBug(HandlingOracle oracle, boolean isStrong, StackTraceEle
 
     /** Returns a text that is equal for all occurrences of the bug. */
     public String identity() {
-        return method() + (oracle.isOfMethod() ? " " + oracle.word() : ":" + place.getLineNumber());
+        // Whether the caller learns of a missing effect depends on the call that fails.
+        HandlingOracle group = oracle == HandlingOracle.ACKNOWLEDGED ? HandlingOracle.PARTIAL : oracle;
+        return method() + (oracle.isOfMethod() ? " " + group.word() : ":" + place.getLineNumber());
     }
 
     /** Returns its headline and its details. */

@@ -12,6 +12,9 @@ public enum HandlingOracle {
     RETRY("a failing call is retried without a pause"),
     LEAK("a file or connection stays open after an I/O error"),
     CRASH("an I/O error leads to a programming error"),
+    ACKNOWLEDGED("an operation is falsely acknowledged after an I/O error"),
+    PARTIAL("an operation stays half done after an I/O error"),
+    TWICE("a write or a request is done twice after an I/O error"),
     RESULT("the result is wrong after an I/O error that the caller never got"),
     SILENCE("a failed write is neither thrown nor logged"),
     HANG("a call never returns after an I/O error");
@@ -29,7 +32,7 @@ public enum HandlingOracle {
 
     /** Returns whether its findings in one method are one bug, whatever their lines are. */
     public boolean isOfMethod() {
-        return this == LEAK || this == RETRY;
+        return this == LEAK || this == RETRY || this == ACKNOWLEDGED || this == PARTIAL || this == TWICE;
     }
 
     /** Returns its name in plans and in {@code detsim.symptoms}. */

@@ -9,15 +9,16 @@ import java.util.Optional;
  *
  * @param sites     the call stacks of the main code's I/O; empty in a run with an error
  * @param costs     the steps and I/O calls of each test, by its ID
- * @param usual     the keys of the leaks, exceptions and frequent calls that a run without an error has too
+ * @param usual     the keys of the leaks, exceptions, frequent calls and side effects that a run without an error has too
  * @param outputs   the directories and jars of the main classes that have made those calls
+ * @param opaque    the statements and protocols of the main code whose side effects are unknown
  * @param injection what became of the plan's error; empty if it was not injected
  */
 public record HandlingSurvey(List<Site> sites, Map<String, Long> costs, List<String> usual, List<String> outputs,
-        Optional<Injection> injection) {
+        List<String> opaque, Optional<Injection> injection) {
     /** The survey of a run that belongs to no such search. */
     public static final HandlingSurvey NONE =
-            new HandlingSurvey(List.of(), Map.of(), List.of(), List.of(), Optional.empty());
+            new HandlingSurvey(List.of(), Map.of(), List.of(), List.of(), List.of(), Optional.empty());
 
     /**
      * A distinct call stack, up to the test's own code.
@@ -25,9 +26,11 @@ public record HandlingSurvey(List<Site> sites, Map<String, Long> costs, List<Str
      * @param id      a hash of the call and the stack, which is the same in every JVM
      * @param place   the innermost frame of the main code
      * @param numbers a sample of its calls, each as its number among the calls with the same name in the same method
+     * @param effects the expected side effects for each of these calls, as a plan has them
      * @param tests   the IDs of the tests and containers that have reached it
      */
-    public record Site(long id, SystemCall call, StackTraceElement place, List<Integer> numbers, List<String> tests) {
+    public record Site(long id, SystemCall call, StackTraceElement place, List<Integer> numbers, List<String> effects,
+            List<String> tests) {
     }
 
     /**

@@ -24,6 +24,7 @@ public final class Containers {
     private final DriverContext context;
     private final Effects effects;
     private final Runnable restartSearch;
+    private final Runnable methodEnds;
     private final ContainerTimes times;
     private final boolean areTargets;
     /** The test's own node, if the calls to its stubs get faults. */
@@ -34,7 +35,9 @@ public final class Containers {
     private boolean hasNewNode;
     private boolean hasFaults;
 
-    Containers(Sim sim, Node test, DriverContext context, Effects effects, Runnable restartSearch) {
+    Containers(Sim sim, Node test, DriverContext context, Effects effects, Runnable restartSearch,
+            Runnable methodEnds) {
+        this.methodEnds = methodEnds;
         this.sim = sim;
         this.context = context;
         this.effects = effects;
@@ -110,6 +113,9 @@ public final class Containers {
 
     /** Marks the start of set-up or teardown code. */
     public void leaveTest() {
+        if (isInTest) {
+            methodEnds.run();
+        }
         isInTest = false;
         retarget();
     }

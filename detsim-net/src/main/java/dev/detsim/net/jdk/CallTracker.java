@@ -93,10 +93,10 @@ final class CallTracker {
 
     /**
      * Returns the array to write. While stubs get faults, they stay with HTTP/1.1, as behind a gateway. With HTTP/2, all calls would share
-     * one connection, so that no fault could be limited to one of them.
+     * one connection, so that no fault could be limited to one of them, and their side effects could not be decoded.
      */
     byte[] filtered(byte[] bytes, int offset, int length) {
-        if (!isWithinTest || isServer || !sockets.context.plan().settings().targetsStubs()
+        if (!isWithinTest || isServer || !(sockets.context.plan().settings().targetsStubs() || calls.effectSink().isPresent())
                 || !HttpRequest.begins(bytes, offset, length)) {
             return bytes;
         }

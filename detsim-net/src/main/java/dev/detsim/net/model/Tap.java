@@ -1,6 +1,8 @@
 package dev.detsim.net.model;
 
+import dev.detsim.net.protocol.EffectProtocols;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Watches a network; it must not change anything. */
 public interface Tap {
@@ -49,6 +51,11 @@ public interface Tap {
     /** The running thread writes bytes for {@code peer}. This is called only if {@link #wantsMessages}. */
     default void written(int peer, byte[] bytes, int offset, int length) {
         // only reports want to know
+    }
+
+    /** Returns the observer of a new connection's side effects; null unless the run compares them. */
+    default EffectProtocols.@Nullable Connection effectsOf(HostStack server) {
+        return null;
     }
 
     /** A connection was established. */

@@ -8,6 +8,7 @@ import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Reports the request lines and status lines of HTTP/1.1 and HTTP/1.0 (RFC 9112). It never reports headers. */
 final class HttpDecoder implements Protocol.Decoder {
@@ -23,8 +24,29 @@ final class HttpDecoder implements Protocol.Decoder {
     private final HttpReader responses = new HttpReader(this::response);
     /** Requests without a final response, oldest first. */
     private final Queue<Request> unanswered = new ArrayDeque<>();
+    private final @Nullable Listener listener;
 
     private record Request(String method, String target) {
+    }
+
+    /** Takes the parts of the messages that a summary leaves out. */
+    interface Listener {
+        void request(String method, String target);
+
+        /** Takes a header line or a part of the body of the latest request. */
+        void content(String text, boolean isHeader);
+
+        /** Takes the final status of the oldest request. */
+        void response(int status);
+    }
+
+    HttpDecoder() {
+        listener = null;
+    }
+
+    HttpDecoder(Listener listener) {
+        this.listener = listener;
+        requests.onContent(listener::content);
     }
 
     @Override
@@ -44,6 +66,9 @@ final class HttpDecoder implements Protocol.Decoder {
         }
         var request = new Request(parts.group(1), shown(parts.group(2)));
         unanswered.add(request);
+        if (listener != null) {
+            listener.request(request.method, parts.group(2));
+        }
         summaries.accept(request.method + " " + request.target + " " + parts.group(3));
         return Body.IF_DECLARED;
     }
@@ -56,6 +81,9 @@ final class HttpDecoder implements Protocol.Decoder {
         }
         int status = Integer.parseInt(parts.group(2));
         Request request = status < 200 ? unanswered.peek() : unanswered.poll();
+        if (listener != null && status >= 200) {
+            listener.response(status);
+        }
         String reason = parts.group(3) == null ? "" : shown(parts.group(3));
         summaries.accept((parts.group(1) + " " + status + " " + reason).strip()
                 + (request == null ? "" : " (" + request.method + " " + request.target + ")"));

@@ -1,8 +1,11 @@
 package dev.detsim.net.protocol;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import dev.detsim.core.trace.ByteText;
 import java.nio.ByteBuffer;
 import java.util.Locale;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -30,6 +33,7 @@ final class HttpReader {
     private boolean hasExpectation;
     private boolean isBeforeBody;
     private @Nullable Consumer<String> bodies;
+    private @Nullable BiConsumer<String, Boolean> contents;
 
     /** What a start line says about the body of its message. */
     enum Body {
@@ -72,7 +76,15 @@ final class HttpReader {
         bodies = consumer;
     }
 
+    /** Sets the consumer of all header lines, which it gets with true, and of all bytes of bodies. */
+    void onContent(BiConsumer<String, Boolean> consumer) {
+        contents = consumer;
+    }
+
     private void showBody(ByteBuffer bytes, int length) {
+        if (contents != null) {
+            contents.accept(ISO_8859_1.decode(bytes.slice(bytes.position(), length)).toString(), false);
+        }
         if (isBeforeBody && bodies != null) {
             byte[] first = new byte[Math.min(length, ByteText.SHOWN + 1)];
             bytes.get(bytes.position(), first);
@@ -126,6 +138,9 @@ final class HttpReader {
     }
 
     private State afterHeader(String header) {
+        if (contents != null) {
+            contents.accept(header, true);
+        }
         String value = header.substring(header.indexOf(':') + 1).strip();
         hasExpectation |= header.startsWith("expect:");
         if (header.startsWith("transfer-encoding:")) {

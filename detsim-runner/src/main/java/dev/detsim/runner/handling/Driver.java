@@ -2,6 +2,7 @@ package dev.detsim.runner.handling;
 
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.CutOff;
+import dev.detsim.core.plan.ExpectedEffects;
 import dev.detsim.core.plan.MainCallError;
 import dev.detsim.core.plan.MainNames;
 import dev.detsim.core.plan.PlanSettings.Option;
@@ -34,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 final class Driver {
     /** The virtual time that a case gets besides twice that of its test, so that ordinary timeouts and retries can end. */
     private static final Duration EXTRA_TIME = Duration.ofSeconds(150);
+    /** The further time of a case with side effects, for which the service gets time to catch up. */
+    private static final Duration TIME_TO_CATCH_UP = Duration.ofSeconds(200);
+    private static final Duration REAL_TIME_TO_CATCH_UP = Duration.ofSeconds(20);
     /** A case is cut off after this real time, or after a multiple of the time that its test needs without an error. */
     private static final Duration LEAST_REAL_TIME = Duration.ofSeconds(5);
     private static final int REAL_TIME_FACTOR = 5;
@@ -72,9 +76,10 @@ final class Driver {
             Trial trial = trials.apply(subject);
             RunOptions usual = UndisturbedRun.baseOf(trial, FaultSearch.FEW_POINTS);
             var settings = usual.plan().settings().without(Option.SYMPTOMS).without(Option.STRICT).without(Option.RACES)
-                    .with(Option.ERROR, MainCallError.NONE)
+                    .with(Option.ERROR, MainCallError.NONE).with(Option.EFFECTS, ExpectedEffects.NONE.toString())
                     .with(Option.MAIN, trial.settings().overrides().main().map(MainNames::toString).orElse(""));
-            RunOptions options = usual.planned(usual.plan().with(settings)).racing(RaceRules.OFF);
+            RunOptions options = usual.planned(usual.plan().with(settings).limited(usual.plan().timeLimit().plus(EXTRA_TIME)))
+                    .racing(RaceRules.OFF);
             long start = trial.around().clocks().nanos();
             RunResult raw = run(trial, limited(options));
             RunResult run = Overruns.withoutVerdict(raw);
@@ -131,20 +136,25 @@ final class Driver {
         return own.survey.sites().stream().filter(site -> site.id() == id && own.passes && !own.escapes).findFirst();
     }
 
-    /** Returns the plan of a case. */
-    RunPlan plan(MainCallError error) {
+    /** Returns the plan of a case, given the text of its expected effects. */
+    RunPlan plan(MainCallError error, String effects) {
         Base own = base();
         RunPlan plan = own.options.plan();
-        var limit = Collections
-                .min(List.of(plan.timeLimit().plus(EXTRA_TIME), Duration.ofNanos(2 * own.nanos).plus(EXTRA_TIME)));
-        return plan.limited(limit).with(plan.settings().with(Option.ERROR, error.toString())
+        plan = plan.with(plan.settings().with(Option.ERROR, error.toString()).with(Option.EFFECTS, effects)
                 .with(Option.USUAL, String.join(",", own.survey.usual())));
+        var limit = Collections.min(List.of(plan.timeLimit(), Duration.ofNanos(2 * own.nanos))).plus(EXTRA_TIME);
+        return plan.limited(hasEffects(plan) ? limit.plus(TIME_TO_CATCH_UP) : limit);
+    }
+
+    private static boolean hasEffects(RunPlan plan) {
+        return !plan.settings().get(Option.EFFECTS).equals(Optional.of(ExpectedEffects.NONE.toString()));
     }
 
     /** Runs such a plan. */
     RunResult run(RunPlan plan) {
         Base own = base();
-        var most = Collections.max(List.of(LEAST_REAL_TIME, own.realTime.multipliedBy(REAL_TIME_FACTOR)));
+        var most = Collections.max(List.of(LEAST_REAL_TIME, own.realTime.multipliedBy(REAL_TIME_FACTOR)))
+                .plus(hasEffects(plan) ? REAL_TIME_TO_CATCH_UP : Duration.ZERO);
         var options = own.options.planned(plan);
         return run(own.trial,
                 Worlds.isDebugged() ? options : options.cutOffAfter(new CutOff(Deadline.NONE.remaining(), most)));

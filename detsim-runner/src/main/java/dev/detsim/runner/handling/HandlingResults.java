@@ -47,7 +47,8 @@ public record HandlingResults(Map<String, Found> findings, Map<Long, String> see
         SLOW("test", "took too long for this budget, and got no error"),
         UNLISTED("selection", "of tests did not run in time; raise detsim.budget, or select fewer tests"),
         MISSED("case", "did not reach the call"),
-        UNJUDGED("case", "could not be judged");
+        UNJUDGED("case", "could not be judged"),
+        OPAQUE("call", "may have side effects that are not compared, because detsim does not understand them");
 
         final String noun;
         final String text;

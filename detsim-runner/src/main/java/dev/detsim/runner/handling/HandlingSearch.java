@@ -179,7 +179,7 @@ public final class HandlingSearch {
     private void add(Driver whole, Map<String, Driver> parts) {
         var survey = whole.base().survey();
         survey.sites().forEach(site -> stackOf(site).addClass(whole));
-        outputs.addAll(survey.outputs());
+        addCoverage(survey);
         tests.addAll(parts.isEmpty() ? List.of(whole) : parts.values());
         parts.forEach((id, test) -> {
             var verdict = verdictOf(whole, id);
@@ -197,13 +197,18 @@ public final class HandlingSearch {
                         .forEach(site -> stackOf(site).add(test, cost));
             } else if (test.hasRun()) {
                 var own = test.base().survey();
-                outputs.addAll(own.outputs());
+                addCoverage(own);
                 own.sites().forEach(
                         site -> stackOf(site).add(test, own.costs().values().stream().mapToLong(n -> n).sum()));
             } else if (!whole.base().passes()) {
                 addGap(Gap.UNLISTED, test.subject.spoken());
             }
         });
+    }
+
+    private void addCoverage(HandlingSurvey survey) {
+        outputs.addAll(survey.outputs());
+        survey.opaque().forEach(call -> addGap(Gap.OPAQUE, call));
     }
 
     private CallStack stackOf(HandlingSurvey.Site site) {
@@ -233,7 +238,8 @@ public final class HandlingSearch {
         return chosen.stack().driver(chosen.test()).map(driver -> {
             var site = driver.site(chosen.stack().site.id()).orElseThrow();
             RunPlan plan = driver.plan(new MainCallError(site.call().word(), site.numbers().get(chosen.call()),
-                    Location.method(site.place()), site.call().errors().get(chosen.error()), chosen.isOnce()));
+                    Location.method(site.place()), site.call().errors().get(chosen.error()), chosen.isOnce()),
+                    site.effects().get(chosen.call()));
             return new Ran(driver, site.numbers().size(), plan, driver.run(plan));
         });
     }

@@ -15,6 +15,7 @@ import java.util.Optional;
 final class Delegations {
     private final MainCode code;
     private final Threads threads;
+    private final OperationTracker operations;
     private final WorkOrigins<Origin> starters = new WorkOrigins<>();
     private final WorkOrigins<Origin> wakers = new WorkOrigins<>();
     /** The thread that has made each thread runnable, or has last blocked while it was. */
@@ -23,10 +24,11 @@ final class Delegations {
     private final BitSet ofProject = new BitSet();
 
     /** The project's thread and stack that have handed work to a library. */
-    record Origin(SimThread thread, OwnStack stack) {
+    record Origin(SimThread thread, OwnStack stack, Optional<OperationTracker.Step> step) {
     }
 
-    Delegations(MainCode code, Threads threads) {
+    Delegations(MainCode code, Threads threads, OperationTracker operations) {
+        this.operations = operations;
         this.code = code;
         this.threads = threads;
     }
@@ -40,6 +42,7 @@ final class Delegations {
     /** Notes that the running thread wakes another one. */
     void wakes(SimThread running, OwnStack stack, SimThread woken) {
         lastSignals.put(woken.number, running);
+        operations.wakes(running, operations.at(running, stack), woken);
         handOver(running, stack, woken, wakers);
     }
 
@@ -49,7 +52,7 @@ final class Delegations {
                 && !ofProject.get(other.number) && !hasMainWorkFrom(other, blocked)).toList();
         OwnStack stack = runnable.isEmpty() ? null : code.of(blocked);
         if (stack != null && !stack.own().isEmpty()) {
-            var origin = new Origin(blocked, stack);
+            var origin = new Origin(blocked, stack, operations.at(blocked, stack));
             runnable.forEach(other -> {
                 wakers.assign(other, origin);
                 lastSignals.put(other.number, blocked);
@@ -74,17 +77,20 @@ final class Delegations {
         if (stack.own().isEmpty()) {
             known.passOn(running, worker);
         } else {
-            known.assign(worker, new Origin(running, stack));
+            known.assign(worker, new Origin(running, stack, operations.at(running, stack)));
         }
     }
 
-    /** Returns the stack of the running thread, with the frames of the main code for which it works. */
-    OwnStack stackOf(SimThread running, boolean isOutgoing) {
+    /** Returns the running thread with its stack and its step, or with those of the main code for which it works. */
+    Origin of(SimThread running, boolean isOutgoing) {
         OwnStack stack = code.here();
         noteProjectCode(running, stack);
+        var own = new Origin(running, stack, operations.at(running, stack));
         return (isOutgoing ? wakers : starters).originOf(running)
                 .filter(origin -> stack.own().isEmpty() && origin.stack.isOfMain())
-                .map(origin -> stack.workingFor(origin.stack)).orElse(stack);
+                .map(origin -> new Origin(running, stack.workingFor(origin.stack),
+                        origin.step.filter(_ -> isOutgoing && !stack.isDriver() && !stack.isExempt())))
+                .orElse(own);
     }
 
     /** Returns the thread for which a library's thread makes an outgoing call, if it is still in the method that has asked for that call. */

@@ -3,6 +3,8 @@ package dev.detsim.core.world.handling;
 import dev.detsim.Fault;
 import dev.detsim.RunResult;
 import dev.detsim.core.driver.Calls;
+import dev.detsim.core.effect.EffectSink;
+import dev.detsim.core.plan.ExpectedEffects;
 import dev.detsim.core.plan.MainCallError;
 import dev.detsim.core.plan.MainNames;
 import dev.detsim.core.plan.PlanSettings;
@@ -19,8 +21,6 @@ import dev.detsim.core.world.injection.Effects;
 import dev.detsim.core.world.symptoms.SymptomLog;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -28,45 +28,44 @@ import org.jspecify.annotations.Nullable;
 
 /** One run of the search of error handling. It lists the I/O calls of the main code, or injects the plan's error and judges what follows. */
 public final class ErrorHandling implements Calls, SymptomLog.Observer, TestLog.Observer {
-    /** The time for which a lasting error lasts, as in the search by call site. */
-    private static final long LASTING_NANOS = TimeUnit.MILLISECONDS.toNanos(2_400);
-    /** The time after which it ends even if the main code still waits for a client. Kafka's producer gives up after 120 s. */
-    private static final long LONGEST_NANOS = TimeUnit.SECONDS.toNanos(130);
-    /** The time for which the test waits after an error in the background, and again after its end. */
-    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
     /** The files of the JVM and of the operating system. */
     private static final Pattern SYSTEM_FILE = Pattern.compile(
             "(/dev/|/proc/|/sys/|" + Pattern.quote(System.getProperty("java.home")) + ").*|.*\\.class");
 
     private final Threads threads;
     private final Clock clock;
-    private final Stepper stepper;
-    private final Effects effects;
+    private final ErrorTiming timing;
     private final CallErrors errors;
     private final Optional<MainCallError> planned;
     private final MainCode code;
     private final MainCalls calls;
+    private final OperationTracker operations;
     private final Delegations delegations;
+    /** Empty for a plan of a release that did not compare side effects. */
+    private final Optional<EffectComparison> comparison;
     private final HandlingJudge judge;
     private @Nullable ErrorPath error;
     private boolean isOver;
     private boolean isRepeated;
     private boolean hasTestEnded;
+    private boolean hasMethodEnded;
     /** Whether the latest read from a connection has data to return. */
     private boolean hasData;
 
     private ErrorHandling(PlanSettings settings, Clock clock, Threads threads, Stepper stepper, Effects effects) {
         this.threads = threads;
         this.clock = clock;
-        this.stepper = stepper;
-        this.effects = effects;
         errors = effects.errors;
         planned = settings.get(PlanSettings.Option.ERROR).flatMap(MainCallError::parse);
         code = new MainCode(threads,
                 settings.get(PlanSettings.Option.MAIN).flatMap(MainNames::parse).orElse(new MainNames(List.of())));
         calls = new MainCalls(code, clock);
-        delegations = new Delegations(code, threads);
-        judge = new HandlingJudge(settings, code, threads);
+        timing = new ErrorTiming(code, threads, clock, stepper, effects);
+        operations = new OperationTracker(code, clock);
+        delegations = new Delegations(code, threads, operations);
+        comparison = settings.get(PlanSettings.Option.EFFECTS).flatMap(ExpectedEffects::parse)
+                .map(expected -> new EffectComparison(expected, code, clock, timing));
+        judge = new HandlingJudge(settings, code, threads, comparison);
     }
 
     /** Returns the search's part of a world; empty unless the plan asks for it. */
@@ -82,12 +81,7 @@ public final class ErrorHandling implements Calls, SymptomLog.Observer, TestLog.
         if (isOver || thread == null || thread.dead || !thread.isObserved() || DetsimWorld.current() == null) {
             return Optional.empty();
         }
-        DetsimMode.enterReal();
-        try {
-            return work.apply(thread);
-        } finally {
-            DetsimMode.exitReal();
-        }
+        return ErrorTiming.inRealMode(() -> work.apply(thread));
     }
 
     private void note(Consumer<SimThread> work) {
@@ -131,16 +125,17 @@ public final class ErrorHandling implements Calls, SymptomLog.Observer, TestLog.
         boolean isBeforeError = error == null;
         Optional<CallError> result = observe(thread -> {
             boolean isOutgoing = io.peer().isServer();
-            OwnStack stack = delegations.stackOf(thread, isOutgoing);
+            var origin = delegations.of(thread, isOutgoing);
+            OwnStack stack = origin.stack();
             // A client loses its reply only once that has arrived. An earlier reset would lose the request, as the error of its send does.
             boolean isEarly = call == SystemCall.RECEIVE && !hasData && isOutgoing && stack.isInLibrary();
             if (!thread.makesRoom() || !stack.isOfMain() || isEarly || SYSTEM_FILE.matcher(io.subject()).matches()) {
                 return Optional.empty();
             } else if (planned.isEmpty()) {
-                calls.list(call, stack);
+                calls.list(call, origin);
                 return Optional.empty();
             }
-            return error == null ? first(thread, io, stack) : later(error, thread, io, stack);
+            return error == null ? first(io, origin) : later(error, thread, io, stack);
         });
         Runnable debugger = threads.world().stop;
         if (isBeforeError && result.isPresent() && debugger != null) {
@@ -149,7 +144,9 @@ public final class ErrorHandling implements Calls, SymptomLog.Observer, TestLog.
         return result;
     }
 
-    private Optional<CallError> first(SimThread thread, IoCall io, OwnStack stack) {
+    private Optional<CallError> first(IoCall io, Delegations.Origin origin) {
+        SimThread thread = origin.thread();
+        OwnStack stack = origin.stack();
         var own = planned.orElseThrow();
         var fault = own.faultOf(io.call());
         if (calls.count(io.call(), stack) != own.number() || !calls.methodOf(stack).equals(own.method())
@@ -160,46 +157,40 @@ public final class ErrorHandling implements Calls, SymptomLog.Observer, TestLog.
         error = path;
         Fault injected = errors.inject(fault.get(), thread.process.host().name(), thread);
         if (!own.isOnce()) {
-            endLater(injected, path);
+            timing.endLater(injected, path, () -> goesOn(path));
         }
-        if (judge.injected(path, calls.test()) || (!own.isOnce() && !path.isOfDriver())) {
+        if (judge.injected(path, origin.step(), calls.test()) || (!own.isOnce() && !path.isOfDriver())) {
             pauseTest(path);
         }
         return errors.take(io.call(), io.retryKey(), () -> true);
     }
 
     private ErrorPath pathOf(SimThread thread, IoCall io, OwnStack stack) {
-        var waiter = stack.own().isEmpty() && io.peer().isServer() ? delegations.waiterFor(thread)
+        boolean isInLibraryThread = stack.own().isEmpty() && io.peer().isServer();
+        var waiter = isInLibraryThread ? delegations.waiterFor(thread)
                 : Optional.<SimThread>empty();
         var path = new ErrorPath(code, waiter.orElse(thread), io, planned.orElseThrow(),
                 waiter.map(code::of).orElse(stack), clock);
         path.isDelegated = waiter.isPresent();
+        path.isAsynchronous = isInLibraryThread;
         return path;
     }
 
-    /** A client's thread retries on its own, so its error lasts for as long as the main code waits for the result. */
-    private void endLater(Fault injected, ErrorPath path) {
-        var _ = clock.after(LASTING_NANOS, () -> {
-            if (path.isDelegated && !errors.isEmpty() && clock.now() - path.nanos < LONGEST_NANOS && path.isWaiting()) {
-                pauseTest(path);
-                endLater(injected, path);
-            } else {
-                injected.close();
-            }
-        });
+    /** A client's thread retries on its own. Its error lasts while the main code waits for the result, or has left it to that thread. */
+    private boolean goesOn(ErrorPath path) {
+        if (path.isDelegated && path.isWaiting()) {
+            pauseTest(path);
+            return true;
+        }
+        return path.isUnnoticed() && comparison.filter(EffectComparison::isIncomplete).isPresent();
     }
 
-    /** A test that expects success would tear everything down before a background thread has shown its reaction. */
-    @SuppressWarnings("ReferenceEquality")
     private void pauseTest(ErrorPath path) {
-        threads.list().stream()
-                .filter(other -> other != path.thread && (other.number == 0 || code.of(other).isDriver()))
-                .forEach(driver -> stepper.turns.delay(driver.state, PAUSE_NANOS));
-        var _ = clock.after(PAUSE_NANOS - 1, () -> judge.listeners.look(path));
+        timing.pauseTest(path, () -> judge.listeners.look(path));
     }
 
     private Optional<CallError> later(ErrorPath path, SimThread thread, IoCall io, OwnStack stack) {
-        isRepeated |= clock.now() - path.nanos < LASTING_NANOS && !path.hasReachedTest;
+        isRepeated |= clock.now() - path.nanos < ErrorTiming.LASTING_NANOS && !path.hasReachedTest;
         var again = errors.take(io.call(), io.retryKey(), () -> true);
         again.ifPresent(_ -> judge.failsAgain(pathOf(thread, io, stack)));
         if (again.isPresent() && judge.retries.failed(path, thread, stack, clock.now())) {
@@ -219,6 +210,17 @@ public final class ErrorHandling implements Calls, SymptomLog.Observer, TestLog.
     }
 
     @Override
+    public Optional<EffectSink> effectSink() {
+        return comparison.map(own -> () -> Optional.ofNullable(threads.running()).filter(_ -> !isOver)
+                .map(thread -> own.request(delegations.of(thread, true))).orElse(_ -> {}));
+    }
+
+    @Override
+    public void serves() {
+        note(operations::serves);
+    }
+
+    @Override
     public void receives(boolean hasData) {
         this.hasData = hasData;
     }
@@ -235,7 +237,7 @@ public final class ErrorHandling implements Calls, SymptomLog.Observer, TestLog.
 
     @Override
     public void accepts(Listener listener) {
-        note(thread -> judge.listeners.accepts(thread, listener, delegations.stackOf(thread, false)));
+        note(thread -> judge.listeners.accepts(thread, listener, delegations.of(thread, false).stack()));
     }
 
     /** Notes that a thread is created. */
@@ -321,11 +323,17 @@ public final class ErrorHandling implements Calls, SymptomLog.Observer, TestLog.
         return error != null;
     }
 
+    /** Compares the side effects. Call it after a test method, because its teardown may stop the service. */
+    public void methodEnds() {
+        hasMethodEnded = true;
+        comparison.ifPresent(EffectComparison::methodEnds);
+    }
+
     /** The teardown of a class may close the pools, and so hide a connection that was never returned. */
     @Override
     public void testEnds() {
         hasTestEnded = true;
-        settle(judge.leaks.connections::check);
+        timing.settle(judge.leaks.connections::check);
     }
 
     /** Ends the error, and gives other threads time to close what is open. Call it when the test's body has ended. */
@@ -333,20 +341,15 @@ public final class ErrorHandling implements Calls, SymptomLog.Observer, TestLog.
         if (failure != null) {
             testFails(failure);
         }
+        if (!hasMethodEnded) {
+            methodEnds();
+        }
         errors.clear();
         if (!hasTestEnded) {
             testEnds();
         }
-        settle(() -> observe(_ -> Optional.of(judge.hasOpenResources())).orElse(false));
+        timing.settle(() -> observe(_ -> Optional.of(judge.hasOpenResources())).orElse(false));
         judge.bodyEnds();
-    }
-
-    /** Pauses the running thread for as long as something is open, but at most for {@link #PAUSE_NANOS}. */
-    private void settle(BooleanSupplier isOpen) {
-        long start = clock.now();
-        for (long wait = PAUSE_NANOS >> 6; isOpen.getAsBoolean() && wait <= PAUSE_NANOS; wait <<= 2) {
-            effects.pauseUntil(start + wait);
-        }
     }
 
     /** Judges the run. Call it before the processes are killed, with the run's failure or null. */
@@ -363,7 +366,10 @@ public final class ErrorHandling implements Calls, SymptomLog.Observer, TestLog.
 
     /** Returns what the run has recorded. */
     public HandlingSurvey surveyed() {
-        return new HandlingSurvey(calls.sites(), calls.costs(), judge.usual(), calls.outputs(),
+        var sites = calls.sites(sample -> comparison.map(own -> own.expectedAt(sample.step(), sample.nanos()))
+                .orElse(ExpectedEffects.NONE));
+        return new HandlingSurvey(sites, calls.costs(), judge.usual(), calls.outputs(),
+                comparison.map(EffectComparison::opaque).orElse(List.of()),
                 Optional.ofNullable(error).filter(_ -> isOver).map(path -> judge.injection(path, isRepeated)));
     }
 

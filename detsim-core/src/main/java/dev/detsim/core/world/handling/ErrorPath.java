@@ -39,6 +39,8 @@ final class ErrorPath {
     boolean hasReachedTest;
     /** Whether a library's thread has made the call for {@link #thread}. That library may report the error in its own words. */
     boolean isDelegated;
+    /** Whether a library's thread has made the call, whether or not the main code waits for it. */
+    boolean isAsynchronous;
     /** Whether a framework that has called the main code has caught it. */
     boolean hasReachedFramework;
     /** Whether another thread has caught it, as after reading a future. */
@@ -69,6 +71,16 @@ final class ErrorPath {
     /** Returns whether its thread is still in the call, and has got no exception from it. */
     boolean isWaiting() {
         return handlers.isEmpty() && !hasReachedFramework && code.of(thread).own().equals(stack.own());
+    }
+
+    /** Returns whether it is an error of a library's thread that no thread of the main code has got as an exception. */
+    boolean isUnnoticed() {
+        return isAsynchronous && handlers.isEmpty() && !hasLeftMainCode() && (!isDelegated || first == null);
+    }
+
+    /** Returns whether the code that has called the main code has got an exception. */
+    boolean hasLeftMainCode() {
+        return hasReachedCaller() || hasReachedFramework || isUncaught;
     }
 
     /** Returns whether the call is a request that a client library makes, or its reply. */

@@ -35,6 +35,7 @@ final class HandlingJudge {
 
     private final MainCode code;
     private final Threads threads;
+    private final Optional<EffectComparison> comparison;
     private final Optional<String> oracle;
     private final Set<String> expected;
     private @Nullable ErrorPath error;
@@ -49,7 +50,8 @@ final class HandlingJudge {
     /** The same with the bugs that may be consequences of others. */
     private List<HandlingBug> all = List.of();
 
-    HandlingJudge(PlanSettings settings, MainCode code, Threads threads) {
+    HandlingJudge(PlanSettings settings, MainCode code, Threads threads, Optional<EffectComparison> comparison) {
+        this.comparison = comparison;
         this.code = code;
         this.threads = threads;
         leaks = new LeakOracle(code);
@@ -61,7 +63,8 @@ final class HandlingJudge {
     }
 
     /** Notes the error, and returns whether its thread serves a port. */
-    boolean injected(ErrorPath path, String runningTest) {
+    boolean injected(ErrorPath path, Optional<OperationTracker.Step> step, String runningTest) {
+        comparison.ifPresent(own -> own.injected(path, step, new Verdicts(path, expected)));
         error = path;
         latest = path;
         test = runningTest;
@@ -107,14 +110,15 @@ final class HandlingJudge {
     void end(@Nullable Throwable failure, Stream<String> frequent) {
         ErrorPath path = error;
         if (path == null) {
-            usual = Stream.of(leaks.keys(), exceptions.keys(), frequent).flatMap(keys -> keys).map(Verdicts::hash)
-                    .distinct().sorted().toList();
+            usual = Stream.of(leaks.keys(), exceptions.keys(), frequent, comparison.stream().flatMap(EffectComparison::shapes))
+                    .flatMap(keys -> keys).map(Verdicts::hash).distinct().sorted().toList();
             return;
         }
         var verdicts = new Verdicts(path, expected);
         var outcome = new OutcomeOracle(code, path, verdicts);
         listeners.judge(path, verdicts);
         exceptions.judge(path, verdicts);
+        comparison.ifPresent(own -> own.judge(verdicts));
         retries.judge(path, hasPassed(), verdicts);
         boolean hangs = failure instanceof DeadlockError || failure instanceof TimeLimitError;
         // A process that has exited has closed everything.

@@ -1,5 +1,6 @@
 package dev.detsim.core.world.handling;
 
+import dev.detsim.core.plan.ExpectedEffects;
 import dev.detsim.core.random.Draws;
 import dev.detsim.core.time.Clock;
 import dev.detsim.core.trace.HandlingSurvey;
@@ -10,7 +11,9 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Counts the I/O calls of the main code, and lists their distinct stacks. Use it in real mode. */
@@ -31,16 +34,22 @@ final class MainCalls {
         final SystemCall call;
         final OwnStack stack;
         final Set<String> tests = new LinkedHashSet<>();
-        final int first;
-        int middle;
-        int last;
+        final Sample first;
+        Sample middle;
+        Sample last;
         int visits;
 
-        Site(SystemCall call, OwnStack stack, int first) {
+        Site(SystemCall call, OwnStack stack, Sample first) {
             this.call = call;
             this.stack = stack;
             this.first = first;
+            middle = first;
+            last = first;
         }
+    }
+
+    /** One call of a stack. {@code number} is its position among the calls with its name in its method. */
+    record Sample(int number, Optional<OperationTracker.Step> step, long nanos) {
     }
 
     MainCalls(MainCode code, Clock clock) {
@@ -71,20 +80,23 @@ final class MainCalls {
     }
 
     /** Counts and lists a call. */
-    void list(SystemCall call, OwnStack stack) {
-        int number = count(call, stack);
-        Site site = sites.computeIfAbsent(Draws.key(stack.id(), call.name()), _ -> new Site(call, stack, number));
-        site.middle = Integer.bitCount(++site.visits) == 1 ? number : site.middle;
-        site.last = number;
+    void list(SystemCall call, Delegations.Origin origin) {
+        OwnStack stack = origin.stack();
+        var sample = new Sample(count(call, stack), origin.step(), clock.now());
+        Site site = sites.computeIfAbsent(Draws.key(stack.id(), call.name()), _ -> new Site(call, stack, sample));
+        site.middle = Integer.bitCount(++site.visits) == 1 ? sample : site.middle;
+        site.last = sample;
         site.tests.add(test);
         costs.merge(test, 1L, Long::sum);
     }
 
-    List<HandlingSurvey.Site> sites() {
+    List<HandlingSurvey.Site> sites(Function<Sample, ExpectedEffects> effects) {
         return sites.entrySet().stream().map(entry -> {
             Site site = entry.getValue();
+            var samples = Stream.of(site.first, site.middle, site.last).distinct().toList();
             return new HandlingSurvey.Site(entry.getKey(), site.call, site.stack.place(),
-                    Stream.of(site.first, site.middle, site.last).distinct().toList(), List.copyOf(site.tests));
+                    samples.stream().map(Sample::number).toList(),
+                    samples.stream().map(effects).map(ExpectedEffects::toString).toList(), List.copyOf(site.tests));
         }).toList();
     }
 

@@ -86,9 +86,9 @@ final class MainCode {
         boolean isDriver = false;
         boolean isIntercepted = false;
         String jdkCall = "";
-        for (var shown : Stream.of(stack)
-                .filter(each -> Location.isShown(each) && !each.getMethodName().startsWith("access$"))
-                .map(Location::original).toList()) {
+        var frames = Stream.of(stack).filter(each -> Location.isShown(each) && !each.getMethodName().startsWith("access$"))
+                .map(Location::original).toList();
+        for (var shown : frames) {
             var target = own.isEmpty() ? interceptedBy(shown) : Optional.<StackTraceElement>empty();
             var frame = target.orElse(shown);
             isIntercepted |= target.isPresent();
@@ -111,7 +111,22 @@ final class MainCode {
         }
         return new OwnStack(CallStacks.hash(List.copyOf(hashed)), List.copyOf(main), List.copyOf(own),
                 !main.isEmpty() && !isIntercepted && hashed.getFirst().equals(main.getFirst()), isExempt,
-                isDriver, jdkCall);
+                isDriver, jdkCall, entryOf(frames));
+    }
+
+    /** An interceptor counts as its method, because it also runs the callbacks after a commit. */
+    private String entryOf(List<StackTraceElement> frames) {
+        String entry = "";
+        for (var shown : frames) {
+            var frame = interceptedBy(shown).orElse(shown);
+            Role role = roles.computeIfAbsent(frame.getClassName(), this::roleOf);
+            if (role == Role.MAIN) {
+                entry = Location.method(frame);
+            } else if (role == Role.TEST && !entry.isEmpty()) {
+                entry += " < " + frame.getMethodName() + ":" + frame.getLineNumber();
+            }
+        }
+        return entry;
     }
 
     /** Returns the first line of the main code's method around which a generated frame runs interceptors. */
@@ -161,6 +176,13 @@ final class MainCode {
     /** Returns the directory or jar of a frame of the main code. */
     String outputOf(StackTraceElement frame) {
         return ProjectCode.outputOf(requireNonNull(classes.get(frame.getClassName())));
+    }
+
+    /** Returns whether a {@code catch} block around a frame of the main code does nothing but log. */
+    boolean ignoresErrorsAt(StackTraceElement frame) {
+        return codeAt(frame).linesOfCatches()
+                .mapToObj(line -> new StackTraceElement(frame.getClassName(), frame.getMethodName(), frame.getFileName(), line))
+                .anyMatch(handler -> !new Handler(handler, codeAt(handler)).reacts());
     }
 
     /** Returns the code around a frame of the main code. */

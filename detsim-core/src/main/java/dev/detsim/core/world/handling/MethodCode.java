@@ -52,10 +52,12 @@ final class MethodCode {
     final List<Integer> lines = new ArrayList<>();
     final List<ExceptionCatch> catches = new ArrayList<>();
     final int line;
+    private final String returnType;
     private final Map<Label, Integer> positions = new HashMap<>(); // never iterated
 
-    private MethodCode(int line) {
+    private MethodCode(int line, String returnType) {
         this.line = line;
+        this.returnType = returnType;
     }
 
     /** Returns the method of a frame in a class file. */
@@ -63,7 +65,7 @@ final class MethodCode {
         return Stream.ofNullable(classFile).flatMap(bytes -> ClassFile.of().parse(bytes).methods().stream())
                 .filter(method -> method.methodName().equalsString(frame.getMethodName()))
                 .flatMap(method -> method.code().stream()).map(code -> read(code, frame.getLineNumber()))
-                .filter(code -> code.lines.contains(code.line)).findFirst().orElseGet(() -> new MethodCode(-1));
+                .filter(code -> code.lines.contains(code.line)).findFirst().orElseGet(() -> new MethodCode(-1, ""));
     }
 
     /** Returns a frame at the first line of a method with this name; empty if the class file has none. */
@@ -77,7 +79,7 @@ final class MethodCode {
     }
 
     private static MethodCode read(CodeModel model, int wanted) {
-        var code = new MethodCode(wanted);
+        var code = new MethodCode(wanted, model.parent().orElseThrow().methodTypeSymbol().returnType().displayName());
         int line = 0;
         for (var element : model) {
             switch (element) {
@@ -202,10 +204,24 @@ final class MethodCode {
 
     /** Returns whether a {@code finally} block around the line releases a lock. */
     boolean unlocksInFinally() {
-        return catches.stream().filter(entry -> entry.catchType().isEmpty()
-                && calls().anyMatch(at -> position(entry.tryStart()) <= at && at < position(entry.tryEnd())))
+        return catches.stream().filter(entry -> entry.catchType().isEmpty() && coversLine(entry))
                 .flatMapToInt(entry -> reachable(IntStream.of(position(entry.handler())), this::successors).stream())
                 .anyMatch(at -> isCall(at, UNLOCKS));
+    }
+
+    private boolean coversLine(ExceptionCatch entry) {
+        return calls().anyMatch(at -> position(entry.tryStart()) <= at && at < position(entry.tryEnd()));
+    }
+
+    /** Returns the first line of each {@code catch} block around the line. */
+    IntStream linesOfCatches() {
+        return catches.stream().filter(entry -> entry.catchType().isPresent() && coversLine(entry))
+                .mapToInt(entry -> lines.get(position(entry.handler())));
+    }
+
+    /** Returns whether the method returns a future or a reactive type, through which its caller can get a later error. */
+    boolean returnsFuture() {
+        return returnType.matches(".*(Future|Stage|Publisher|Deferred\\w*)|Mono|Flux|Uni|Multi");
     }
 
     /** Returns whether the line calls a method with this name, and does not use its result. */

@@ -53,8 +53,15 @@ final class Verdicts {
 
     /** Adds a bug, with a description of the state after the error. */
     void add(HandlingOracle oracle, boolean isStrong, StackTraceElement place, String after) {
-        bugs.add(new HandlingBug(oracle, isStrong, place, List.of("place:   " + Location.brief(place),
-                "fault:   " + fault(), "         " + frames(), "handled: " + handlers(), "after:   " + after)));
+        add(oracle, isStrong, place, List.of(after));
+    }
+
+    /** Does the same with a description of several lines. */
+    void add(HandlingOracle oracle, boolean isStrong, StackTraceElement place, List<String> after) {
+        var details = new ArrayList<>(List.of("place:   " + Location.brief(place), "fault:   " + fault(),
+                "         " + frames(), "handled: " + handlers(), "after:   " + after.getFirst()));
+        after.stream().skip(1).forEach(line -> details.add("         " + line));
+        bugs.add(new HandlingBug(oracle, isStrong, place, List.copyOf(details)));
     }
 
     /** Returns all bugs, the worst first. */

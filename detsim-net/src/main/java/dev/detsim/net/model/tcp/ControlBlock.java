@@ -31,7 +31,7 @@ final class ControlBlock {
     /** Null unless this end is a client whose server accepts the connection late. */
     @Nullable
     DeferredAccept deferred;
-    private final HostStack host;
+    final HostStack host;
     private final int boots;
     private final KeepAlive keepAlive = new KeepAlive(this);
     private State state = State.CONNECTING;

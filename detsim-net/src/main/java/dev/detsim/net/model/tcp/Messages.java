@@ -1,21 +1,27 @@
 package dev.detsim.net.model.tcp;
 
 import dev.detsim.net.protocol.Conversation;
+import dev.detsim.net.protocol.EffectProtocols;
 import dev.detsim.net.protocol.Protocol.Side;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reports the protocol messages of a {@link Flow} as events. It does nothing unless the run is recorded. */
+/** Reports the protocol messages of a {@link Flow} as events, and their side effects. It does nothing unless the run records either. */
 final class Messages {
     private final Flow flow;
     private Conversation.@Nullable Direction direction;
+    private EffectProtocols.@Nullable Connection effects;
+    private Side sender = Side.CLIENT;
 
     Messages(Flow flow) {
         this.flow = flow;
     }
 
-    /** Starts to decode a new connection, if the run is recorded. */
+    /** Starts to decode a new connection. */
     static void decode(Flow fromClient, Flow fromServer) {
+        fromClient.messages.effects = fromClient.network.tap().effectsOf(fromClient.to.host);
+        fromServer.messages.effects = fromClient.messages.effects;
+        fromServer.messages.sender = Side.SERVER;
         if (fromClient.network.tap().wantsMessages()) {
             Conversation conversation = Conversation.open();
             fromClient.messages.direction = conversation.from(Side.CLIENT);
@@ -25,6 +31,9 @@ final class Messages {
 
     /** Reports the messages in bytes that the sender writes at {@code position} of the flow. */
     void written(long position, byte[] bytes, int offset, int length) {
+        if (effects != null && length > 0) {
+            effects.write(sender, bytes, offset, length);
+        }
         if (direction != null) {
             flow.there.noteWritten(bytes, offset, length);
             direction.write(bytes, offset, length);

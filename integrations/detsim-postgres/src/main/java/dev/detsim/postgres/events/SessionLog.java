@@ -3,6 +3,7 @@ package dev.detsim.postgres.events;
 import dev.detsim.postgres.events.Messages.Message;
 import dev.detsim.servers.common.Event;
 import dev.detsim.servers.common.Overlaps;
+import dev.detsim.servers.common.TransactionLog;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Follows the messages of one connection, and describes its statements, lock waits and commits. */
@@ -19,8 +21,7 @@ public final class SessionLog {
     private static final Set<Integer> ENCRYPTION_REQUESTS = Set.of(80877103, 80877104);
     private static final int[] NONE = {};
 
-    private final String session;
-    private final Overlaps overlaps;
+    private final Supplier<TransactionLog> transactions;
     private final Messages fromClient = new Messages();
     private final Messages fromServer = new Messages();
     // These maps are never iterated.
@@ -30,7 +31,7 @@ public final class SessionLog {
     private final Map<String, Statement> portals = new HashMap<>();
     private final Deque<Request> pending = new ArrayDeque<>();
     private final List<Event> events = new ArrayList<>();
-    private Overlaps.@Nullable Transaction transaction;
+    private @Nullable TransactionLog transaction;
     private @Nullable Statement waiting;
     private String lastParsed = "";
     private int unansweredEncryptionRequests;
@@ -48,8 +49,16 @@ public final class SessionLog {
 
     /** Creates the log of the session with this name. */
     public SessionLog(String session, Overlaps overlaps) {
-        this.session = session;
-        this.overlaps = overlaps;
+        this(() -> overlaps.begin(session));
+    }
+
+    SessionLog(Supplier<TransactionLog> transactions) {
+        this.transactions = transactions;
+    }
+
+    /** Returns whether a message could not be decoded. */
+    boolean isBroken() {
+        return isBroken;
     }
 
     /** Returns the events of a step in which the backend got {@code input}, sent {@code output}, and then perhaps waited for a lock. */
@@ -123,7 +132,7 @@ public final class SessionLog {
     private void submit(Request request) {
         pending.add(request);
         if (transaction == null) {
-            transaction = overlaps.begin(session);
+            transaction = transactions.get();
         }
     }
 
@@ -193,7 +202,7 @@ public final class SessionLog {
         }
         if (isOutsideTransaction && transaction != null) {
             transaction.end().ifPresent(text -> events.add(new Event("overlap", text, true)));
-            transaction = pending.isEmpty() ? null : overlaps.begin(session);
+            transaction = pending.isEmpty() ? null : transactions.get();
         }
     }
 

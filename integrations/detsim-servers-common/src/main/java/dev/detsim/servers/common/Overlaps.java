@@ -27,7 +27,7 @@ public final class Overlaps {
     }
 
     /** The statements of one transaction. */
-    public final class Transaction {
+    public final class Transaction implements TransactionLog {
         private final String session;
         private final long began = ++clock;
         private final List<Line> lines = new ArrayList<>();
@@ -38,7 +38,7 @@ public final class Overlaps {
             this.session = session;
         }
 
-        /** Adds a finished statement. */
+        @Override
         public void add(SqlStatement statement) {
             lastOutcome = statement.outcome();
             if (lines.size() < KEPT_STATEMENTS || lastOutcome.equals("COMMIT")) {
@@ -47,6 +47,7 @@ public final class Overlaps {
         }
 
         /** Ends the transaction. If it completes the pattern, returns the interleaved statements. */
+        @Override
         public Optional<String> end() {
             return Overlaps.this.end(this);
         }

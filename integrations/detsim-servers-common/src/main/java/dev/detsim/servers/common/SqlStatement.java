@@ -12,7 +12,8 @@ public class SqlStatement {
     /** Frameworks list every column, which would push the table and the condition out of the report's line. */
     private static final Pattern MANY_COLUMNS =
             Pattern.compile("(?i)^(select )(?:[\\w.\"`]+, ?){2,}[\\w.\"`]+( from )");
-    private static final Pattern WRITE =
+    /** A verb, followed by its table as the first group. */
+    static final Pattern WRITE =
             Pattern.compile(
                     "(?i)\\b(?:insert into|replace into|merge into|delete from|(?<!for |do |key )update) ([\\w.\"`]+)");
     private static final Pattern LOCKING = Pattern.compile("\\bfor (no key |key )?(update|share)\\b");
@@ -21,7 +22,7 @@ public class SqlStatement {
     private List<String> firstRow = List.of();
     private long rows;
     private String outcome = "";
-    private boolean hasChangedRows;
+    private long changedRows;
 
     /** Creates a statement with this line of text. */
     public SqlStatement(String sql) {
@@ -52,7 +53,18 @@ public class SqlStatement {
     /** Takes a command tag such as {@code UPDATE 1}, or an error. A simple query has a tag for each of its commands. */
     public void completed(String tag) {
         outcome = tag;
-        hasChangedRows |= tag.matches("(INSERT 0|INSERT|REPLACE|UPDATE|DELETE|MERGE) [1-9]\\d*");
+        if (tag.matches("(INSERT 0|INSERT|REPLACE|UPDATE|DELETE|MERGE) \\d{1,18}")) {
+            changedRows += Long.parseLong(tag.substring(tag.lastIndexOf(' ') + 1));
+        }
+    }
+
+    /** Returns the number of rows that it has changed. A query can change rows too, and then returns them. */
+    long affectedRows() {
+        return Math.max(changedRows, rows);
+    }
+
+    boolean hasChangedRows() {
+        return changedRows > 0;
     }
 
     /** Returns the last tag or error, or an empty string while the statement runs. */
@@ -62,7 +74,7 @@ public class SqlStatement {
 
     /** Returns the tables that the statement has changed, as far as its text shows. */
     List<String> writtenTables() {
-        return !hasChangedRows ? List.of() : WRITE.matcher(lowercase()).results().map(write -> write.group(1)).toList();
+        return !hasChangedRows() ? List.of() : WRITE.matcher(lowercase()).results().map(write -> write.group(1)).toList();
     }
 
     /** Returns whether the statement reads a table without locking its rows. */

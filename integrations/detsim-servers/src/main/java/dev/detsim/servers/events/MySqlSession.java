@@ -1,19 +1,19 @@
 package dev.detsim.servers.events;
 
 import dev.detsim.servers.common.Event;
-import dev.detsim.servers.common.Overlaps;
 import dev.detsim.servers.common.SqlStatement;
+import dev.detsim.servers.common.TransactionLog;
 import java.util.Locale;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Reports the finished statements of one connection, and groups them into transactions. */
 final class MySqlSession {
-    private final Supplier<Overlaps.Transaction> transactions;
+    private final Supplier<TransactionLog> transactions;
     private final Observer observer;
-    private Overlaps.@Nullable Transaction transaction;
+    private @Nullable TransactionLog transaction;
 
-    MySqlSession(Supplier<Overlaps.Transaction> transactions, Observer observer) {
+    MySqlSession(Supplier<TransactionLog> transactions, Observer observer) {
         this.transactions = transactions;
         this.observer = observer;
     }
@@ -31,7 +31,7 @@ final class MySqlSession {
 
     void finished(SqlStatement statement, boolean isInTransaction) {
         observer.message(statement.result());
-        Overlaps.Transaction current = transaction == null ? transactions.get() : transaction;
+        TransactionLog current = transaction == null ? transactions.get() : transaction;
         current.add(statement);
         boolean isRoutine = statement.sql().matches("(?i)|(set|show|begin|start transaction)\\b.*|select @@.*");
         if (!isRoutine || statement.outcome().startsWith("ERROR")) {

@@ -63,6 +63,7 @@ final class RespDecoder implements SessionDecoder {
         }
         if (command != null && (confirms || !isPushed)) {
             pending.removeFirst();
+            observer.answered(command.value, reply);
             // Clients expect an error for SETINFO from a server before version 7.2.
             boolean hasFailed = reply.type() == '-' && !command.value.word(1).equals("SETINFO");
             if (hasFailed || !ROUTINE.matcher(start(command.value)).matches()) {

@@ -1,6 +1,6 @@
 package dev.detsim.servers.events;
 
-import dev.detsim.servers.common.Overlaps;
+import dev.detsim.servers.common.TransactionLog;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 interface SessionDecoder {
     /** Returns the decoder for a connection that begins with these bytes, or null. Any server that speaks a known protocol gets one. */
     static @Nullable SessionDecoder detect(byte[] first, boolean isFromClient, Observer observer,
-            Supplier<Overlaps.Transaction> transactions) {
+            Supplier<TransactionLog> transactions) {
         if (isFromClient) {
             return first[0] == '*' ? new RespDecoder(observer) : null;
         }

@@ -1,0 +1,127 @@
+package dev.detsim.core.world.handling;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.detsim.core.effect.SideEffect;
+import dev.detsim.core.plan.ExpectedEffects;
+import dev.detsim.core.time.Clock;
+import dev.detsim.core.trace.HandlingOracle;
+import dev.detsim.core.world.handling.EffectOracle.Difference;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Records the side effects of a run, and gives the service time to catch up before they are compared. */
+final class EffectComparison {
+    /** The time for which a test waits for effects that follow its last statement. */
+    private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(5);
+    /** The time for which a difference must last. It is longer than the period of a job that runs each minute. */
+    private static final long CATCH_UP_NANOS = TimeUnit.SECONDS.toNanos(70);
+
+    private final MainCode code;
+    private final Clock clock;
+    private final ErrorTiming timing;
+    private final ExpectedEffects expected;
+    private final EffectLog log;
+    /** The number of effects at the end of each test, by its time. */
+    private final TreeMap<Long, Integer> tests = new TreeMap<>();
+    private final Map<Integer, Expectations> expectations = new HashMap<>(); // never iterated
+    /** Whether the main code has used a client library. */
+    private boolean hasClients;
+    private @Nullable EffectOracle oracle;
+    private boolean hasCompared;
+    private Consumer<Verdicts> verdict = _ -> {};
+
+    EffectComparison(ExpectedEffects expected, MainCode code, Clock clock, ErrorTiming timing) {
+        this.expected = expected;
+        this.code = code;
+        this.clock = clock;
+        this.timing = timing;
+        log = new EffectLog(clock);
+    }
+
+    /** Returns the consumer of a request's effects. Call both in real mode. */
+    Consumer<SideEffect> request(Delegations.Origin origin) {
+        hasClients |= origin.step().isPresent() && origin.stack().isInLibrary();
+        return effect -> log.add(effect, origin);
+    }
+
+    /** Notes the error, and the step that gets it. */
+    void injected(ErrorPath error, Optional<OperationTracker.Step> step, Verdicts verdicts) {
+        oracle = new EffectOracle(code, log, expected.rows(), error, step, verdicts);
+    }
+
+    /** Returns whether the disturbed operation lacks an effect. */
+    boolean isIncomplete() {
+        return oracle != null && ErrorTiming.inRealMode(() -> !requireNonNull(oracle).missing().isEmpty());
+    }
+
+    /** Pauses the running thread while the service catches up. Call it after a test method, before its teardown. */
+    void methodEnds() {
+        if (hasClients && oracle == null) {
+            timing.pause(QUIET_NANOS);
+            tests.put(clock.now(), log.entries().size());
+        }
+        if (oracle != null && !hasCompared && !expected.rows().isEmpty()) {
+            hasCompared = true;
+            timing.awaitEndOfError();
+            timing.pause(QUIET_NANOS);
+            compare(oracle);
+        }
+    }
+
+    /** A count that still changes after two periods of catching up belongs to a periodic job. */
+    private void compare(EffectOracle own) {
+        Optional<Difference> found = ErrorTiming.inRealMode(own::look);
+        for (int period = 0; period < 2 && found.isPresent(); period++) {
+            Difference before = found.get();
+            for (long end = clock.now() + CATCH_UP_NANOS; found.isPresent() && clock.now() < end;) {
+                if (!timing.pause(QUIET_NANOS)) {
+                    return;
+                }
+                found = ErrorTiming.inRealMode(own::look);
+            }
+            if (found.isPresent() && found.get().count() == before.count()
+                    && found.get().row().kind().equals(before.row().kind())) {
+                report(own, found.get());
+                return;
+            }
+        }
+    }
+
+    private void report(EffectOracle own, Difference found) {
+        boolean stillPolls = own.latestPoll().filter(time -> time > clock.now() - CATCH_UP_NANOS / 2).isPresent();
+        if (found.oracle() != HandlingOracle.THREAD || !stillPolls) {
+            List<String> lines = ErrorTiming.inRealMode(() -> own.describe(found));
+            verdict = verdicts -> verdicts.add(found.oracle(), false, found.row().place(), lines);
+        }
+    }
+
+    /** Adds the difference that has lasted, if there is one. */
+    void judge(Verdicts verdicts) {
+        verdict.accept(verdicts);
+    }
+
+    /** Returns the expectation for an error at a step of this run, which has no error. */
+    ExpectedEffects expectedAt(Optional<OperationTracker.Step> step, long nanos) {
+        return Optional.ofNullable(tests.ceilingEntry(nanos))
+                .map(test -> expectations.computeIfAbsent(test.getValue(),
+                        count -> new Expectations(code, log.entries().subList(0, count))).at(step))
+                .orElse(ExpectedEffects.NONE);
+    }
+
+    /** Returns the keys of this run's effects. */
+    Stream<String> shapes() {
+        return log.entries().stream().map(EffectLog.Entry::shape);
+    }
+
+    List<String> opaque() {
+        return log.opaque();
+    }
+}

@@ -1,0 +1,90 @@
+package dev.detsim.core.world.handling;
+
+import dev.detsim.core.effect.SideEffect;
+import dev.detsim.core.effect.SideEffect.Trait;
+import dev.detsim.core.time.Clock;
+import dev.detsim.core.trace.Location;
+import dev.detsim.core.vm.SimThread;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** The side effects of a run, in the order in which the servers have committed them. Use it in real mode. */
+final class EffectLog {
+    private final Clock clock;
+    private final List<Entry> entries = new ArrayList<>();
+    private final Set<String> keys = new HashSet<>(); // never iterated
+    private final Set<String> opaque = new TreeSet<>();
+    private final Set<String> opaqueShapes = new HashSet<>(); // never iterated
+    // These maps have the latest time for each thread's number, and are never iterated.
+    private final Map<Integer, Long> acknowledgements = new HashMap<>();
+    private final Map<Integer, Long> polls = new HashMap<>();
+
+    /** An effect, with the thread and the code that have requested it. */
+    record Entry(SideEffect effect, Delegations.Origin origin, long nanos) {
+        /** Returns a text that is equal for effects that differ only in their generated values. */
+        String shape() {
+            return effect.kind() + " " + effect.words();
+        }
+
+        boolean has(Trait trait) {
+            return effect.traits().contains(trait);
+        }
+    }
+
+    EffectLog(Clock clock) {
+        this.clock = clock;
+    }
+
+    /** Adds an effect, unless it has the idempotency key of an earlier one. */
+    void add(SideEffect effect, Delegations.Origin origin) {
+        var entry = new Entry(effect, origin, clock.now());
+        switch (effect.type()) {
+            case ACKNOWLEDGEMENT -> acknowledgements.put(origin.thread().number, clock.now());
+            case POLL -> polls.put(origin.thread().number, clock.now());
+            case UNKNOWN -> {
+                if (origin.step().isPresent() && origin.stack().isInLibrary()) {
+                    opaque.add(effect.kind() + ", at " + Location.brief(origin.stack().place()));
+                    if (opaqueShapes.add(entry.shape())) {
+                        entries.add(entry);
+                    }
+                }
+            }
+            case TABLE, KEY, RECORD, REQUEST -> {
+                if (effect.key().isEmpty() || keys.add(effect.kind() + " " + effect.key())) {
+                    entries.add(entry);
+                }
+            }
+        }
+    }
+
+    List<Entry> entries() {
+        return entries;
+    }
+
+    /** Returns the number of rows, records or requests in some entries. */
+    static int count(Stream<Entry> entries) {
+        return (int) Math.min(entries.mapToLong(entry -> entry.effect.count()).sum(), 999_999_999);
+    }
+
+    /** Returns whether a consumer's thread has committed its position since some time. */
+    boolean hasAcknowledged(SimThread thread, long sinceNanos) {
+        return acknowledgements.getOrDefault(thread.number, -1L) >= sinceNanos;
+    }
+
+    /** Returns the time of a thread's latest poll; empty if it is no consumer. */
+    Optional<Long> latestPoll(SimThread thread) {
+        return Optional.ofNullable(polls.get(thread.number));
+    }
+
+    /** Returns the main code's statements and protocols that were not understood. */
+    List<String> opaque() {
+        return List.copyOf(opaque);
+    }
+}

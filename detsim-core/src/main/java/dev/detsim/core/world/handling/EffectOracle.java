@@ -1,0 +1,146 @@
+package dev.detsim.core.world.handling;
+
+import dev.detsim.core.effect.SideEffect;
+import dev.detsim.core.plan.ExpectedEffects.Row;
+import dev.detsim.core.trace.HandlingOracle;
+import dev.detsim.core.trace.Location;
+import dev.detsim.core.world.handling.EffectLog.Entry;
+import dev.detsim.core.world.handling.OperationTracker.Operation;
+import dev.detsim.core.world.handling.OperationTracker.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Compares the side effects of a run with those that its test has without the error. The disturbed operation must have all of its effects,
+ * or none. Use it in real mode.
+ *
+ * @param step the step that has got the error
+ */
+record EffectOracle(MainCode code, EffectLog log, List<Row> rows, ErrorPath error, Optional<Step> step, Verdicts verdicts) {
+    /** The write with which a relay marks the row of an outbox as sent. */
+    private static final Pattern SENT_FROM_OUTBOX = Pattern.compile("(update|delete from) \\S*(outbox|publication)\\S*");
+
+    /** A kind of effect whose count is wrong. */
+    record Difference(HandlingOracle oracle, Row row, int count) {
+    }
+
+    private Stream<Entry> entriesOf(Row row) {
+        return log.entries().stream().filter(entry -> entry.effect().kind().equals(row.kind()));
+    }
+
+    /** Returns how many of the operation's effects of a kind are there. A retry in any thread can have made up for them. */
+    private int present(Row row) {
+        return Math.clamp(EffectLog.count(entriesOf(row)) - row.earlier(), 0, row.own());
+    }
+
+    /** Returns the kinds of which the operation lacks some effects. */
+    List<Row> missing() {
+        return rows.stream().filter(row -> present(row) < row.own()).toList();
+    }
+
+    /** Returns the worst difference at this moment. */
+    Optional<Difference> look() {
+        return lookForMissing().or(() -> rows.stream().filter(row -> repeats(row) > row.total() && !isUndone(row))
+                .map(row -> new Difference(HandlingOracle.TWICE, row, repeats(row))).findFirst());
+    }
+
+    private Optional<Difference> lookForMissing() {
+        List<Row> missing = missing();
+        if (missing.isEmpty() || missing.stream().anyMatch(row -> SENT_FROM_OUTBOX.matcher(row.kind()).matches())
+                || reactions().anyMatch(this::mayCompensate)) {
+            return Optional.empty();
+        }
+        HandlingOracle oracle;
+        if (isAcknowledgedToBroker() || isAcknowledgedToCaller()) {
+            oracle = HandlingOracle.ACKNOWLEDGED;
+        } else if (rows.stream().anyMatch(this::hasBegun)) {
+            oracle = HandlingOracle.PARTIAL;
+        } else if (latestPoll().isPresent()) {
+            oracle = HandlingOracle.THREAD;
+        } else {
+            return Optional.empty();
+        }
+        return Optional.of(new Difference(oracle, missing.getFirst(), present(missing.getFirst())));
+    }
+
+    private Stream<Operation> operations() {
+        return step.stream().flatMap(Step::withParents).map(Step::operation);
+    }
+
+    /** Returns the time of the latest poll, if a consumer has started the operation. */
+    Optional<Long> latestPoll() {
+        return operations().flatMap(operation -> log.latestPoll(operation.thread).stream()).findFirst();
+    }
+
+    /** A later operation of the test can have effects of the same kind. */
+    private boolean hasBegun(Row row) {
+        return present(row) > 0 && entriesOf(row).flatMap(entry -> entry.origin().step().stream())
+                .anyMatch(other -> operations().anyMatch(own -> own.entry.equals(other.operation().entry)));
+    }
+
+    private boolean isAcknowledgedToBroker() {
+        return operations().anyMatch(operation -> log.hasAcknowledged(operation.thread, operation.startNanos));
+    }
+
+    /** A handler that does more than log may have told the caller, and so may a future that the main code returns. */
+    private boolean isAcknowledgedToCaller() {
+        if (operations().noneMatch(operation -> operation.hasCaller) || error.hasLeftMainCode()) {
+            return false;
+        }
+        return error.absorber().map(handler -> !handler.reacts()).orElseGet(() -> error.isUnnoticed()
+                && error.stack.main().stream().noneMatch(frame -> code.codeAt(frame).returnsFuture()));
+    }
+
+    /** Returns the service's effects after the error that the run without it does not have. */
+    private Stream<Entry> reactions() {
+        return log.entries().stream().filter(entry -> {
+            OwnStack stack = entry.origin().stack();
+            boolean mayBeOfTest = !stack.own().isEmpty() || entry.effect().type() == SideEffect.Type.REQUEST;
+            return entry.nanos() >= error.nanos && (entry.origin().step().isPresent() || !mayBeOfTest)
+                    && !verdicts.isUsual(entry.shape()) && !Expectations.isBestEffort(entry.effect());
+        });
+    }
+
+    /** A compensation, a dead letter and a note for a later retry all count. A counter of failures does not. */
+    private boolean mayCompensate(Entry reaction) {
+        return reaction.effect().type() != SideEffect.Type.KEY
+                || rows.stream().anyMatch(row -> row.own() > 0 && hasResourceOf(row, reaction));
+    }
+
+    private static boolean hasResourceOf(Row row, Entry entry) {
+        return row.kind().endsWith(" " + entry.effect().resource());
+    }
+
+    /** Returns the number of effects of a kind that must not be repeated. */
+    private int repeats(Row row) {
+        return EffectLog.count(entriesOf(row)
+                .filter(entry -> !entry.has(SideEffect.Trait.REPEATABLE) && verdicts.isUsual(entry.shape())));
+    }
+
+    private boolean isUndone(Row row) {
+        boolean isRequest = entriesOf(row).anyMatch(entry -> entry.effect().type() == SideEffect.Type.REQUEST);
+        return reactions().anyMatch(reaction -> isRequest ? reaction.effect().type() == SideEffect.Type.REQUEST
+                : hasResourceOf(row, reaction));
+    }
+
+    /** Returns the description of a difference, followed by a table of the operation's effects. */
+    List<String> describe(Difference found) {
+        boolean isTwice = found.oracle == HandlingOracle.TWICE;
+        var shown = rows.stream().filter(row -> row.own() > 0 || row.equals(found.row)).toList();
+        String format = "%-" + shown.stream().mapToInt(row -> Math.max(6, row.kind().length())).max().orElseThrow()
+                + "s  %8s  %5s  %s";
+        var lines = new ArrayList<>(List.of(switch (found.oracle) {
+            case TWICE -> "an effect is repeated, and no idempotency key identifies the repeat";
+            case PARTIAL -> "some effects are there, and others never come";
+            case THREAD -> "the consumer polls no more, and the effects of its record never come";
+            default -> (isAcknowledgedToBroker() ? "the consumer commits its offset" : "the caller gets no error")
+                    + ", but an effect never comes";
+        }, format.formatted("effect", "no error", "error", "caused by")));
+        shown.forEach(row -> lines.add(format.formatted(row.kind(), isTwice ? row.total() : row.own(),
+                isTwice ? EffectLog.count(entriesOf(row)) : present(row), Location.brief(row.place()))));
+        return lines;
+    }
+}

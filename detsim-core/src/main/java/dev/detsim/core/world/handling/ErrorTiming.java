@@ -1,0 +1,86 @@
+package dev.detsim.core.world.handling;
+
+import dev.detsim.Fault;
+import dev.detsim.core.time.Clock;
+import dev.detsim.core.vm.Stepper;
+import dev.detsim.core.vm.Threads;
+import dev.detsim.core.world.injection.Effects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/** Decides how long an error lasts, and pauses the test so that the main code can react to it. */
+final class ErrorTiming {
+    /** The time for which a lasting error lasts, as in the search by call site. */
+    static final long LASTING_NANOS = TimeUnit.MILLISECONDS.toNanos(2_400);
+    /** The time after which it ends even if a client still retries. Kafka's producer gives up after 120 s. */
+    private static final long LONGEST_NANOS = TimeUnit.SECONDS.toNanos(130);
+    /** The time for which the test waits after an error in the background, and again after its end. */
+    static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final MainCode code;
+    private final Threads threads;
+    private final Clock clock;
+    private final Stepper stepper;
+    private final Effects effects;
+
+    ErrorTiming(MainCode code, Threads threads, Clock clock, Stepper stepper, Effects effects) {
+        this.code = code;
+        this.threads = threads;
+        this.clock = clock;
+        this.stepper = stepper;
+        this.effects = effects;
+    }
+
+    static <T> T inRealMode(Supplier<T> work) {
+        DetsimMode.enterReal();
+        try {
+            return work.get();
+        } finally {
+            DetsimMode.exitReal();
+        }
+    }
+
+    /** Ends a lasting error once {@code goesOn} is false, which is asked at intervals. */
+    void endLater(Fault injected, ErrorPath path, BooleanSupplier goesOn) {
+        var _ = clock.after(LASTING_NANOS, () -> {
+            if (!effects.errors.isEmpty() && clock.now() - path.nanos < LONGEST_NANOS && goesOn.getAsBoolean()) {
+                endLater(injected, path, goesOn);
+            } else {
+                injected.close();
+            }
+        });
+    }
+
+    /** A test that expects success would tear everything down before a background thread has shown its reaction. */
+    @SuppressWarnings("ReferenceEquality")
+    void pauseTest(ErrorPath path, Runnable beforeItResumes) {
+        threads.list().stream()
+                .filter(other -> other != path.thread && (other.number == 0 || code.of(other).isDriver()))
+                .forEach(driver -> stepper.turns.delay(driver.state, PAUSE_NANOS));
+        var _ = clock.after(PAUSE_NANOS - 1, beforeItResumes);
+    }
+
+    /** Pauses the running thread, and returns whether it could be paused. */
+    boolean pause(long nanos) {
+        long end = clock.now() + nanos;
+        effects.pauseUntil(end);
+        return clock.now() >= end;
+    }
+
+    /** Pauses the running thread until the error has ended. */
+    void awaitEndOfError() {
+        for (long waited = 0; !effects.errors.isEmpty() && waited < LONGEST_NANOS; waited += LASTING_NANOS) {
+            var _ = pause(LASTING_NANOS);
+        }
+        effects.errors.clear();
+    }
+
+    /** Pauses the running thread for as long as something is open, but at most for {@link #PAUSE_NANOS}. */
+    void settle(BooleanSupplier isOpen) {
+        long start = clock.now();
+        for (long wait = PAUSE_NANOS >> 6; isOpen.getAsBoolean() && wait <= PAUSE_NANOS; wait <<= 2) {
+            effects.pauseUntil(start + wait);
+        }
+    }
+}

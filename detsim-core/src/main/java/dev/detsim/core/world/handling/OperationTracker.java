@@ -1,0 +1,104 @@
+package dev.detsim.core.world.handling;
+
+import dev.detsim.core.time.Clock;
+import dev.detsim.core.vm.SimThread;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Divides the work of the main code into operations. An operation lasts from a call into the main code, by a test or a framework, until its
+ * thread is seen outside that call. Use it in real mode.
+ */
+final class OperationTracker {
+    /** Maximum number of operations that are followed back. A task that submits its successor has an endless chain. */
+    private static final int LONGEST_CHAIN = 8;
+
+    private final MainCode code;
+    private final Clock clock;
+    // These maps have the threads' numbers, and are never iterated.
+    private final Map<Integer, Operation> running = new HashMap<>();
+    /** The step that has handed work to an idle thread. */
+    private final Map<Integer, Step> handedOver = new HashMap<>();
+    /** The threads that have read a request, or have been woken by one that has. */
+    private final BitSet servers = new BitSet();
+    private long sequence;
+
+    /** One call into the main code. */
+    static final class Operation {
+        final SimThread thread;
+        final String entry;
+        final long startNanos;
+        /** Whether a test or a client waits for its result. */
+        final boolean hasCaller;
+        /** The step of another operation that has handed over this work, as to an executor. */
+        final Optional<Step> parent;
+        private @Nullable Step latest;
+
+        private Operation(SimThread thread, String entry, long startNanos, boolean hasCaller, Optional<Step> parent) {
+            this.thread = thread;
+            this.entry = entry;
+            this.startNanos = startNanos;
+            this.hasCaller = hasCaller;
+            this.parent = parent;
+        }
+    }
+
+    /** The consecutive events of an operation that have the same stack. {@code sequence} orders the steps of all operations. */
+    record Step(Operation operation, long stack, long sequence) {
+        /** Returns this step, followed by those that have handed over its work. */
+        Stream<Step> withParents() {
+            return Stream.iterate(Optional.of(this), Optional::isPresent, step -> step.orElseThrow().operation.parent)
+                    .map(Optional::orElseThrow).limit(LONGEST_CHAIN);
+        }
+    }
+
+    OperationTracker(MainCode code, Clock clock) {
+        this.code = code;
+        this.clock = clock;
+    }
+
+    /** Notes the stack of a thread, and returns its step; empty if the main code does not make that call. */
+    Optional<Step> at(SimThread thread, OwnStack stack) {
+        if (stack.entry().isEmpty()) {
+            running.remove(thread.number);
+        }
+        if (!stack.isOfMain()) {
+            return Optional.empty();
+        }
+        Operation operation = running.get(thread.number);
+        if (operation == null || !operation.entry.equals(stack.entry())) {
+            operation = new Operation(thread, stack.entry(), clock.now(),
+                    !stack.callers().isEmpty() || servers.get(thread.number),
+                    Optional.ofNullable(handedOver.remove(thread.number)).filter(_ -> stack.callers().isEmpty()));
+            running.put(thread.number, operation);
+        }
+        if (operation.latest == null || operation.latest.stack != stack.id()) {
+            operation.latest = new Step(operation, stack.id(), ++sequence);
+        }
+        return Optional.of(operation.latest);
+    }
+
+    /** Notes that a thread has read a request. */
+    void serves(SimThread thread) {
+        servers.set(thread.number);
+    }
+
+    /** Notes that a thread wakes or starts another one, at a step or outside the main code. */
+    void wakes(SimThread waker, Optional<Step> step, SimThread woken) {
+        if (step.isEmpty()) {
+            handedOver.remove(woken.number);
+            servers.set(woken.number, servers.get(woken.number) || servers.get(waker.number));
+        } else if (!running.containsKey(woken.number) || isIdle(code.of(woken))) {
+            running.remove(woken.number);
+            handedOver.put(woken.number, step.get());
+        }
+    }
+
+    private static boolean isIdle(OwnStack waiting) {
+        return waiting.entry().isEmpty() || (waiting.isInMain() && waiting.jdkCall().matches(".*\\.(take|poll)\\w*"));
+    }
+}

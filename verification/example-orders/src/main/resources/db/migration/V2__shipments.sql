@@ -1,0 +1,1 @@
+create table shipment (order_id text primary key, tracking uuid not null, created timestamptz not null);
