@@ -52,6 +52,8 @@ final class Driver {
     final Subject subject;
     private final Runs runs;
     private final Function<Subject, Trial> trials;
+    /** No run without an error is cut off before this time, because the first runs of a JVM also load the frameworks. */
+    private final Deadline warmUp;
     private @Nullable Base base;
 
     /**
@@ -64,7 +66,8 @@ final class Driver {
             Optional<String> cutOff, boolean escapes, Map<String, Boolean> verdicts) {
     }
 
-    Driver(Subject owner, Subject subject, Runs runs, Function<Subject, Trial> trials) {
+    Driver(Subject owner, Subject subject, Runs runs, Function<Subject, Trial> trials, Deadline warmUp) {
+        this.warmUp = warmUp;
         this.owner = owner;
         this.subject = subject;
         this.runs = runs;
@@ -98,7 +101,8 @@ final class Driver {
             return options;
         }
         var most = Collections.max(
-                List.of(LEAST_TIME_TO_LIST, runs.deadline().share(subject.equals(owner) ? CLASS_SHARES : TEST_SHARES)));
+                List.of(LEAST_TIME_TO_LIST, warmUp.remaining(),
+                        runs.deadline().share(subject.equals(owner) ? CLASS_SHARES : TEST_SHARES)));
         return options.cutOffAfter(new CutOff(Deadline.NONE.remaining(), most));
     }
 

@@ -24,8 +24,10 @@ import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.sweep.Sweep;
 import dev.detsim.runner.sweep.Tally;
 import dev.detsim.runner.trial.Trial;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -46,11 +48,14 @@ public final class HandlingSearch {
     private static final int BATCH = 32;
     /** Number of cases that may leave a thread in this JVM before the search ends. */
     private static final int MOST_LEFTOVERS = 5;
+    /** The real time that a JVM may need for its first run of a service. It gets at most half of the budget. */
+    private static final Duration WARM_UP = Duration.ofSeconds(60);
 
     private final Runs runs;
     private final Function<Subject, Trial> trials;
     private final Unit shard;
     private final Listener listener;
+    private final Deadline warmUp;
     private final HandlingAgenda agenda = new HandlingAgenda();
     private final Deque<Driver> unlisted = new ArrayDeque<>();
     private final List<Driver> tests = new ArrayList<>();
@@ -83,11 +88,13 @@ public final class HandlingSearch {
         this.trials = trials;
         this.shard = shard;
         this.listener = listener;
+        Duration rest = runs.deadline().remaining().minus(WARM_UP);
+        warmUp = runs.deadline().reserving(Collections.max(List.of(rest, runs.deadline().share(2))));
     }
 
     /** Runs the search. While classes are left to list, they and the cases get half of the remaining time in turn. */
     public HandlingResults run(List<Subject> subjects) {
-        subjects.forEach(own -> unlisted.add(new Driver(own, own, runs, trials)));
+        subjects.forEach(own -> unlisted.add(new Driver(own, own, runs, trials, warmUp)));
         var classes = List.copyOf(unlisted);
         var _ = classes.getFirst().base(); // As any other search, it makes one run even if no time is left.
         while (!unlisted.isEmpty() && !isOver()) {
@@ -146,7 +153,7 @@ public final class HandlingSearch {
             if (!whole.base().passes() || !whole.base().survey().sites().isEmpty()) {
                 var drivers = new HashMap<Subject, Driver>();
                 whole.subject.singleTests().forEach((id, test) -> parts.put(id,
-                        drivers.computeIfAbsent(test, _ -> new Driver(whole.owner, test, runs, trials))));
+                        drivers.computeIfAbsent(test, _ -> new Driver(whole.owner, test, runs, trials, warmUp))));
             }
             parts.forEach((id, test) -> {
                 if (!whole.base().passes() && verdictOf(whole, id).isEmpty() && !isSlow(whole, id) && !slice.isOver()) {

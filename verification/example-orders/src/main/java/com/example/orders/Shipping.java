@@ -1,5 +1,6 @@
 package com.example.orders;
 
+import java.net.http.HttpClient;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Executor;
@@ -7,6 +8,7 @@ import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
+import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.listener.DefaultErrorHandler;
@@ -29,7 +31,8 @@ class Shipping {
         this.database = database;
         this.background = background;
         this.bug = bug;
-        provider = RestClient.create(url);
+        var http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+        provider = RestClient.builder().baseUrl(url).requestFactory(new JdkClientHttpRequestFactory(http)).build();
     }
 
     /** Spring's default drops a record after ten attempts. */

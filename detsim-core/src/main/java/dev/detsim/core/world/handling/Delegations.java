@@ -16,6 +16,8 @@ final class Delegations {
     private final MainCode code;
     private final Threads threads;
     private final OperationTracker operations;
+    /** Whether a thread that waits for its own socket has handed over no work. Plans without side effects have counted such work. */
+    private final boolean ignoresOwnSockets;
     private final WorkOrigins<Origin> starters = new WorkOrigins<>();
     private final WorkOrigins<Origin> wakers = new WorkOrigins<>();
     /** The thread that has made each thread runnable, or has last blocked while it was. */
@@ -27,7 +29,8 @@ final class Delegations {
     record Origin(SimThread thread, OwnStack stack, Optional<OperationTracker.Step> step) {
     }
 
-    Delegations(MainCode code, Threads threads, OperationTracker operations) {
+    Delegations(MainCode code, Threads threads, OperationTracker operations, boolean ignoresOwnSockets) {
+        this.ignoresOwnSockets = ignoresOwnSockets;
         this.operations = operations;
         this.code = code;
         this.threads = threads;
@@ -42,6 +45,7 @@ final class Delegations {
     /** Notes that the running thread wakes another one. */
     void wakes(SimThread running, OwnStack stack, SimThread woken) {
         lastSignals.put(woken.number, running);
+        operations.delegates(stack);
         operations.wakes(running, operations.at(running, stack), woken);
         handOver(running, stack, woken, wakers);
     }
@@ -51,7 +55,7 @@ final class Delegations {
         var runnable = threads.list().stream().filter(other -> other.state.isReady() && other.process == blocked.process
                 && !ofProject.get(other.number) && !hasMainWorkFrom(other, blocked)).toList();
         OwnStack stack = runnable.isEmpty() ? null : code.of(blocked);
-        if (stack != null && !stack.own().isEmpty()) {
+        if (stack != null && !stack.own().isEmpty() && !(ignoresOwnSockets && stack.isAtOwnSocket())) {
             var origin = new Origin(blocked, stack, operations.at(blocked, stack));
             runnable.forEach(other -> {
                 wakers.assign(other, origin);
@@ -89,7 +93,8 @@ final class Delegations {
         return (isOutgoing ? wakers : starters).originOf(running)
                 .filter(origin -> stack.own().isEmpty() && origin.stack.isOfMain())
                 .map(origin -> new Origin(running, stack.workingFor(origin.stack),
-                        origin.step.filter(_ -> isOutgoing && !stack.isDriver() && !stack.isExempt())))
+                        origin.step.filter(_ -> isOutgoing && !stack.isDriver() && !stack.isExempt())
+                                .filter(step -> !operations.hasRival(step))))
                 .orElse(own);
     }
 

@@ -27,18 +27,20 @@ final class EffectComparison {
     private final MainCode code;
     private final Clock clock;
     private final ErrorTiming timing;
+    private final OperationTracker operations;
     private final ExpectedEffects expected;
     private final EffectLog log;
     /** The number of effects at the end of each test, by its time. */
     private final TreeMap<Long, Integer> tests = new TreeMap<>();
     private final Map<Integer, Expectations> expectations = new HashMap<>(); // never iterated
-    /** Whether the main code has used a client library. */
-    private boolean hasClients;
     private @Nullable EffectOracle oracle;
     private boolean hasCompared;
-    private Consumer<Verdicts> verdict = _ -> {};
+    private boolean hasLasted;
+    private boolean hasStoppedPolling;
 
-    EffectComparison(ExpectedEffects expected, MainCode code, Clock clock, ErrorTiming timing) {
+    EffectComparison(ExpectedEffects expected, MainCode code, Clock clock, ErrorTiming timing,
+            OperationTracker operations) {
+        this.operations = operations;
         this.expected = expected;
         this.code = code;
         this.clock = clock;
@@ -48,8 +50,12 @@ final class EffectComparison {
 
     /** Returns the consumer of a request's effects. Call both in real mode. */
     Consumer<SideEffect> request(Delegations.Origin origin) {
-        hasClients |= origin.step().isPresent() && origin.stack().isInLibrary();
-        return effect -> log.add(effect, origin);
+        operations.delegates(origin.stack());
+        return effect -> {
+            if (!hasLasted) { // The teardown and later tests do not count.
+                log.add(effect, origin);
+            }
+        };
     }
 
     /** Notes the error, and the step that gets it. */
@@ -64,7 +70,7 @@ final class EffectComparison {
 
     /** Pauses the running thread while the service catches up. Call it after a test method, before its teardown. */
     void methodEnds() {
-        if (hasClients && oracle == null) {
+        if ((operations.hasClients() || log.hasEffectOfMainCode()) && oracle == null) {
             timing.pause(QUIET_NANOS);
             tests.put(clock.now(), log.entries().size());
         }
@@ -89,23 +95,20 @@ final class EffectComparison {
             }
             if (found.isPresent() && found.get().count() == before.count()
                     && found.get().row().kind().equals(before.row().kind())) {
-                report(own, found.get());
+                hasLasted = true;
+                hasStoppedPolling = own.latestPoll().filter(time -> time < clock.now() - CATCH_UP_NANOS / 2).isPresent();
                 return;
             }
         }
     }
 
-    private void report(EffectOracle own, Difference found) {
-        boolean stillPolls = own.latestPoll().filter(time -> time > clock.now() - CATCH_UP_NANOS / 2).isPresent();
-        if (found.oracle() != HandlingOracle.THREAD || !stillPolls) {
-            List<String> lines = ErrorTiming.inRealMode(() -> own.describe(found));
-            verdict = verdicts -> verdicts.add(found.oracle(), false, found.row().place(), lines);
-        }
-    }
-
-    /** Adds the difference that has lasted, if there is one. */
+    /** Adds the difference that has lasted. Only now is it known whether the test has got the error. */
     void judge(Verdicts verdicts) {
-        verdict.accept(verdicts);
+        if (oracle != null && hasLasted) {
+            EffectOracle own = oracle;
+            own.look().filter(found -> found.oracle() != HandlingOracle.THREAD || hasStoppedPolling)
+                    .ifPresent(found -> verdicts.add(found.oracle(), false, found.row().place(), own.describe(found)));
+        }
     }
 
     /** Returns the expectation for an error at a step of this run, which has no error. */

@@ -68,6 +68,10 @@ final class EffectLog {
         return entries;
     }
 
+    boolean hasEffectOfMainCode() {
+        return entries.stream().anyMatch(entry -> entry.origin.step().isPresent());
+    }
+
     /** Returns the number of rows, records or requests in some entries. */
     static int count(Stream<Entry> entries) {
         return (int) Math.min(entries.mapToLong(entry -> entry.effect.count()).sum(), 999_999_999);

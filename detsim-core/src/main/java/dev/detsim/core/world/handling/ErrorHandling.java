@@ -62,9 +62,9 @@ public final class ErrorHandling implements Calls, SymptomLog.Observer, TestLog.
         calls = new MainCalls(code, clock);
         timing = new ErrorTiming(code, threads, clock, stepper, effects);
         operations = new OperationTracker(code, clock);
-        delegations = new Delegations(code, threads, operations);
         comparison = settings.get(PlanSettings.Option.EFFECTS).flatMap(ExpectedEffects::parse)
-                .map(expected -> new EffectComparison(expected, code, clock, timing));
+                .map(expected -> new EffectComparison(expected, code, clock, timing, operations));
+        delegations = new Delegations(code, threads, operations, comparison.isPresent());
         judge = new HandlingJudge(settings, code, threads, comparison);
     }
 

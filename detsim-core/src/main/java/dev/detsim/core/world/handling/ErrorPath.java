@@ -55,6 +55,7 @@ final class ErrorPath {
     /** The exceptions that the error has caused, although they do not name it. */
     private final List<Throwable> replacements = new ArrayList<>();
     private @Nullable Throwable first;
+    private boolean hasOtherException;
     private int followed;
 
     ErrorPath(MainCode code, SimThread thread, IoCall io, MainCallError planned, OwnStack stack, Clock clock) {
@@ -75,7 +76,13 @@ final class ErrorPath {
 
     /** Returns whether it is an error of a library's thread that no thread of the main code has got as an exception. */
     boolean isUnnoticed() {
-        return isAsynchronous && handlers.isEmpty() && !hasLeftMainCode() && (!isDelegated || first == null);
+        return isAsynchronous && handlers.isEmpty() && !hasLeftMainCode() && !hasOtherException
+                && (!isDelegated || first == null);
+    }
+
+    /** Notes an exception that has left a library. Unless a test has thrown it, it may report the error in other words. */
+    void mayBeReportedBy(Throwable thrown) {
+        hasOtherException |= CauseChain.of(thrown).map(code::of).anyMatch(own -> own.own().isEmpty() || own.isOfMain());
     }
 
     /** Returns whether the code that has called the main code has got an exception. */
@@ -123,6 +130,12 @@ final class ErrorPath {
     @SuppressWarnings("ReferenceEquality")
     void caught(SimThread running, Throwable thrown) {
         boolean isOwnThread = running == thread;
+        if (isOwnThread && isDelegated && isUnnoticed()) {
+            OwnStack catcher = code.here();
+            if (catcher.isInMain() || catcher.main().isEmpty()) {
+                mayBeReportedBy(thrown);
+            }
+        }
         boolean isError = isIn(thrown) || (isOwnThread && isReplacedBy(thrown));
         if ((!isError && !(thrown instanceof IOException)) || followed++ > MOST) {
             return;
@@ -156,14 +169,16 @@ final class ErrorPath {
         return handlers.stream().anyMatch(earlier -> earlier.frame.equals(handler));
     }
 
-    /** Returns whether the error's last handler has thrown this exception, or the code that has got a result such as false from the call. */
+    /** Returns whether the error's last handler has thrown this exception, the library that has caught it, or the code that has got a result such as false from the call. */
     private boolean isReplacedBy(Throwable thrown) {
         if (followed > MOST) {
             return false;
         }
         OwnStack own = code.of(thrown);
         boolean isReplacement = last().map(handler -> own.main().stream().anyMatch(handler::contains))
-                .orElseGet(() -> first == null && (isDelegated || thrown instanceof IOException) && isInCall(own));
+                .orElseGet(() -> first == null ? (isDelegated || thrown instanceof IOException) && isInCall(own)
+                        : !stack.isInMain() && !hasReachedFramework && !hasReachedTest && !own.main().isEmpty()
+                                && own.own().equals(stack.own()));
         if (isReplacement) {
             replacements.add(thrown);
         }

@@ -75,11 +75,12 @@ final class Expectations {
     }
 
     /** A thread can enter the main code several times without being seen outside. Each repeat of the first effect therefore starts anew. */
+    @SuppressWarnings("ReferenceEquality") // The effects of one batch have the same origin.
     private Stream<Entry> effectsAround(Step step) {
         List<Entry> all = byOperation.getOrDefault(step.operation(), List.of());
         var part = new ArrayList<Entry>();
         for (Entry entry : all) {
-            boolean startsAnew = !part.isEmpty() && stepOf(entry).sequence() > stepOf(part.getFirst()).sequence()
+            boolean startsAnew = !part.isEmpty() && entry.origin() != part.getFirst().origin()
                     && stepOf(entry).stack() == stepOf(all.getFirst()).stack()
                     && entry.effect().kind().equals(all.getFirst().effect().kind());
             if (startsAnew && stepOf(entry).sequence() > step.sequence()) {
@@ -92,13 +93,15 @@ final class Expectations {
         return part.stream();
     }
 
-    /** Returns the innermost line at which an effect's stack parts from that of another effect, since a shared helper explains nothing. */
+    /** Returns the innermost line at which an effect's stack parts from that of another effect, or else the outermost. A helper serves many operations. */
     private static StackTraceElement placeOf(Entry entry, List<Entry> ofOperation) {
         OwnStack stack = entry.origin().stack();
         var others = ofOperation.stream().filter(other -> !other.effect().kind().equals(entry.effect().kind()))
                 .flatMap(other -> other.origin().stack().main().stream()).distinct().toList();
         return stack.main().stream().filter(frame -> others.stream().anyMatch(
                 other -> OwnStack.isSameMethod(frame, other) && frame.getLineNumber() != other.getLineNumber()))
-                .findFirst().orElse(stack.place());
+                .findFirst().or(() -> stack.main().reversed().stream()
+                        .filter(frame -> !frame.getMethodName().startsWith("doFilter")).findFirst())
+                .orElse(stack.place());
     }
 }

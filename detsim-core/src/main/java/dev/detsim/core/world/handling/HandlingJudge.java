@@ -92,6 +92,8 @@ final class HandlingJudge {
         exceptions.add(thread, failure);
         if (error != null && error.hasCaused(failure)) {
             error.hasReachedTest = true;
+        } else if (error != null) {
+            error.mayBeReportedBy(failure);
         }
         firstFailure = firstFailure == null ? failure : firstFailure;
     }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,8 @@ final class MainCode {
     /** The end of the name of a subclass in which Spring or Quarkus runs a method's interceptors, such as that of its transaction. */
     private static final Pattern INTERCEPTED =
             Pattern.compile("(\\$\\$(SpringCGLIB|EnhancerBySpringCGLIB).*|_Subclass)$");
+    /** Each frame as its source has it; empty if it is hidden. All cases of a search have the same frames. It is never iterated. */
+    private static final Map<StackTraceElement, Optional<StackTraceElement>> SHOWN = new ConcurrentHashMap<>();
 
     private final Threads threads;
     private final MainNames names;
@@ -86,8 +89,7 @@ final class MainCode {
         boolean isDriver = false;
         boolean isIntercepted = false;
         String jdkCall = "";
-        var frames = Stream.of(stack).filter(each -> Location.isShown(each) && !each.getMethodName().startsWith("access$"))
-                .map(Location::original).toList();
+        var frames = Stream.of(stack).flatMap(frame -> SHOWN.computeIfAbsent(frame, MainCode::shown).stream()).toList();
         for (var shown : frames) {
             var target = own.isEmpty() ? interceptedBy(shown) : Optional.<StackTraceElement>empty();
             var frame = target.orElse(shown);
@@ -112,6 +114,11 @@ final class MainCode {
         return new OwnStack(CallStacks.hash(List.copyOf(hashed)), List.copyOf(main), List.copyOf(own),
                 !main.isEmpty() && !isIntercepted && hashed.getFirst().equals(main.getFirst()), isExempt,
                 isDriver, jdkCall, entryOf(frames));
+    }
+
+    private static Optional<StackTraceElement> shown(StackTraceElement frame) {
+        return Optional.of(frame).filter(own -> Location.isShown(own) && !own.getMethodName().startsWith("access$"))
+                .map(Location::original);
     }
 
     /** An interceptor counts as its method, because it also runs the callbacks after a commit. */

@@ -4,8 +4,10 @@ import dev.detsim.core.time.Clock;
 import dev.detsim.core.vm.SimThread;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,13 +21,13 @@ final class OperationTracker {
 
     private final MainCode code;
     private final Clock clock;
-    // These maps have the threads' numbers, and are never iterated.
-    private final Map<Integer, Operation> running = new HashMap<>();
+    private final Map<Integer, Operation> running = new TreeMap<>();
     /** The step that has handed work to an idle thread. */
-    private final Map<Integer, Step> handedOver = new HashMap<>();
+    private final Map<Integer, Step> handedOver = new HashMap<>(); // never iterated
     /** The threads that have read a request, or have been woken by one that has. */
     private final BitSet servers = new BitSet();
     private long sequence;
+    private boolean hasClients;
 
     /** One call into the main code. */
     static final class Operation {
@@ -82,6 +84,16 @@ final class OperationTracker {
         return Optional.of(operation.latest);
     }
 
+    /** Notes that the main code sends a request, or hands work to another thread. */
+    void delegates(OwnStack stack) {
+        hasClients |= stack.isOfMain() && stack.isInLibrary();
+    }
+
+    /** Returns whether the main code has done that through a library, so that effects may follow. */
+    boolean hasClients() {
+        return hasClients;
+    }
+
     /** Notes that a thread has read a request. */
     void serves(SimThread thread) {
         servers.set(thread.number);
@@ -96,6 +108,22 @@ final class OperationTracker {
             running.remove(woken.number);
             handedOver.put(woken.number, step.get());
         }
+    }
+
+    /** Returns whether another operation waits inside a library, so that the library's threads may be working for either. */
+    @SuppressWarnings("ReferenceEquality")
+    boolean hasRival(Step step) {
+        for (Operation other : List.copyOf(running.values())) {
+            if (other.thread != step.operation.thread) {
+                OwnStack stack = code.of(other.thread);
+                if (stack.entry().isEmpty()) {
+                    running.remove(other.thread.number);
+                } else if (stack.isOfMain() && stack.isInLibrary() && !stack.isAtOwnSocket()) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     private static boolean isIdle(OwnStack waiting) {

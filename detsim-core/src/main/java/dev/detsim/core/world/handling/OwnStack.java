@@ -32,6 +32,11 @@ record OwnStack(long id, List<StackTraceElement> main, List<StackTraceElement> o
         return !isInMain || jdkCall.contains("Http");
     }
 
+    /** Returns whether the thread itself uses a socket, and so does not wait for another thread to do that. */
+    boolean isAtOwnSocket() {
+        return jdkCall.contains("Socket") || jdkCall.contains("Selector");
+    }
+
     /** Returns the innermost frame of the main code. */
     StackTraceElement place() {
         return main.getFirst();

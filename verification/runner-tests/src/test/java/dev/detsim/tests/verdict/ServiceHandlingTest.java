@@ -30,6 +30,7 @@ class ServiceHandlingTest {
     @ParameterizedTest
     @CsvSource({"transactionStays, strong, LEAK, sellAndLeak, the JDBC connection of a transaction is never closed",
         "retryMeetsItsOwnRequest, strong, CRASH, receipt, receive from",
+        "rethrowsInVain, weak, SILENCE, saveAndCleanUp, goes on as if",
         "consumerEnds, strong, THREAD, consume, has left its loop",
         "consumerEndsAtAStub, weak, THREAD, consume, has left its loop"})
     void aBrokenProgramHasOneFinding(String test, String level, HandlingOracle oracle, String method, String detail)

@@ -21,7 +21,7 @@ record ServicePrograms(HttpClient client, URI server) {
     /** Returns the number of requests that the server has got. */
     int charge() throws IOException, InterruptedException {
         var request = HttpRequest.newBuilder(server).POST(HttpRequest.BodyPublishers.noBody())
-                .timeout(Duration.ofSeconds(5)).build();
+                .header("Idempotency-Key", "order-7").timeout(Duration.ofSeconds(5)).build();
         return client.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() - 200;
     }
 
@@ -65,6 +65,20 @@ record ServicePrograms(HttpClient client, URI server) {
     void download(Path file) throws IOException {
         try (var in = server.toURL().openStream()) {
             Files.write(file, in.readAllBytes());
+        }
+    }
+
+    /** The inner handler throws, but tells no listener. */
+    static void saveAndCleanUp(Path file, Runnable cleanUp) {
+        try {
+            try {
+                Files.writeString(file, "a");
+            } catch (IOException e) {
+                cleanUp.run();
+                throw e;
+            }
+        } catch (IOException ignored) {
+            // The caller never learns of it.
         }
     }
 

@@ -91,6 +91,11 @@ final class ServiceSamples {
     }
 
     @Test
+    void rethrowsInVain(@TempDir Path directory) {
+        ServicePrograms.saveAndCleanUp(directory.resolve("file"), () -> {});
+    }
+
+    @Test
     void retryMeetsItsOwnRequest() throws Exception {
         assertEquals("paid", withStub().receipt());
     }

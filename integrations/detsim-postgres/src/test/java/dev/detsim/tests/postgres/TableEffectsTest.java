@@ -1,0 +1,74 @@
+package dev.detsim.tests.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.detsim.Sim;
+import dev.detsim.junit.Simulation;
+import dev.detsim.postgres.Postgres;
+import dev.detsim.tests.jvm.ErrorSearch;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.postgresql.ds.PGSimpleDataSource;
+
+/** The comparison of side effects, with a real database. */
+@Tag("slow")
+class TableEffectsTest {
+    @Test
+    void onlyTheBrokenProgramsHaveFindings() {
+        var reports = ErrorSearch.reports(Samples.class, TablePrograms.class);
+
+        assertThat(reports.remove("transfersInTwoSteps")).contains("half done").containsPattern("update account +2 +1 ");
+        assertThat(reports.remove("deletesTheRowAnyway")).containsPattern("insert into event +1 +0 ");
+        assertThat(reports.remove("insertsAgain")).contains("done twice").containsPattern("insert into event +1 +2 ");
+        assertThat(reports).isEqualTo(Map.of("transfers", "", "keepsTheRow", "", "setsAgain", "", "insertsWithAKey", ""));
+    }
+
+    static final class Samples {
+        private static TablePrograms service(Sim sim) throws Exception {
+            Postgres db = Postgres.start(sim, "db");
+            Sql.run(db, "create table account as select id, 0 balance from generate_series(1, 2) id;"
+                    + " create table outbox (id int primary key); create table event (id int)");
+            var source = new PGSimpleDataSource();
+            source.setUrl(db.jdbcUrl());
+            source.setUser(db.user());
+            source.setPassword(db.password());
+            return new TablePrograms(source);
+        }
+
+        @Simulation
+        void transfersInTwoSteps(Sim sim) throws Exception {
+            service(sim).transfersInTwoSteps();
+        }
+
+        @Simulation
+        void transfers(Sim sim) throws Exception {
+            service(sim).transfers();
+        }
+
+        @Simulation
+        void keepsTheRow(Sim sim) throws Exception {
+            service(sim).keepsTheRow();
+        }
+
+        @Simulation
+        void deletesTheRowAnyway(Sim sim) throws Exception {
+            service(sim).deletesTheRowAnyway();
+        }
+
+        @Simulation
+        void insertsAgain(Sim sim) throws Exception {
+            service(sim).retries("insert into event values (1)");
+        }
+
+        @Simulation
+        void setsAgain(Sim sim) throws Exception {
+            service(sim).retries("update account set balance = 5");
+        }
+
+        @Simulation
+        void insertsWithAKey(Sim sim) throws Exception {
+            service(sim).retries("insert into outbox values (1) on conflict do nothing");
+        }
+    }
+}

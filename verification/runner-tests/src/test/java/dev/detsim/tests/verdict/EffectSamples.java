@@ -1,0 +1,144 @@
+package dev.detsim.tests.verdict;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Plain tests that check no effect. Each drives one of the {@link EffectPrograms}. */
+final class EffectSamples {
+    private final ExecutorService pool = Executors.newSingleThreadExecutor();
+    private final EffectPrograms service = new EffectPrograms(HttpClient.newHttpClient(), stub(), stub());
+
+    private static URI stub() {
+        try {
+            var server = HttpServer.create(new InetSocketAddress(0), 0);
+            server.createContext("/", exchange -> {
+                exchange.getRequestBody().readAllBytes();
+                exchange.sendResponseHeaders(204, -1);
+                exchange.close();
+            });
+            server.start();
+            return URI.create("http://localhost:" + server.getAddress().getPort());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The comparison must come before it. */
+    @AfterEach
+    void stop() {
+        pool.shutdownNow();
+    }
+
+    @Test
+    void single() {
+        service.single();
+    }
+
+    @Test
+    void dualWrite() {
+        service.dualWrite();
+    }
+
+    @Test
+    void goesOnWithGeneratedValues() {
+        service.goesOnWithGeneratedValues();
+    }
+
+    @Test
+    void countsItsFailure() {
+        service.countsItsFailure();
+    }
+
+    @Test
+    void swallows() {
+        service.swallows();
+    }
+
+    @Test
+    void forgets() {
+        service.forgets();
+    }
+
+    @Test
+    void retriesWithoutKey() {
+        service.retriesWithoutKey();
+    }
+
+    @Test
+    void retriesWithNewKey() {
+        service.retriesWithNewKey();
+    }
+
+    @Test
+    void retriesWithKey() {
+        service.retriesWithKey();
+    }
+
+    @Test
+    void retriesWithKeyInBody() {
+        service.retriesWithKeyInBody();
+    }
+
+    @Test
+    void compensates() {
+        service.compensates();
+    }
+
+    @Test
+    void recordsItsFailure() {
+        service.recordsItsFailure();
+    }
+
+    @Test
+    void withBestEffortMetric() {
+        service.withBestEffortMetric();
+    }
+
+    @Test
+    void untilFixed() {
+        if (Triggers.isEdited()) {
+            service.compensates();
+        } else {
+            service.dualWrite();
+        }
+    }
+
+    @Test
+    void severalOperations() {
+        for (int i = 0; i < 3; i++) {
+            service.single();
+        }
+        assertTrue(service.returnsFalse());
+    }
+
+    @Test
+    void returnsFuture() throws Exception {
+        service.returnsFuture().get();
+    }
+
+    @Test
+    void handsOver() {
+        service.handsOver(pool);
+    }
+
+    @Test
+    void catchesUp() {
+        service.catchesUp(pool);
+    }
+
+    @Test
+    void withHeartbeats() {
+        service.startHeartbeats();
+        service.single();
+    }
+}

@@ -1,0 +1,73 @@
+package dev.detsim.tests.verdict;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.detsim.core.trace.HandlingOracle;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The comparison of side effects in the search of error handling. */
+@Tag("slow")
+class SideEffectsTest {
+    @TempDir
+    Path home;
+
+    private Build search(String... tests) {
+        return Build.of(home, EffectSamples.class, tests).with("enumerate=error-handling", "seeds=1", "delays=none",
+                "main=" + EffectPrograms.class.getName());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"dualWrite, PARTIAL, dualWrite", "countsItsFailure, PARTIAL, countsItsFailure",
+        "handsOver, PARTIAL, handsOver", "goesOnWithGeneratedValues, ACKNOWLEDGED, goesOnWithGeneratedValues",
+        "swallows, ACKNOWLEDGED, swallows", "forgets, ACKNOWLEDGED, forgets", "retriesWithoutKey, TWICE, retriesWithoutKey",
+        "retriesWithNewKey, TWICE, retriesWithNewKey"})
+    void aBrokenProgramHasOneNotice(String test, HandlingOracle oracle, String method) throws Exception {
+        var result = search(test).run().expectStatus(0);
+        assertThat(ErrorHandlingTest.findings(result)).as(result.console()).singleElement().asString().startsWith("weak")
+                .contains(method).endsWith(oracle.headline());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"single", "severalOperations", "returnsFuture", "catchesUp", "retriesWithKey",
+        "retriesWithKeyInBody", "compensates", "recordsItsFailure", "withBestEffortMetric", "withHeartbeats"})
+    void aCorrectProgramHasNone(String test) throws Exception {
+        assertThat(search(test).run().expectStatus(0).console()).contains("error handling: no finding in")
+                .contains("no case is left").doesNotContain("could not be judged", "does not understand");
+    }
+
+    @Test
+    void aFindingIsATableAndFailsOnRequest() throws Exception {
+        var result = search("dualWrite").with("symptoms=fail").run().expectStatus(1);
+        assertThat(result.failures("dualWrite").getFirst().text("report")).containsPattern("""
+                after:   some effects are there, and others never come
+                 +effect          no error  error  caused by
+                 +POST /orders/\\*         1      1  EffectPrograms.dualWrite\\(EffectPrograms.java:\\d+\\)
+                 +POST /events           1      0  EffectPrograms.dualWrite\\(""");
+        assertThat(ErrorHandlingTest.findings(search("dualWrite").with("symptoms=fail,-partial").run().expectStatus(0)))
+                .isEmpty();
+    }
+
+    @Test
+    void theBaselineAcceptsAFindingAndHidesNoOther() throws Exception {
+        var entries = search("dualWrite").with("symptoms=fail").withBaseline(List.of()).run().newEntries();
+        search("dualWrite").with("symptoms=fail").withBaseline(entries).run().expectStatus(0);
+        assertThat(ErrorHandlingTest.findings(
+                search("dualWrite", "countsItsFailure").with("symptoms=fail").withBaseline(entries).run().expectStatus(1)))
+                .singleElement().asString().contains("countsItsFailure");
+    }
+
+    @Test
+    void aFindingReplaysInAnotherJvmUntilItsFixIsVerified() throws Exception {
+        var before = search("untilFixed").with("symptoms=fail", "forks=1").run().expectStatus(1);
+        var later = search("untilFixed").with("enumerate=", "main=", "all=true", "prove=" + before.reportFile());
+        assertThat(later.runInChildJvm(List.of()).expectStatus(1).console()).contains("the fix is not verified");
+        assertThat(later.runEdited().expectStatus(0).console()).contains("error handling: no finding");
+    }
+}
