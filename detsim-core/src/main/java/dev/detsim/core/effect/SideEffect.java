@@ -54,7 +54,7 @@ public record SideEffect(Type type, String action, String resource, int count, S
 
     /** Returns a placeholder for something that may have changed data. */
     public static SideEffect unknown(String description) {
-        return of(Type.UNKNOWN, "", description);
+        return of(Type.UNKNOWN, description, "");
     }
 
     /** Returns a key or a path in which each part with a digit is an asterisk. */

@@ -54,7 +54,8 @@ public final class EffectProtocols {
         private final ByteArrayOutputStream start = new ByteArrayOutputStream();
         private @Nullable EffectDecoder decoder;
         private @Nullable Consumer<SideEffect> latest;
-        private boolean isUnknown;
+        /** The placeholder for all further requests; null while the connection is understood. */
+        private @Nullable SideEffect unknown;
 
         private Connection(String server) {
             this.server = server;
@@ -67,13 +68,14 @@ public final class EffectProtocols {
                 if (sender == Side.CLIENT) {
                     latest = sink.request();
                 }
-                if (!isUnknown) {
+                if (unknown == null) {
                     decode(sender, Arrays.copyOfRange(bytes, offset, offset + length));
                 } else if (sender == Side.CLIENT) {
                     reportUnknown();
                 }
             } catch (RuntimeException undecodable) {
-                isUnknown = true;
+                unknown = SideEffect.unknown("a connection to " + server + " (" + (undecodable
+                        instanceof UnsupportedOperationException ? undecodable.getMessage() : "it cannot be decoded") + ")");
                 reportUnknown();
             } finally {
                 DetsimMode.exitReal();
@@ -81,8 +83,8 @@ public final class EffectProtocols {
         }
 
         private void reportUnknown() {
-            if (latest != null) {
-                latest.accept(SideEffect.unknown("the protocol of a connection to " + server));
+            if (latest != null && unknown != null) {
+                latest.accept(unknown);
             }
         }
 
@@ -104,7 +106,7 @@ public final class EffectProtocols {
         private void detect(byte[] fromServer) {
             byte[] fromClient = start.toByteArray();
             decoder = protocols().stream().flatMap(protocol -> protocol.detect(fromClient, fromServer).stream())
-                    .findFirst().orElseThrow();
+                    .findFirst().orElseThrow(() -> new UnsupportedOperationException("it uses TLS, or an unknown protocol"));
             if (latest != null) {
                 decode(Side.CLIENT, fromClient);
             }

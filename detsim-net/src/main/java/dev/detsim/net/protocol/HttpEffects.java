@@ -56,7 +56,7 @@ final class HttpEffects implements EffectDecoder, HttpDecoder.Listener {
 
     private void decode(Side sender, byte[] bytes) {
         if (!decoder.decode(sender, ByteBuffer.wrap(bytes), _ -> {})) {
-            throw new UnsupportedOperationException("the connection has left HTTP/1.1");
+            throw new UnsupportedOperationException("it has left HTTP/1.1");
         }
     }
 

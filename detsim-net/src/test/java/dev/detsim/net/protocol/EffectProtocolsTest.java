@@ -46,7 +46,7 @@ class EffectProtocolsTest {
     @Property(seed = "2", tries = 200)
     void otherBytesAreReportedAsNotUnderstood(@ForAll Random random, @ForAll String rest) {
         assertThat(effectsOf(random, request("GET /", "", ""), CREATED, "\0" + rest)).isNotEmpty()
-                .allMatch(effect -> effect.kind().equals("the protocol of a connection to stub"));
+                .allMatch(effect -> effect.kind().equals("a connection to stub (it has left HTTP/1.1)"));
         assertThat(effectsOf(random, "\26" + rest, "\26")).map(SideEffect::type).containsExactly(SideEffect.Type.UNKNOWN);
     }
 

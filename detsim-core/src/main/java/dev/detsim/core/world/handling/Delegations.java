@@ -24,6 +24,8 @@ final class Delegations {
     private final Map<Integer, SimThread> lastSignals = new HashMap<>(); // never iterated
     /** The threads that have run the project's code. */
     private final BitSet ofProject = new BitSet();
+    /** The threads that a framework has woken since they got their origin, so that they may work for that framework. */
+    private final BitSet shared = new BitSet();
 
     /** The project's thread and stack that have handed work to a library. */
     record Origin(SimThread thread, OwnStack stack, Optional<OperationTracker.Step> step) {
@@ -48,6 +50,7 @@ final class Delegations {
         operations.delegates(stack);
         operations.wakes(running, operations.at(running, stack), woken);
         handOver(running, stack, woken, wakers);
+        shared.set(woken.number, stack.own().isEmpty() && !wakers.originOf(running).equals(wakers.originOf(woken)));
     }
 
     /** Notes that a thread waits. It may have handed work to a library's thread that was runnable already, and so needed no wakeup. */
@@ -59,6 +62,7 @@ final class Delegations {
             var origin = new Origin(blocked, stack, operations.at(blocked, stack));
             runnable.forEach(other -> {
                 wakers.assign(other, origin);
+                shared.clear(other.number);
                 lastSignals.put(other.number, blocked);
             });
         }
@@ -93,17 +97,25 @@ final class Delegations {
         return (isOutgoing ? wakers : starters).originOf(running)
                 .filter(origin -> stack.own().isEmpty() && origin.stack.isOfMain())
                 .map(origin -> new Origin(running, stack.workingFor(origin.stack),
-                        origin.step.filter(_ -> isOutgoing && !stack.isDriver() && !stack.isExempt())
-                                .filter(step -> !operations.hasRival(step))))
+                        origin.step.filter(step -> isOutgoing && !stack.isDriver() && !stack.isExempt()
+                                && isCertain(running, origin, step))))
                 .orElse(own);
+    }
+
+    /** A reactive library runs all pipelines of a process in the same threads, and most of their stages are woken by no code of the project. */
+    private boolean isCertain(SimThread worker, Origin origin, OperationTracker.Step step) {
+        boolean mayBeStale = shared.get(worker.number) || origin.stack.isReactive();
+        return (!mayBeStale || isWaiting(origin)) && !operations.hasRival(step);
     }
 
     /** Returns the thread for which a library's thread makes an outgoing call, if it is still in the method that has asked for that call. */
     Optional<SimThread> waiterFor(SimThread running) {
-        return wakers.originOf(running).filter(origin -> {
-            OwnStack now = code.of(origin.thread);
-            return now.isOfMain() && origin.stack.isOfMain() && OwnStack.isSameMethod(now.place(), origin.stack.place())
-                    && now.callers().equals(origin.stack.callers());
-        }).map(Origin::thread);
+        return wakers.originOf(running).filter(this::isWaiting).map(Origin::thread);
+    }
+
+    private boolean isWaiting(Origin origin) {
+        OwnStack now = code.of(origin.thread);
+        return now.isOfMain() && origin.stack.isOfMain() && OwnStack.isSameMethod(now.place(), origin.stack.place())
+                && now.callers().equals(origin.stack.callers());
     }
 }

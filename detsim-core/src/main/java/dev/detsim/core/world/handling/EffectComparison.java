@@ -96,10 +96,22 @@ final class EffectComparison {
             if (found.isPresent() && found.get().count() == before.count()
                     && found.get().row().kind().equals(before.row().kind())) {
                 hasLasted = true;
-                hasStoppedPolling = own.latestPoll().filter(time -> time < clock.now() - CATCH_UP_NANOS / 2).isPresent();
+                hasStoppedPolling = hasStoppedPolling(own);
                 return;
             }
         }
+    }
+
+    /** Notes that the run has ended while its test waited, perhaps for an effect. Its time limit has left the service time to catch up. */
+    void hangs() {
+        if (oracle != null && !hasCompared) {
+            hasLasted = oracle.look().filter(found -> found.oracle() != HandlingOracle.TWICE).isPresent();
+            hasStoppedPolling = hasStoppedPolling(oracle);
+        }
+    }
+
+    private boolean hasStoppedPolling(EffectOracle own) {
+        return own.latestPoll().filter(time -> time < clock.now() - CATCH_UP_NANOS / 2).isPresent();
     }
 
     /** Adds the difference that has lasted. Only now is it known whether the test has got the error. */

@@ -154,6 +154,7 @@ public final class ErrorHandling implements Calls, SymptomLog.Observer, TestLog.
             return Optional.empty();
         }
         var path = pathOf(thread, io, stack);
+        path.operation = origin.step().map(OperationTracker.Step::operation);
         error = path;
         Fault injected = errors.inject(fault.get(), thread.process.host().name(), thread);
         if (!own.isOnce()) {

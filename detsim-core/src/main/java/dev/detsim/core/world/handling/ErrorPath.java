@@ -41,6 +41,8 @@ final class ErrorPath {
     boolean isDelegated;
     /** Whether a library's thread has made the call, whether or not the main code waits for it. */
     boolean isAsynchronous;
+    /** The operation that the call belongs to. */
+    Optional<OperationTracker.Operation> operation = Optional.empty();
     /** Whether a framework that has called the main code has caught it. */
     boolean hasReachedFramework;
     /** Whether another thread has caught it, as after reading a future. */
@@ -130,11 +132,8 @@ final class ErrorPath {
     @SuppressWarnings("ReferenceEquality")
     void caught(SimThread running, Throwable thrown) {
         boolean isOwnThread = running == thread;
-        if (isOwnThread && isDelegated && isUnnoticed()) {
-            OwnStack catcher = code.here();
-            if (catcher.isInMain() || catcher.main().isEmpty()) {
-                mayBeReportedBy(thrown);
-            }
+        if (isUnnoticed() && operation.filter(own -> own.thread == running).isPresent()) {
+            caughtInOperation(thrown);
         }
         boolean isError = isIn(thrown) || (isOwnThread && isReplacedBy(thrown));
         if ((!isError && !(thrown instanceof IOException)) || followed++ > MOST) {
@@ -158,6 +157,16 @@ final class ErrorPath {
         }
     }
 
+    /** A library and a framework also catch exceptions of their own. */
+    private void caughtInOperation(Throwable thrown) {
+        OwnStack catcher = code.here();
+        if (catcher.isInMain() || (catcher.main().isEmpty() && isDelegated)) {
+            mayBeReportedBy(thrown);
+        } else if (catcher.main().isEmpty()) {
+            hasOtherException |= CauseChain.of(thrown).map(code::of).anyMatch(OwnStack::isOfMain);
+        }
+    }
+
     /** Returns whether an exception comes from the first failed call. A retry has its own. */
     @SuppressWarnings("ReferenceEquality")
     private boolean isFirstFailure(Throwable thrown) {
@@ -177,8 +186,8 @@ final class ErrorPath {
         OwnStack own = code.of(thrown);
         boolean isReplacement = last().map(handler -> own.main().stream().anyMatch(handler::contains))
                 .orElseGet(() -> first == null ? (isDelegated || thrown instanceof IOException) && isInCall(own)
-                        : !stack.isInMain() && !hasReachedFramework && !hasReachedTest && !own.main().isEmpty()
-                                && own.own().equals(stack.own()));
+                        : !stack.isInMain() && !hasReachedFramework && !hasReachedTest && own.isOfMain()
+                                && !own.isInMain() && own.entry().equals(stack.entry()));
         if (isReplacement) {
             replacements.add(thrown);
         }

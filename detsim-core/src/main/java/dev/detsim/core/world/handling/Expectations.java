@@ -55,7 +55,7 @@ final class Expectations {
 
     /** Returns the expectation for an error at a step. */
     ExpectedEffects at(Optional<Step> step) {
-        List<Entry> own = step.stream().flatMap(Step::withParents).flatMap(this::effectsAround).toList();
+        List<Entry> own = step.map(this::effectsOf).orElse(List.of());
         var rows = new ArrayList<Row>();
         required.forEach((kind, all) -> {
             var ofOperation = own.stream().filter(entry -> entry.effect().kind().equals(kind)).toList();
@@ -64,7 +64,7 @@ final class Expectations {
             Entry shown = Stream.concat(ofOperation.stream(), all.stream())
                     .filter(entry -> entry.origin().step().isPresent()).findFirst().orElseThrow();
             rows.add(new Row(kind, EffectLog.count(all.stream().limit(upToLast)) - count, count,
-                    EffectLog.count(all.stream()), placeOf(shown, own)));
+                    EffectLog.count(all.stream()), placeOf(shown)));
         });
         return new ExpectedEffects(List.copyOf(rows));
     }
@@ -72,6 +72,10 @@ final class Expectations {
     @SuppressWarnings("ReferenceEquality") // Two equal effects can be committed at the same time.
     private static int indexIn(List<Entry> entries, Entry wanted) {
         return IntStream.range(0, entries.size()).filter(at -> entries.get(at) == wanted).findFirst().orElseThrow();
+    }
+
+    private List<Entry> effectsOf(Step step) {
+        return step.withParents().flatMap(this::effectsAround).toList();
     }
 
     /** A thread can enter the main code several times without being seen outside. Each repeat of the first effect therefore starts anew. */
@@ -94,9 +98,9 @@ final class Expectations {
     }
 
     /** Returns the innermost line at which an effect's stack parts from that of another effect, or else the outermost. A helper serves many operations. */
-    private static StackTraceElement placeOf(Entry entry, List<Entry> ofOperation) {
+    private StackTraceElement placeOf(Entry entry) {
         OwnStack stack = entry.origin().stack();
-        var others = ofOperation.stream().filter(other -> !other.effect().kind().equals(entry.effect().kind()))
+        var others = effectsOf(stepOf(entry)).stream().filter(other -> !other.effect().kind().equals(entry.effect().kind()))
                 .flatMap(other -> other.origin().stack().main().stream()).distinct().toList();
         return stack.main().stream().filter(frame -> others.stream().anyMatch(
                 other -> OwnStack.isSameMethod(frame, other) && frame.getLineNumber() != other.getLineNumber()))

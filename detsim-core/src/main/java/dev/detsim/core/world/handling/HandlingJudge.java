@@ -120,9 +120,10 @@ final class HandlingJudge {
         var outcome = new OutcomeOracle(code, path, verdicts);
         listeners.judge(path, verdicts);
         exceptions.judge(path, verdicts);
-        comparison.ifPresent(own -> own.judge(verdicts));
         retries.judge(path, hasPassed(), verdicts);
         boolean hangs = failure instanceof DeadlockError || failure instanceof TimeLimitError;
+        comparison.filter(_ -> hangs).ifPresent(EffectComparison::hangs);
+        comparison.ifPresent(own -> own.judge(verdicts));
         // A process that has exited has closed everything.
         if (hasBodyEnded || hangs) {
             ErrorPath last = requireNonNull(latest);

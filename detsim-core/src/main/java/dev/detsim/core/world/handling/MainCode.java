@@ -40,6 +40,7 @@ final class MainCode {
     /** The end of the name of a subclass in which Spring or Quarkus runs a method's interceptors, such as that of its transaction. */
     private static final Pattern INTERCEPTED =
             Pattern.compile("(\\$\\$(SpringCGLIB|EnhancerBySpringCGLIB).*|_Subclass)$");
+    private static final List<String> REACTIVE = List.of("reactor.core.", "io.smallrye.mutiny.", "io.reactivex.");
     /** Each frame as its source has it; empty if it is hidden. All cases of a search have the same frames. It is never iterated. */
     private static final Map<StackTraceElement, Optional<StackTraceElement>> SHOWN = new ConcurrentHashMap<>();
 
@@ -88,6 +89,7 @@ final class MainCode {
         boolean isExempt = false;
         boolean isDriver = false;
         boolean isIntercepted = false;
+        boolean isReactive = false;
         String jdkCall = "";
         var frames = Stream.of(stack).flatMap(frame -> SHOWN.computeIfAbsent(frame, MainCode::shown).stream()).toList();
         for (var shown : frames) {
@@ -98,6 +100,7 @@ final class MainCode {
             boolean isInnermost = main.size() == own.size();
             isExempt |= frame.getMethodName().equals("<clinit>") || (role == Role.EXEMPT && own.isEmpty());
             isDriver |= role == Role.FRAMEWORK;
+            isReactive |= own.isEmpty() && REACTIVE.stream().anyMatch(frame.getClassName()::startsWith);
 
             if (role == Role.HIDDEN && hashed.isEmpty() && own.isEmpty()) {
                 jdkCall = Location.brief(frame).replaceFirst("\\(.*", "");
@@ -113,7 +116,7 @@ final class MainCode {
         }
         return new OwnStack(CallStacks.hash(List.copyOf(hashed)), List.copyOf(main), List.copyOf(own),
                 !main.isEmpty() && !isIntercepted && hashed.getFirst().equals(main.getFirst()), isExempt,
-                isDriver, jdkCall, entryOf(frames));
+                isDriver, isReactive, jdkCall, entryOf(frames));
     }
 
     private static Optional<StackTraceElement> shown(StackTraceElement frame) {

@@ -12,11 +12,12 @@ import java.util.List;
  * @param isInMain whether the innermost frame outside the JDK is in the main code
  * @param isExempt whether it loads a class, or is inside a logging library
  * @param isDriver whether a test framework is on it
+ * @param isReactive whether the main code calls a library of reactive streams
  * @param jdkCall  the method of the JDK that the program calls
  * @param entry    the outermost method of the main code, followed by the lines of the tests that call it; empty if there is none
  */
 record OwnStack(long id, List<StackTraceElement> main, List<StackTraceElement> own, boolean isInMain, boolean isExempt,
-        boolean isDriver, String jdkCall, String entry) {
+        boolean isDriver, boolean isReactive, String jdkCall, String entry) {
     /** Returns whether its I/O gets errors. */
     boolean isOfMain() {
         return !main.isEmpty() && !isExempt;
@@ -50,7 +51,7 @@ record OwnStack(long id, List<StackTraceElement> main, List<StackTraceElement> o
     /** Returns the stack of a library's thread that works for other code. It has no own frames. */
     OwnStack workingFor(OwnStack origin) {
         return new OwnStack(Draws.mix(id + origin.id), origin.main, List.of(), false, isExempt || origin.isExempt,
-                false, jdkCall, "");
+                false, origin.isReactive, jdkCall, "");
     }
 
     /** Returns whether two frames are in the same method. */

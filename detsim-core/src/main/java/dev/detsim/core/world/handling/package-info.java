@@ -4,6 +4,9 @@
  * <p>{@code ErrorHandling} takes the place of the world's call faults. It lists the main code's I/O calls, or injects one error.
  * {@code ErrorPath} follows that error through the handlers. At the end, the oracles judge the state that has outlived it. All of this runs in
  * real mode, and is the same in every JVM.
+ *
+ * <p>{@code EffectComparison} records what the servers commit. From a run without an error, {@code Expectations} derives the effects of the
+ * operation around each call. A case gets them in its plan, and {@code EffectOracle} compares them with its own.
  */
 @NullMarked
 package dev.detsim.core.world.handling;

@@ -39,7 +39,7 @@ class DocumentsTest {
     @ParameterizedTest
     @ValueSource(strings = {"how-to/use-postgresql", "how-to/use-kafka", "reference/jvm-servers",
         "how-to/use-native-servers", "how-to/run-any-server", "how-to/spring-boot", "reference/frameworks",
-        "how-to/run-a-large-system"})
+        "how-to/run-a-large-system", "how-to/find-half-done-requests"})
     void theCodeOfAPageIsThatOfATest(String page) {
         String tests =
                 Repository.sources().stream()

@@ -1,30 +1,39 @@
 package dev.detsim.tests.verdict;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Plain tests that check no effect. Each drives one of the {@link EffectPrograms}. */
 final class EffectSamples {
+    private final CountDownLatch events = new CountDownLatch(1);
     private final ExecutorService pool = Executors.newSingleThreadExecutor();
     private final EffectPrograms service = new EffectPrograms(HttpClient.newHttpClient(), stub(), stub());
 
-    private static URI stub() {
+    private URI stub() {
         try {
             var server = HttpServer.create(new InetSocketAddress(0), 0);
             server.createContext("/", exchange -> {
                 exchange.getRequestBody().readAllBytes();
                 exchange.sendResponseHeaders(204, -1);
                 exchange.close();
+                if (exchange.getRequestURI().getPath().equals("/events")) {
+                    events.countDown();
+                }
             });
             server.start();
             return URI.create("http://localhost:" + server.getAddress().getPort());
@@ -129,6 +138,28 @@ final class EffectSamples {
     @Test
     void handsOver() {
         service.handsOver(pool);
+    }
+
+    @Test
+    void waitsForever() throws InterruptedException {
+        service.handsOver(pool);
+        events.await();
+    }
+
+    @Test
+    void upgrades() throws Exception {
+        try (var listener = new ServerSocket(0)) {
+            Future<?> accepted = pool.submit(() -> {
+                try (Socket client = listener.accept()) {
+                    assertTrue(client.getInputStream().read() > 0);
+                    client.getOutputStream().write("HTTP/1.1 101 Switching Protocols\r\n\r\n".getBytes(UTF_8));
+                    return client.getPort();
+                }
+            });
+            URI server = URI.create("http://localhost:" + listener.getLocalPort());
+            new EffectPrograms(service.client(), server, server).returnsFalse();
+            accepted.get();
+        }
     }
 
     @Test

@@ -25,7 +25,8 @@ class SideEffectsTest {
 
     @ParameterizedTest
     @CsvSource({"dualWrite, PARTIAL, dualWrite", "countsItsFailure, PARTIAL, countsItsFailure",
-        "handsOver, PARTIAL, handsOver", "goesOnWithGeneratedValues, ACKNOWLEDGED, goesOnWithGeneratedValues",
+        "handsOver, PARTIAL, handsOver", "waitsForever, PARTIAL, handsOver",
+        "goesOnWithGeneratedValues, ACKNOWLEDGED, goesOnWithGeneratedValues",
         "swallows, ACKNOWLEDGED, swallows", "forgets, ACKNOWLEDGED, forgets", "retriesWithoutKey, TWICE, retriesWithoutKey",
         "retriesWithNewKey, TWICE, retriesWithNewKey"})
     void aBrokenProgramHasOneNotice(String test, HandlingOracle oracle, String method) throws Exception {
@@ -40,6 +41,12 @@ class SideEffectsTest {
     void aCorrectProgramHasNone(String test) throws Exception {
         assertThat(search(test).run().expectStatus(0).console()).contains("error handling: no finding in")
                 .contains("no case is left").doesNotContain("could not be judged", "does not understand");
+    }
+
+    @Test
+    void aProtocolThatIsNotUnderstoodIsListed() throws Exception {
+        assertThat(search("upgrades").run().expectStatus(0).console()).contains("detsim does not understand them:",
+                "a connection to test (it has left HTTP/1.1), at EffectPrograms.");
     }
 
     @Test
