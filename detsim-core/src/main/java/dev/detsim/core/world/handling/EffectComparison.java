@@ -70,16 +70,21 @@ final class EffectComparison {
 
     /** Pauses the running thread while the service catches up. Call it after a test method, before its teardown. */
     void methodEnds() {
-        if ((operations.hasClients() || log.hasEffectOfMainCode()) && oracle == null) {
+        if (!isDue() && (operations.hasClients() || log.hasEffectOfMainCode())) {
             timing.pause(QUIET_NANOS);
             tests.put(clock.now(), log.entries().size());
         }
-        if (oracle != null && !hasCompared && !expected.rows().isEmpty()) {
+        // The error can also have come during that pause.
+        if (isDue()) {
             hasCompared = true;
             timing.awaitEndOfError();
             timing.pause(QUIET_NANOS);
-            compare(oracle);
+            compare(requireNonNull(oracle));
         }
+    }
+
+    private boolean isDue() {
+        return oracle != null && !hasCompared && !expected.rows().isEmpty();
     }
 
     /** A count that still changes after two periods of catching up belongs to a periodic job. */

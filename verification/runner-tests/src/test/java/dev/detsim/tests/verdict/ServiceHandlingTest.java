@@ -48,6 +48,21 @@ class ServiceHandlingTest {
                 .containsPattern("tried (\\d+) of \\1 places in the main code").doesNotContain("could not be judged");
     }
 
+    /** Such a plan has no line for side effects. */
+    @Test
+    void aPlanOfAnEarlierReleaseStillFails() throws Exception {
+        Path plan = Files.writeString(home.resolve("kept.plan"), """
+                format 6
+                option error send 1 in dev.detsim.tests.verdict.ServicePrograms.charge with ECONNRESET
+                option main dev.detsim.tests.verdict.ServicePrograms
+                option oracle leak in dev.detsim.tests.verdict.ServicePrograms.sellAndLeak
+                seed 0
+                test dev.detsim.tests.verdict.ServiceSamples.transactionStays
+                """);
+        assertThat(Build.of(home, ServiceSamples.class, "transactionStays").with("all=true", "plan=" + plan).run()
+                .expectStatus(1).output()).contains(HandlingOracle.LEAK.headline());
+    }
+
     @Test
     void theCallsOfAnInterceptorBelongToItsMethod() throws Exception {
         assertThat(lists(search("isIntercepted").with("enumerate=error-handling,limit:1").run().expectStatus(0)))

@@ -40,12 +40,12 @@ class SideEffectsTest {
         "retriesWithKeyInBody", "compensates", "recordsItsFailure", "withBestEffortMetric", "withHeartbeats"})
     void aCorrectProgramHasNone(String test) throws Exception {
         assertThat(search(test).run().expectStatus(0).console()).contains("error handling: no finding in")
-                .contains("no case is left").doesNotContain("could not be judged", "does not understand");
+                .contains("no case is left").doesNotContain("could not be judged", "could not be decoded");
     }
 
     @Test
     void aProtocolThatIsNotUnderstoodIsListed() throws Exception {
-        assertThat(search("upgrades").run().expectStatus(0).console()).contains("detsim does not understand them:",
+        assertThat(search("upgrades").run().expectStatus(0).console()).contains("side effects that are not compared:",
                 "a connection to test (it has left HTTP/1.1), at EffectPrograms.");
     }
 
