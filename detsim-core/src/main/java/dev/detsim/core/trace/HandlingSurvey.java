@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param costs     the steps and I/O calls of each test, by its ID
  * @param usual     the keys of the leaks, exceptions, frequent calls and side effects that a run without an error has too
  * @param outputs   the directories and jars of the main classes that have made those calls
- * @param opaque    the statements and protocols of the main code whose side effects are unknown
+ * @param opaque    the calls of the main code whose side effects are not compared
  * @param injection what became of the plan's error; empty if it was not injected
  */
 public record HandlingSurvey(List<Site> sites, Map<String, Long> costs, List<String> usual, List<String> outputs,

@@ -11,11 +11,14 @@ import net.jqwik.api.constraints.IntRange;
 class ExpectedEffectsTest {
     @Property(seed = "1", tries = 300)
     void anyEffectSurvivesAPlan(@ForAll String resource, @ForAll @IntRange(max = 999_999_999) int count) {
-        var row = new ExpectedEffects.Row(SideEffect.of(SideEffect.Type.TABLE, "update", resource).kind(), 0, count, count,
-                new StackTraceElement("com.example.Orders$1", "lambda$place$0", count % 2 == 0 ? null : "Orders.kt", -1));
+        var row = new ExpectedEffects.Row(SideEffect.of(SideEffect.Type.TABLE, "update", resource).kind(), 0, count,
+                count,
+                new StackTraceElement("com.example.Orders$1", "lambda$place$0", count % 2 == 0 ? null : "Orders.kt",
+                        -1));
         var expected = new ExpectedEffects(List.of(row, row));
         RunPlan plan = RunPlan.of(0).with(PlanSettings.DEFAULT.with(PlanSettings.Option.EFFECTS, expected.toString()));
-        assertThat(PlanText.parse(PlanText.of(plan)).settings().get(PlanSettings.Option.EFFECTS).flatMap(ExpectedEffects::parse))
+        assertThat(PlanText.parse(PlanText.of(plan)).settings().get(PlanSettings.Option.EFFECTS)
+                .flatMap(ExpectedEffects::parse))
                 .contains(expected);
     }
 

@@ -96,7 +96,8 @@ final class CallTracker {
      * one connection, so that no fault could be limited to one of them, and their side effects could not be decoded.
      */
     byte[] filtered(byte[] bytes, int offset, int length) {
-        if (!isWithinTest || isServer || !(sockets.context.plan().settings().targetsStubs() || calls.effectSink().isPresent())
+        if (!isWithinTest || isServer
+                || !(sockets.context.plan().settings().targetsStubs() || calls.effectSink().isPresent())
                 || !HttpRequest.begins(bytes, offset, length)) {
             return bytes;
         }

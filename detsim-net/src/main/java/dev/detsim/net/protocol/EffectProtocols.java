@@ -74,8 +74,9 @@ public final class EffectProtocols {
                     reportUnknown();
                 }
             } catch (RuntimeException undecodable) {
-                unknown = SideEffect.unknown("a connection to " + server + " (" + (undecodable
-                        instanceof UnsupportedOperationException ? undecodable.getMessage() : "it cannot be decoded") + ")");
+                unknown = SideEffect.unknown(
+                        "a connection to " + server + " (" + (undecodable instanceof UnsupportedOperationException
+                                ? undecodable.getMessage() : "it cannot be decoded") + ")");
                 reportUnknown();
             } finally {
                 DetsimMode.exitReal();
@@ -106,7 +107,8 @@ public final class EffectProtocols {
         private void detect(byte[] fromServer) {
             byte[] fromClient = start.toByteArray();
             decoder = protocols().stream().flatMap(protocol -> protocol.detect(fromClient, fromServer).stream())
-                    .findFirst().orElseThrow(() -> new UnsupportedOperationException("it uses TLS, or an unknown protocol"));
+                    .findFirst()
+                    .orElseThrow(() -> new UnsupportedOperationException("it uses TLS, or an unknown protocol"));
             if (latest != null) {
                 decode(Side.CLIENT, fromClient);
             }

@@ -106,7 +106,8 @@ public final class KafkaEffects implements EffectProtocol {
         // A producer that registers again aborts its earlier transaction.
         boolean commits = api == END_TXN && request.skip(Long.BYTES + Short.BYTES).in.get() != 0;
         return response -> {
-            List<Runnable> ended = response.skip(Integer.BYTES).in.getShort() == 0 ? transactions.remove(transaction) : null;
+            List<Runnable> ended =
+                    response.skip(Integer.BYTES).in.getShort() == 0 ? transactions.remove(transaction) : null;
             if (commits && ended != null) {
                 ended.forEach(Runnable::run);
             }

@@ -36,18 +36,22 @@ class EffectProtocolsTest {
     void onlyUnsafeRequestsThatSucceedAreEffects(@ForAll Random random) {
         assertThat(effectsOf(random, request("GET /orders", "", ""), CREATED, request("POST /refused", "", ""),
                 CREATED.replace("201", "503"), request("POST /oauth/token", "", ""), CREATED,
-                request("POST /v1/orders/7f3a/pay?mode=fast", "X-Request-Id: 1\r\nIdempotency-Key: k1\r\n", "PAID 12.50"),
-                "HTTP/1.1 100 Continue\r\n\r\n" + CREATED, request("PUT /orders/8", "", "{\"event_id\":\"e2\"}"), CREATED,
+                request("POST /v1/orders/7f3a/pay?mode=fast", "X-Request-Id: 1\r\nIdempotency-Key: k1\r\n",
+                        "PAID 12.50"),
+                "HTTP/1.1 100 Continue\r\n\r\n" + CREATED, request("PUT /orders/8", "", "{\"event_id\":\"e2\"}"),
+                CREATED,
                 request("POST /unanswered", "", "")))
                 .map(effect -> List.of(effect.kind(), effect.words(), effect.key(), effect.traits()).toString())
-                .containsExactly("[POST /v1/orders/*/pay, mode fast PAID, k1, []]", "[PUT /orders/*, event_id, e2, [REPEATABLE]]");
+                .containsExactly("[POST /v1/orders/*/pay, mode fast PAID, k1, []]",
+                        "[PUT /orders/*, event_id, e2, [REPEATABLE]]");
     }
 
     @Property(seed = "2", tries = 200)
     void otherBytesAreReportedAsNotUnderstood(@ForAll Random random, @ForAll String rest) {
         assertThat(effectsOf(random, request("GET /", "", ""), CREATED, "\0" + rest)).isNotEmpty()
                 .allMatch(effect -> effect.kind().equals("a connection to stub (it has left HTTP/1.1)"));
-        assertThat(effectsOf(random, "\26" + rest, "\26")).map(SideEffect::type).containsExactly(SideEffect.Type.UNKNOWN);
+        assertThat(effectsOf(random, "\26" + rest, "\26")).map(SideEffect::type)
+                .containsExactly(SideEffect.Type.UNKNOWN);
     }
 
     @Property(seed = "3", tries = 300)

@@ -81,8 +81,9 @@ final class Driver {
             var settings = usual.plan().settings().without(Option.SYMPTOMS).without(Option.STRICT).without(Option.RACES)
                     .with(Option.ERROR, MainCallError.NONE).with(Option.EFFECTS, ExpectedEffects.NONE.toString())
                     .with(Option.MAIN, trial.settings().overrides().main().map(MainNames::toString).orElse(""));
-            RunOptions options = usual.planned(usual.plan().with(settings).limited(usual.plan().timeLimit().plus(EXTRA_TIME)))
-                    .racing(RaceRules.OFF);
+            RunOptions options =
+                    usual.planned(usual.plan().with(settings).limited(usual.plan().timeLimit().plus(EXTRA_TIME)))
+                            .racing(RaceRules.OFF);
             long start = trial.around().clocks().nanos();
             RunResult raw = run(trial, limited(options));
             RunResult run = Overruns.withoutVerdict(raw);

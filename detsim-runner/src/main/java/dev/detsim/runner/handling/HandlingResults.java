@@ -48,7 +48,7 @@ public record HandlingResults(Map<String, Found> findings, Map<Long, String> see
         UNLISTED("selection", "of tests did not run in time; raise detsim.budget, or select fewer tests"),
         MISSED("case", "did not reach the call"),
         UNJUDGED("case", "could not be judged"),
-        OPAQUE("call", "could not be decoded, and may have side effects that are not compared");
+        OPAQUE("call", "could not be decoded or attributed, and may have side effects that are not compared");
 
         final String noun;
         final String text;

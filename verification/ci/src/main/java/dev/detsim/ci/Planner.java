@@ -4,6 +4,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -58,8 +59,9 @@ final class Planner {
     private List<TestClass> changed(List<TestClass> candidates, Turn turn) {
         var times = ClassTimes.read(root.resolve(".ci/times"));
         var byCost = candidates.stream().sorted(Comparator.comparingDouble(type -> times.of(type.id()))).toList();
-        var touched = new ArrayList<>(TouchedTests.edited(byCost, turn.changed()));
+        var touched = new LinkedHashSet<>(TouchedTests.edited(byCost, turn.changed()));
         touched.addAll(TouchedTests.users(root, byCost, turn.changed()));
+        touched.addAll(TouchedTests.ofScripts(root, byCost, turn.changed()));
         var taken = new ArrayList<TestClass>();
         double left = CHANGED_SHARE * times.total();
         for (TestClass type : touched) {

@@ -1,6 +1,7 @@
 package dev.detsim.ci;
 
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -26,6 +27,16 @@ final class TouchedTests {
         return classes.stream().filter(type -> !changed.contains(type.file())).filter(type -> {
             String source = TextFiles.read(root.resolve(type.file()));
             return files.stream().anyMatch(file -> file.module.equals(type.module()) && file.isIn(source));
+        }).toList();
+    }
+
+    /** Returns the first class of each module whose POM names a changed script. CI runs such a script with the tests of that module. */
+    static List<TestClass> ofScripts(Path root, List<TestClass> classes, List<String> changed) {
+        var scripts = changed.stream().filter(file -> file.matches("build/[\\w-]+")).toList();
+        var modules = new HashSet<String>();
+        return classes.stream().filter(type -> modules.add(type.module())).filter(type -> {
+            String pom = TextFiles.read(root.resolve(type.module()).resolve("pom.xml"));
+            return scripts.stream().anyMatch(script -> new Name(type.module(), script).isIn(pom));
         }).toList();
     }
 

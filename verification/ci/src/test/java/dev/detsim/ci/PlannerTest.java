@@ -66,6 +66,16 @@ class PlannerTest {
     }
 
     @Test
+    void aChangedScriptSelectsOneTestOfTheModuleThatNamesIt() {
+        repository.write("b/pom.xml", SampleRepository.POM + "<!-- build/score -->");
+        repository.write("build/score", "changed");
+
+        repository.ci("plan");
+
+        assertThat(repository.plan()).containsExactly(GATE, FIRST, "changed b:p.OtherTest");
+    }
+
+    @Test
     void changedTestsBeyondTheShareAreNamedButANewTestAlwaysRuns() {
         repository.write("b/src/test/java/p/Servers.java", "changed");
         repository.test("b", "OtherTest", SampleRepository.SLOW_METHOD + "\n");

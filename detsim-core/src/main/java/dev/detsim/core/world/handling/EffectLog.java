@@ -57,6 +57,9 @@ final class EffectLog {
                 }
             }
             case TABLE, KEY, RECORD, REQUEST -> {
+                if (origin.step().isEmpty() && origin.stack().isOfMain()) {
+                    opaque.add(effect.kind() + ", in a thread that may work for several operations");
+                }
                 if (effect.key().isEmpty() || keys.add(effect.kind() + " " + effect.key())) {
                     entries.add(entry);
                 }
@@ -87,7 +90,7 @@ final class EffectLog {
         return Optional.ofNullable(polls.get(thread.number));
     }
 
-    /** Returns the main code's statements and protocols that were not understood. */
+    /** Returns the main code's statements and protocols that were not understood, and its effects that belong to no operation. */
     List<String> opaque() {
         return List.copyOf(opaque);
     }

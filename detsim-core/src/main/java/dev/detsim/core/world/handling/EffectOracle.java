@@ -19,9 +19,11 @@ import java.util.stream.Stream;
  *
  * @param step the step that has got the error
  */
-record EffectOracle(MainCode code, EffectLog log, List<Row> rows, ErrorPath error, Optional<Step> step, Verdicts verdicts) {
+record EffectOracle(MainCode code, EffectLog log, List<Row> rows, ErrorPath error, Optional<Step> step,
+        Verdicts verdicts) {
     /** The write with which a relay marks the row of an outbox as sent. */
-    private static final Pattern SENT_FROM_OUTBOX = Pattern.compile("(update|delete from) \\S*(outbox|publication)\\S*");
+    private static final Pattern SENT_FROM_OUTBOX =
+            Pattern.compile("(update|delete from) \\S*(outbox|publication)\\S*");
 
     /** A kind of effect whose count is wrong. */
     record Difference(HandlingOracle oracle, Row row, int count) {

@@ -186,12 +186,17 @@ final class ErrorPath {
         OwnStack own = code.of(thrown);
         boolean isReplacement = last().map(handler -> own.main().stream().anyMatch(handler::contains))
                 .orElseGet(() -> first == null ? (isDelegated || thrown instanceof IOException) && isInCall(own)
-                        : !stack.isInMain() && !hasReachedFramework && !hasReachedTest && own.isOfMain()
-                                && !own.isInMain() && own.entry().equals(stack.entry()));
+                        : isTranslation(own));
         if (isReplacement) {
             replacements.add(thrown);
         }
         return isReplacement;
+    }
+
+    /** Returns whether a library throws an exception with this stack in place of the error, as it does if its rollback fails too. */
+    private boolean isTranslation(OwnStack thrown) {
+        boolean isStillInLibrary = !stack.isInMain() && !hasReachedFramework && !hasReachedTest;
+        return isStillInLibrary && thrown.isOfMain() && !thrown.isInMain() && thrown.entry().equals(stack.entry());
     }
 
     /** Returns whether a stack is in one of the methods that were running at the call, at that line or a later one. */

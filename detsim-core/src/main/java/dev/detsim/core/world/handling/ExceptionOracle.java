@@ -102,7 +102,8 @@ final class ExceptionOracle {
                 .filter(frame -> !isOfConnection && error.hasLeft(frame, frames) && !isReplaced());
         if (loop.isPresent() && error.absorber().filter(Handler::reacts).isEmpty()) {
             verdicts.add(HandlingOracle.THREAD,
-                    !hasOwnHandler && (error.call.isOfDisk() || (error.isOfClient() && error.peer == Calls.Peer.REMOTE_SERVER)),
+                    !hasOwnHandler && (error.call.isOfDisk()
+                            || (error.isOfClient() && error.peer == Calls.Peer.REMOTE_SERVER)),
                     error.absorber().map(handler -> handler.frame).orElse(loop.get()),
                     "the thread [%s] has left its loop at %s, and no thread replaces it".formatted(error.thread.name(),
                             Location.brief(loop.get())));

@@ -100,8 +100,9 @@ final class Expectations {
     /** Returns the innermost line at which an effect's stack parts from that of another effect, or else the outermost. A helper serves many operations. */
     private StackTraceElement placeOf(Entry entry) {
         OwnStack stack = entry.origin().stack();
-        var others = effectsOf(stepOf(entry)).stream().filter(other -> !other.effect().kind().equals(entry.effect().kind()))
-                .flatMap(other -> other.origin().stack().main().stream()).distinct().toList();
+        var others =
+                effectsOf(stepOf(entry)).stream().filter(other -> !other.effect().kind().equals(entry.effect().kind()))
+                        .flatMap(other -> other.origin().stack().main().stream()).distinct().toList();
         return stack.main().stream().filter(frame -> others.stream().anyMatch(
                 other -> OwnStack.isSameMethod(frame, other) && frame.getLineNumber() != other.getLineNumber()))
                 .findFirst().or(() -> stack.main().reversed().stream()

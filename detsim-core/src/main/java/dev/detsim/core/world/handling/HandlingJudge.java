@@ -112,7 +112,9 @@ final class HandlingJudge {
     void end(@Nullable Throwable failure, Stream<String> frequent) {
         ErrorPath path = error;
         if (path == null) {
-            usual = Stream.of(leaks.keys(), exceptions.keys(), frequent, comparison.stream().flatMap(EffectComparison::shapes))
+            usual = Stream
+                    .of(leaks.keys(), exceptions.keys(), frequent,
+                            comparison.stream().flatMap(EffectComparison::shapes))
                     .flatMap(keys -> keys).map(Verdicts::hash).distinct().sorted().toList();
             return;
         }

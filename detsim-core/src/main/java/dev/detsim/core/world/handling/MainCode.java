@@ -191,7 +191,8 @@ final class MainCode {
     /** Returns whether a {@code catch} block around a frame of the main code does nothing but log. */
     boolean ignoresErrorsAt(StackTraceElement frame) {
         return codeAt(frame).linesOfCatches()
-                .mapToObj(line -> new StackTraceElement(frame.getClassName(), frame.getMethodName(), frame.getFileName(), line))
+                .mapToObj(line -> new StackTraceElement(frame.getClassName(), frame.getMethodName(),
+                        frame.getFileName(), line))
                 .anyMatch(handler -> !new Handler(handler, codeAt(handler)).reacts());
     }
 

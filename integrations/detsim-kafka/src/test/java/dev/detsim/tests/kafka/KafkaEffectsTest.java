@@ -45,11 +45,13 @@ class KafkaEffectsTest {
 
     private final List<SideEffect> effects = new ArrayList<>();
     private final EffectDecoder decoder =
-            new KafkaEffects().detect(request(ApiKeys.API_VERSIONS, 0, new ApiVersionsRequestData()), new byte[0]).orElseThrow();
+            new KafkaEffects().detect(request(ApiKeys.API_VERSIONS, 0, new ApiVersionsRequestData()), new byte[0])
+                    .orElseThrow();
 
     private static byte[] frame(ApiMessage header, short headerVersion, ApiMessage body, int version) {
         ByteBuffer message = RequestUtils.serialize(header, headerVersion, body, (short) version);
-        return ByteBuffer.allocate(Integer.BYTES + message.remaining()).putInt(message.remaining()).put(message).array();
+        return ByteBuffer.allocate(Integer.BYTES + message.remaining()).putInt(message.remaining()).put(message)
+                .array();
     }
 
     private static byte[] request(ApiKeys api, int version, ApiMessage body) {
@@ -79,15 +81,20 @@ class KafkaEffectsTest {
     /** The broker accepts the second of two partitions. */
     private void produce(int version, String transaction) {
         var records = MemoryRecords.withIdempotentRecords(Compression.NONE, 3, (short) 0, 10,
-                new SimpleRecord("paid 1".getBytes(UTF_8)), new SimpleRecord("key".getBytes(UTF_8), "lost".getBytes(UTF_8)));
+                new SimpleRecord("paid 1".getBytes(UTF_8)),
+                new SimpleRecord("key".getBytes(UTF_8), "lost".getBytes(UTF_8)));
         var request = new ProduceRequestData().setAcks((short) -1).setTransactionalId(transaction);
         request.topicData().add(new TopicProduceData().setName("orders").setTopicId(TOPIC).setPartitionData(List.of(
-                new PartitionProduceData().setRecords(records), new PartitionProduceData().setIndex(1).setRecords(records))));
+                new PartitionProduceData().setRecords(records),
+                new PartitionProduceData().setIndex(1).setRecords(records))));
         var response = new ProduceResponseData();
-        response.responses().add(new TopicProduceResponse().setName("orders").setTopicId(TOPIC).setPartitionResponses(List.of(
-                new PartitionProduceResponse().setErrorCode((short) 6).setErrorMessage("no leader")
-                        .setRecordErrors(List.of(new BatchIndexAndErrorMessage().setBatchIndexErrorMessage("first"))),
-                new PartitionProduceResponse().setIndex(1))));
+        response.responses().add(new TopicProduceResponse().setName("orders").setTopicId(
+                TOPIC).setPartitionResponses(
+                        List.of(
+                                new PartitionProduceResponse().setErrorCode((short) 6).setErrorMessage("no leader")
+                                        .setRecordErrors(List.of(
+                                                new BatchIndexAndErrorMessage().setBatchIndexErrorMessage("first"))),
+                                new PartitionProduceResponse().setIndex(1))));
         exchange(ApiKeys.PRODUCE, version, request, response);
     }
 
@@ -98,8 +105,10 @@ class KafkaEffectsTest {
             for (short version : ApiKeys.PRODUCE.allVersions()) {
                 effects.clear();
                 produce(version, "");
-                assertThat(effects).as("version %d", version).map(each -> each.kind() + ": " + each.words() + ", " + each.key())
-                        .containsExactly("record for orders: paid, orders 1 3 0 10", "record for orders: lost, orders 1 3 0 11");
+                assertThat(effects).as("version %d", version)
+                        .map(each -> each.kind() + ": " + each.words() + ", " + each.key())
+                        .containsExactly("record for orders: paid, orders 1 3 0 10",
+                                "record for orders: lost, orders 1 3 0 11");
             }
         }
     }
@@ -111,7 +120,8 @@ class KafkaEffectsTest {
             for (boolean commits : List.of(false, true)) {
                 produce(9, "shop");
                 assertThat(effects).isEmpty();
-                exchange(ApiKeys.END_TXN, version, new EndTxnRequestData().setTransactionalId("shop").setCommitted(commits),
+                exchange(ApiKeys.END_TXN, version,
+                        new EndTxnRequestData().setTransactionalId("shop").setCommitted(commits),
                         new EndTxnResponseData());
             }
             assertThat(effects).as("version %d", version).hasSize(2);
@@ -122,11 +132,14 @@ class KafkaEffectsTest {
     void onlyAnAcceptedOffsetIsAnAcknowledgement() {
         for (short version : ApiKeys.OFFSET_COMMIT.allVersions()) {
             effects.clear();
-            var response = new OffsetCommitResponseData().setTopics(List.of(new OffsetCommitResponseTopic().setName("orders")
-                    .setTopicId(TOPIC).setPartitions(List.of(new OffsetCommitResponsePartition().setErrorCode((short) 25),
-                            new OffsetCommitResponsePartition()))));
+            var response =
+                    new OffsetCommitResponseData().setTopics(List.of(new OffsetCommitResponseTopic().setName("orders")
+                            .setTopicId(TOPIC)
+                            .setPartitions(List.of(new OffsetCommitResponsePartition().setErrorCode((short) 25),
+                                    new OffsetCommitResponsePartition()))));
             exchange(ApiKeys.OFFSET_COMMIT, version, new OffsetCommitRequestData().setGroupId("shop"), response);
-            assertThat(effects).as("version %d", version).map(SideEffect::type).containsExactly(SideEffect.Type.ACKNOWLEDGEMENT);
+            assertThat(effects).as("version %d", version).map(SideEffect::type)
+                    .containsExactly(SideEffect.Type.ACKNOWLEDGEMENT);
         }
     }
 }

@@ -16,7 +16,8 @@ class RecordEffectsTest {
 
         assertThat(reports.remove("forgets")).contains("and its retries fail", "the caller gets no error")
                 .containsPattern("record for orders +1 +0 ");
-        assertThat(reports.remove("skipsARecord")).contains("the consumer commits its offset, but an effect never comes");
+        assertThat(reports.remove("skipsARecord"))
+                .contains("the consumer commits its offset, but an effect never comes");
         assertThat(reports.remove("stopsForGood")).contains("the consumer polls no more");
         assertThat(reports).isEqualTo(Map.of("waits", "", "sendsInATransaction", "", "sendsADeadLetter", ""));
     }

@@ -42,16 +42,17 @@ class CommittedWritesTest {
     void theDecoderCountsWhatTheServerCommits(Sim sim) throws Exception {
         Postgres db = Postgres.start(sim, "db");
         try (var connection = db.connect()) {
-            connection.createStatement().execute("""
-                    create table t (id int primary key, n int);
-                    create table deferred (id int unique deferrable initially deferred);
-                    create table audit (kind text);
-                    create function note() returns trigger language plpgsql as $$ begin
-                      insert into audit values (case tg_op when 'INSERT' then 'insert into ' when 'UPDATE' then 'update '
-                        else 'delete from ' end || tg_table_name);
-                      return null; end $$;
-                    create trigger a after insert or update or delete on t for each row execute function note();
-                    create trigger b after insert on deferred for each row execute function note()""");
+            connection.createStatement().execute(
+                    """
+                            create table t (id int primary key, n int);
+                            create table deferred (id int unique deferrable initially deferred);
+                            create table audit (kind text);
+                            create function note() returns trigger language plpgsql as $$ begin
+                              insert into audit values (case tg_op when 'INSERT' then 'insert into ' when 'UPDATE' then 'update '
+                                else 'delete from ' end || tg_table_name);
+                              return null; end $$;
+                            create trigger a after insert or update or delete on t for each row execute function note();
+                            create trigger b after insert on deferred for each row execute function note()""");
         }
         try (var connection = connectThroughProxy(db)) {
             var random = new Random(sim.seed());
@@ -62,18 +63,21 @@ class CommittedWritesTest {
 
         var counts = new TreeMap<String, Integer>();
         effects.forEach(effect -> counts.merge(effect.kind(), effect.count(), Integer::sum));
-        assertThat(counts).hasSizeGreaterThan(2).hasToString(Sql.run(db, "select '{' || string_agg(kind || '=' || n, ', '"
-                + " order by kind) || '}' from (select kind, count(*) n from audit group by kind) counts"));
+        assertThat(counts).hasSizeGreaterThan(2)
+                .hasToString(Sql.run(db, "select '{' || string_agg(kind || '=' || n, ', '"
+                        + " order by kind) || '}' from (select kind, count(*) n from audit group by kind) counts"));
     }
 
     @Simulation(seeds = 1, races = "off")
     void statementsAreClassified(Sim sim) throws Exception {
         Postgres db = Postgres.start(sim, "db");
         try (var connection = connectThroughProxy(db)) {
-            for (String sql : List.of("create table t (id int primary key, n int, version int)", "insert into t values (1, 0, 0)",
+            for (String sql : List.of("create table t (id int primary key, n int, version int)",
+                    "insert into t values (1, 0, 0)",
                     "insert into t values (1, 0, 0) on conflict (id) do update set n = 1",
                     "update t set n = 2, version = version + 1", "update t a set n = (a.n - 1)", "select now()",
-                    "select count(*) from t", "do 'begin end'", "create function f() returns int return 1", "select f()")) {
+                    "select count(*) from t", "do 'begin end'", "create function f() returns int return 1",
+                    "select f()")) {
                 Sql.run(connection, sql);
             }
         }
@@ -99,10 +103,10 @@ class CommittedWritesTest {
 
     private Connection connectThroughProxy(Postgres db) throws IOException, SQLException {
         var listener = new ServerSocket(PROXY_PORT);
-        Sql.inBackground(() -> {
+        var _ = Sql.inBackground(() -> {
             Socket client = listener.accept();
             var server = new Socket(db.node().name(), URI.create(db.jdbcUrl().substring("jdbc:".length())).getPort());
-            Sql.inBackground(() -> copy(client, server, true));
+            var _ = Sql.inBackground(() -> copy(client, server, true));
             return copy(server, client, false);
         });
         return DriverManager.getConnection(db.jdbcUrl().replaceFirst("//[^/]+", "//localhost:" + PROXY_PORT), db.user(),

@@ -18,10 +18,12 @@ class TableEffectsTest {
     void onlyTheBrokenProgramsHaveFindings() {
         var reports = ErrorSearch.reports(Samples.class, TablePrograms.class);
 
-        assertThat(reports.remove("transfersInTwoSteps")).contains("half done").containsPattern("update account +2 +1 ");
+        assertThat(reports.remove("transfersInTwoSteps")).contains("half done")
+                .containsPattern("update account +2 +1 ");
         assertThat(reports.remove("deletesTheRowAnyway")).containsPattern("insert into event +1 +0 ");
         assertThat(reports.remove("insertsAgain")).contains("done twice").containsPattern("insert into event +1 +2 ");
-        assertThat(reports).isEqualTo(Map.of("transfers", "", "keepsTheRow", "", "setsAgain", "", "insertsWithAKey", ""));
+        assertThat(reports)
+                .isEqualTo(Map.of("transfers", "", "keepsTheRow", "", "setsAgain", "", "insertsWithAKey", ""));
     }
 
     static final class Samples {

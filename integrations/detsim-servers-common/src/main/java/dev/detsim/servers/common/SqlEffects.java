@@ -65,7 +65,8 @@ public final class SqlEffects implements TransactionLog {
         List<MatchResult> writes = SqlStatement.WRITE.matcher(code).results().toList();
         if (writes.isEmpty()) {
             return statement.hasChangedRows() || OPAQUE.matcher(code).matches()
-                    ? List.of(SideEffect.unknown("the statement " + code.replaceFirst("(?<=.{60}).*|\\(.*", ""))) : List.of();
+                    ? List.of(SideEffect.unknown("the statement " + code.replaceFirst("(?<=.{60}).*|\\(.*", "")))
+                    : List.of();
         }
         return writes.stream().filter(write -> statement.affectedRows() > 0).map(write -> {
             String verb = code.substring(write.start(), write.start(1) - 1);

@@ -74,7 +74,8 @@ public class SqlStatement {
 
     /** Returns the tables that the statement has changed, as far as its text shows. */
     List<String> writtenTables() {
-        return !hasChangedRows() ? List.of() : WRITE.matcher(lowercase()).results().map(write -> write.group(1)).toList();
+        return !hasChangedRows() ? List.of()
+                : WRITE.matcher(lowercase()).results().map(write -> write.group(1)).toList();
     }
 
     /** Returns whether the statement reads a table without locking its rows. */

@@ -2,7 +2,6 @@ package dev.detsim.servers.events;
 
 import dev.detsim.core.effect.SideEffect;
 import dev.detsim.core.effect.SideEffect.Trait;
-import dev.detsim.core.effect.SideEffect.Type;
 import dev.detsim.servers.common.Event;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +14,8 @@ import java.util.stream.IntStream;
 final class RedisEffects implements Observer {
     private static final Pattern SENDS = Pattern.compile("[LR]PUSHX?|XADD|S?PUBLISH");
     private static final Pattern ADDS = Pattern.compile("[HZ]?(INCR|DECR)\\w*|APPEND");
-    private static final Pattern SETS = Pattern.compile("H?M?SET(NX)?|GETSET|SET(BIT|RANGE)|LSET|(S|Z|PF|GEO)ADD|SMOVE");
+    private static final Pattern SETS =
+            Pattern.compile("H?M?SET(NX)?|GETSET|SET(BIT|RANGE)|LSET|(S|Z|PF|GEO)ADD|SMOVE");
     private static final Pattern EXPIRES = Pattern.compile("[PH]?SETEX|H?P?EXPIRE(AT)?");
     private static final Pattern DELETES = Pattern.compile("(GET|H|X)?DEL|UNLINK|[SZL]REM\\w*|[LX]TRIM|XACK");
     /** Scripts, the commands of modules, and those that write to another key than their first. */
@@ -62,15 +62,15 @@ final class RedisEffects implements Observer {
         if (OPAQUE.matcher(name).matches()) {
             return Optional.of(SideEffect.unknown("the command " + name));
         } else if (SENDS.matcher(name).matches()) {
-            return Optional.of(SideEffect.of(Type.RECORD, "record for", key).withValues(command.words())
+            return Optional.of(SideEffect.of(SideEffect.Type.RECORD, "record for", key).withValues(command.words())
                     .withIf(true, Trait.REPEATABLE));
         } else if (DELETES.matcher(name).matches()) {
-            return Optional.of(SideEffect.of(Type.KEY, "delete from key", key).withIf(true, Trait.OPTIONAL));
+            return Optional.of(SideEffect.of(SideEffect.Type.KEY, "delete from key", key).withIf(true, Trait.OPTIONAL));
         }
         boolean adds = ADDS.matcher(name).matches();
         boolean expires = EXPIRES.matcher(name).matches() || (name.equals("SET")
                 && IntStream.range(3, command.items().size()).anyMatch(at -> command.word(at).matches("[EP]X(AT)?")));
-        return Optional.of(SideEffect.of(Type.KEY, "write to key", key).withValues(command.words())
+        return Optional.of(SideEffect.of(SideEffect.Type.KEY, "write to key", key).withValues(command.words())
                 .withIf(!adds, Trait.REPEATABLE).withIf(expires || key.contains("::"), Trait.OPTIONAL))
                 .filter(effect -> adds || expires || SETS.matcher(name).matches());
     }

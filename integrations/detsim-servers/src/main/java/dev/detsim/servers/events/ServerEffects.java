@@ -19,7 +19,8 @@ public final class ServerEffects implements EffectProtocol {
         var tables = new SqlEffects();
         boolean clientBegins = fromClient.length > 0;
         return Optional
-                .ofNullable(SessionDecoder.detect(clientBegins ? fromClient : fromServer, clientBegins, keys, () -> tables))
+                .ofNullable(
+                        SessionDecoder.detect(clientBegins ? fromClient : fromServer, clientBegins, keys, () -> tables))
                 .map(session -> new Decoder(session, keys, tables));
     }
 

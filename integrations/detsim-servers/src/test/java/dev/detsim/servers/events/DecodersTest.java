@@ -57,14 +57,16 @@ class DecodersTest {
         var effects = new ArrayList<SideEffect>();
         var decoder = new ServerEffects().detect(command("PING").getBytes(ISO_8859_1), new byte[0]).orElseThrow();
         feed(random, command("GET", "k") + command("SET", "lock", "1", "NX") + command("SET", "user:7", "x")
-                + command("SET", "session:7", "x", "EX", "9") + command("MULTI") + command("INCR", "lost") + command("EXEC")
+                + command("SET", "session:7", "x", "EX", "9") + command("MULTI") + command("INCR", "lost")
+                + command("EXEC")
                 + command("MULTI") + command("DECRBY", "stock", "2") + command("RPUSH", "jobs", "a") + command("EXEC")
                 + command("HSET", "k", "f", "v") + command("EVAL", "return 1", "0"),
                 bytes -> decoder.fromClient(bytes, effects::add));
         feed(random, "_\r\n_\r\n+OK\r\n+OK\r\n+OK\r\n+QUEUED\r\n*-1\r\n+OK\r\n+QUEUED\r\n+QUEUED\r\n*2\r\n:1\r\n:1\r\n"
                 + "-WRONGTYPE\r\n:1\r\n", decoder::fromServer);
         assertThat(effects).map(effect -> effect.kind() + " " + effect.traits()).containsExactly(
-                "write to key user:* [REPEATABLE]", "write to key session:* [REPEATABLE, OPTIONAL]", "write to key stock []",
+                "write to key user:* [REPEATABLE]", "write to key session:* [REPEATABLE, OPTIONAL]",
+                "write to key stock []",
                 "record for jobs [REPEATABLE]", "the command EVAL []");
     }
 

@@ -22,7 +22,8 @@ class KeyEffectsTest {
         var reports = ErrorSearch.reports(Samples.class, KeyPrograms.class);
 
         assertThat(reports.remove("reserves")).contains("half done").containsPattern("write to key stock +1 +0 ");
-        assertThat(reports.remove("dropsAJob")).contains("falsely acknowledged").containsPattern("record for jobs +1 +0 ");
+        assertThat(reports.remove("dropsAJob")).contains("falsely acknowledged")
+                .containsPattern("record for jobs +1 +0 ");
         assertThat(reports.remove("countsItsFailure")).contains("half done");
         assertThat(reports).isEqualTo(Map.of("caches", "", "counts", ""));
     }

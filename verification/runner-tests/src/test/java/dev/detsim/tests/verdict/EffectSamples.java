@@ -163,6 +163,13 @@ final class EffectSamples {
     }
 
     @Test
+    void sharesAClient() throws Exception {
+        Future<?> other = pool.submit(service::returnsFalse);
+        service.single();
+        other.get();
+    }
+
+    @Test
     void catchesUp() {
         service.catchesUp(pool);
     }

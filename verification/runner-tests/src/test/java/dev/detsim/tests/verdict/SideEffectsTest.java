@@ -27,11 +27,13 @@ class SideEffectsTest {
     @CsvSource({"dualWrite, PARTIAL, dualWrite", "countsItsFailure, PARTIAL, countsItsFailure",
         "handsOver, PARTIAL, handsOver", "waitsForever, PARTIAL, handsOver",
         "goesOnWithGeneratedValues, ACKNOWLEDGED, goesOnWithGeneratedValues",
-        "swallows, ACKNOWLEDGED, swallows", "forgets, ACKNOWLEDGED, forgets", "retriesWithoutKey, TWICE, retriesWithoutKey",
+        "swallows, ACKNOWLEDGED, swallows", "forgets, ACKNOWLEDGED, forgets",
+        "retriesWithoutKey, TWICE, retriesWithoutKey",
         "retriesWithNewKey, TWICE, retriesWithNewKey"})
     void aBrokenProgramHasOneNotice(String test, HandlingOracle oracle, String method) throws Exception {
         var result = search(test).run().expectStatus(0);
-        assertThat(ErrorHandlingTest.findings(result)).as(result.console()).singleElement().asString().startsWith("weak")
+        assertThat(ErrorHandlingTest.findings(result)).as(result.console()).singleElement().asString()
+                .startsWith("weak")
                 .contains(method).endsWith(oracle.headline());
     }
 
@@ -40,13 +42,19 @@ class SideEffectsTest {
         "retriesWithKeyInBody", "compensates", "recordsItsFailure", "withBestEffortMetric", "withHeartbeats"})
     void aCorrectProgramHasNone(String test) throws Exception {
         assertThat(search(test).run().expectStatus(0).console()).contains("error handling: no finding in")
-                .contains("no case is left").doesNotContain("could not be judged", "could not be decoded");
+                .contains("no case is left").doesNotContain("could not be judged", "a connection to");
     }
 
     @Test
     void aProtocolThatIsNotUnderstoodIsListed() throws Exception {
         assertThat(search("upgrades").run().expectStatus(0).console()).contains("side effects that are not compared:",
                 "a connection to test (it has left HTTP/1.1), at EffectPrograms.");
+    }
+
+    @Test
+    void anEffectWithoutAnOperationIsListed() throws Exception {
+        assertThat(search("sharesAClient").run().expectStatus(0).console()).contains("error handling: no finding in",
+                ", in a thread that may work for several operations");
     }
 
     @Test
@@ -66,7 +74,8 @@ class SideEffectsTest {
         var entries = search("dualWrite").with("symptoms=fail").withBaseline(List.of()).run().newEntries();
         search("dualWrite").with("symptoms=fail").withBaseline(entries).run().expectStatus(0);
         assertThat(ErrorHandlingTest.findings(
-                search("dualWrite", "countsItsFailure").with("symptoms=fail").withBaseline(entries).run().expectStatus(1)))
+                search("dualWrite", "countsItsFailure").with("symptoms=fail").withBaseline(entries).run()
+                        .expectStatus(1)))
                 .singleElement().asString().contains("countsItsFailure");
     }
 

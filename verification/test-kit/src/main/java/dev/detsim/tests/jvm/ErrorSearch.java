@@ -19,7 +19,8 @@ public final class ErrorSearch {
     public static Map<String, String> reports(Class<?> samples, Class<?> mainCode) {
         var request = LauncherDiscoveryRequestBuilder.request().filters(EngineFilter.excludeEngines("jqwik"))
                 .selectors(DiscoverySelectors.selectClass(samples));
-        Map.of("enumerate", "error-handling", "main", mainCode.getName(), "symptoms", "fail", "seeds", "1", "explain", "0",
+        Map.of("enumerate", "error-handling", "main", mainCode.getName(), "symptoms", "fail", "seeds", "1", "explain",
+                "0",
                 "races", "off", "delays", "none", "date", "2026-01-15")
                 .forEach((name, value) -> request.configurationParameter("detsim." + name, value));
         var reports = new TreeMap<String, String>();
