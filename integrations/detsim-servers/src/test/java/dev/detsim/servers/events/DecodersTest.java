@@ -62,8 +62,8 @@ class DecodersTest {
                 + command("MULTI") + command("DECRBY", "stock", "2") + command("RPUSH", "jobs", "a") + command("EXEC")
                 + command("HSET", "k", "f", "v") + command("EVAL", "return 1", "0"),
                 bytes -> decoder.fromClient(bytes, effects::add));
-        feed(random, "_\r\n_\r\n+OK\r\n+OK\r\n+OK\r\n+QUEUED\r\n*-1\r\n+OK\r\n+QUEUED\r\n+QUEUED\r\n*2\r\n:1\r\n:1\r\n"
-                + "-WRONGTYPE\r\n:1\r\n", decoder::fromServer);
+        feed(random, "_ _ +OK +OK +OK +QUEUED *-1 +OK +QUEUED +QUEUED *2 :1 :1 -WRONGTYPE :1 ".replace(" ", "\r\n"),
+                decoder::fromServer);
         assertThat(effects).map(effect -> effect.kind() + " " + effect.traits()).containsExactly(
                 "write to key user:* [REPEATABLE]", "write to key session:* [REPEATABLE, OPTIONAL]",
                 "write to key stock []",
