@@ -53,11 +53,19 @@ class ServiceHandlingTest {
     void aPlanOfAnEarlierReleaseStillFails() throws Exception {
         Path plan = Files.writeString(home.resolve("kept.plan"), """
                 format 6
-                option error send 1 in dev.detsim.tests.verdict.ServicePrograms.charge with ECONNRESET
+                option error connect 1 in dev.detsim.tests.verdict.ServicePrograms.charge with ECONNREFUSED
                 option main dev.detsim.tests.verdict.ServicePrograms
                 option oracle leak in dev.detsim.tests.verdict.ServicePrograms.sellAndLeak
                 seed 0
                 test dev.detsim.tests.verdict.ServiceSamples.transactionStays
+                date 2026-01-15T00:00:00Z
+                processors 4
+                time-limit 152.001375826s
+                disks random
+                faults listed
+                switches accesses 32 starts 0 others 0
+                delays listed from none
+                schedule calm
                 """);
         assertThat(Build.of(home, ServiceSamples.class, "transactionStays").with("all=true", "plan=" + plan).run()
                 .expectStatus(1).output()).contains(HandlingOracle.LEAK.headline());
