@@ -48,7 +48,7 @@ final class ZooKeeperCluster {
         return new SetWorkload(index -> new Client(servers.get(index).name() + ":" + PORT));
     }
 
-    private static List<Node> start(Sim sim, String extraSettings) throws InterruptedException {
+    static List<Node> start(Sim sim, String extraSettings) throws InterruptedException {
         List<Node> servers = sim.nodes("zk", 3);
         for (Node server : servers) {
             server.property("zookeeper.admin.enableServer", "false").property("zookeeper.preAllocSize", "16")
