@@ -41,15 +41,11 @@ public record SideEffect(Type type, String action, String resource, int count, S
         OPTIONAL
     }
 
-    /** Limits the resource to characters that a plan can hold. */
-    public SideEffect {
-        resource = resource.substring(0, Math.min(resource.length(), LONGEST_RESOURCE))
-                .replaceAll("[^\\w./:*(){}@-]+", " ").strip();
-    }
-
-    /** Returns a single effect without values. */
+    /** Returns a single effect without values. Its resource is limited to characters that a plan can hold. */
     public static SideEffect of(Type type, String action, String resource) {
-        return new SideEffect(type, action, resource, 1, "", "", Set.of());
+        String limited = resource.substring(0, Math.min(resource.length(), LONGEST_RESOURCE))
+                .replaceAll("[^\\w./:*(){}@-]+", " ").strip();
+        return new SideEffect(type, action, limited, 1, "", "", Set.of());
     }
 
     /** Returns a placeholder for something that may have changed data. */

@@ -1,6 +1,7 @@
 package dev.detsim.core.process;
 
 import dev.detsim.agent.ClassFileReader;
+import dev.detsim.core.vm.RealMode;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassHierarchyResolver;
 import java.lang.classfile.ClassModel;
@@ -41,7 +42,7 @@ final class InitializerCopy {
 
     /** Runs the initialiser of a class, given by its internal name, in the calling process. */
     static void run(String type) {
-        Jdk.invoke(Jdk.real(
+        Jdk.invoke(RealMode.get(
                 () -> MADE.computeIfAbsent(type, t -> new InitializerCopy(Jdk.find(t.replace('/', '.'))).define())));
     }
 

@@ -1,5 +1,6 @@
 package dev.detsim.core.process;
 
+import dev.detsim.core.vm.RealMode;
 import java.lang.invoke.MethodHandle;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -7,7 +8,6 @@ import java.util.HashMap;
 import java.util.Hashtable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Supplier;
 
 /** Makes objects of the JDK that only the JDK itself makes. Members are found in real mode, and called in the world. */
 final class Jdk {
@@ -16,12 +16,12 @@ final class Jdk {
 
     /** A new object, made by the constructor for arguments of these types; boxed ones stand for primitives. */
     static Object make(String type, Object... arguments) {
-        return invoke(real(() -> constructor(find(type), types(arguments))), arguments);
+        return invoke(RealMode.get(() -> constructor(find(type), types(arguments))), arguments);
     }
 
     /** What a static method without parameters returns. */
     static Object call(String type, String method) {
-        return invoke(real(() -> method(find(type), method)));
+        return invoke(RealMode.get(() -> method(find(type), method)));
     }
 
     private static MethodHandle constructor(Class<?> type, Class<?>... parameters) {
@@ -46,16 +46,6 @@ final class Jdk {
             return Class.forName(type, true, ClassLoader.getPlatformClassLoader());
         } catch (ClassNotFoundException e) {
             throw new IllegalStateException("this JDK has no class [" + type + "]: run the tests with JDK 25", e);
-        }
-    }
-
-    /** Does something in real mode. */
-    static <T> T real(Supplier<T> action) {
-        DetsimMode.enterReal();
-        try {
-            return action.get();
-        } finally {
-            DetsimMode.exitReal();
         }
     }
 

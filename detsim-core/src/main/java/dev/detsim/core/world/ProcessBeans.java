@@ -5,6 +5,7 @@ import dev.detsim.core.management.MemoryBeans;
 import dev.detsim.core.management.VmOptions;
 import dev.detsim.core.process.SimProcess;
 import dev.detsim.core.vm.LockGraph;
+import dev.detsim.core.vm.RealMode;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Snapshot;
 import dev.detsim.core.vm.ThreadReport;
@@ -13,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The answers of the management beans about one process. */
@@ -65,14 +65,14 @@ final class ProcessBeans implements DetsimBeans {
 
     @Override
     public Thread[] deadlocked(boolean synchronizers) {
-        return real(() -> graph().deadlocked(lock -> synchronizers || !(lock instanceof AbstractOwnableSynchronizer))
+        return RealMode.get(() -> graph().deadlocked(lock -> synchronizers || !(lock instanceof AbstractOwnableSynchronizer))
                 .stream().filter(t -> t.process == process && t.facade() != null).map(SimThread::facade)
                 .toArray(Thread[]::new));
     }
 
     @Override
     public DetsimThreadStatus[] statuses(Thread[] threads) {
-        return real(() -> {
+        return RealMode.get(() -> {
             LockGraph graph = graph();
             return Arrays.stream(threads).map(t -> status(graph, t)).toArray(DetsimThreadStatus[]::new);
         });
@@ -80,15 +80,6 @@ final class ProcessBeans implements DetsimBeans {
 
     private LockGraph graph() {
         return new LockGraph(threads.list());
-    }
-
-    private static <T> T real(Supplier<T> look) {
-        DetsimMode.enterReal();
-        try {
-            return look.get();
-        } finally {
-            DetsimMode.exitReal();
-        }
     }
 
     private @Nullable DetsimThreadStatus status(LockGraph graph, @Nullable Thread facade) {

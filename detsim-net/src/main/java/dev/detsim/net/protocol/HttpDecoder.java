@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -26,18 +27,16 @@ final class HttpDecoder implements Protocol.Decoder {
     private final Queue<Request> unanswered = new ArrayDeque<>();
     private final @Nullable Listener listener;
 
-    private record Request(String method, String target) {
+    private record Request(String method, String target, IntConsumer onStatus) {
     }
 
     /** Takes the parts of the messages that a summary leaves out. */
     interface Listener {
-        void request(String method, String target);
+        /** Takes a request line, and returns the consumer of the final status of its response. */
+        IntConsumer request(String method, String target);
 
         /** Takes a header line or a part of the body of the latest request. */
         void content(String text, boolean isHeader);
-
-        /** Takes the final status of the oldest request. */
-        void response(int status);
     }
 
     HttpDecoder() {
@@ -64,11 +63,9 @@ final class HttpDecoder implements Protocol.Decoder {
         if (!parts.matches()) {
             return Body.NOT_HTTP;
         }
-        var request = new Request(parts.group(1), shown(parts.group(2)));
+        var request = new Request(parts.group(1), shown(parts.group(2)),
+                listener == null ? _ -> {} : listener.request(parts.group(1), parts.group(2)));
         unanswered.add(request);
-        if (listener != null) {
-            listener.request(request.method, parts.group(2));
-        }
         summaries.accept(request.method + " " + request.target + " " + parts.group(3));
         return Body.IF_DECLARED;
     }
@@ -81,8 +78,8 @@ final class HttpDecoder implements Protocol.Decoder {
         }
         int status = Integer.parseInt(parts.group(2));
         Request request = status < 200 ? unanswered.peek() : unanswered.poll();
-        if (listener != null && status >= 200) {
-            listener.response(status);
+        if (request != null && status >= 200) {
+            request.onStatus.accept(status);
         }
         String reason = parts.group(3) == null ? "" : shown(parts.group(3));
         summaries.accept((parts.group(1) + " " + status + " " + reason).strip()

@@ -4,12 +4,12 @@ import dev.detsim.core.effect.EffectDecoder;
 import dev.detsim.core.effect.SideEffect;
 import dev.detsim.net.protocol.Protocol.Side;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Reports each HTTP/1.1 request with an unsafe method (RFC 9110, 9.2) that the server answers without an error. */
 final class HttpEffects implements EffectDecoder, HttpDecoder.Listener {
@@ -22,7 +22,7 @@ final class HttpEffects implements EffectDecoder, HttpDecoder.Listener {
     private static final Pattern QUERY = Pattern.compile("(?i).*/_?(token|search|query|validate|introspect)/?");
 
     private final HttpDecoder decoder = new HttpDecoder(this);
-    private final Deque<Request> unanswered = new ArrayDeque<>();
+    private @Nullable Request latest;
     private Consumer<SideEffect> effects = _ -> {};
 
     private static final class Request {
@@ -61,23 +61,22 @@ final class HttpEffects implements EffectDecoder, HttpDecoder.Listener {
     }
 
     @Override
-    public void request(String method, String target) {
-        unanswered.add(new Request(method, target, effects));
+    public IntConsumer request(String method, String target) {
+        var request = new Request(method, target, effects);
+        latest = request;
+        return status -> answered(request, status);
     }
 
     @Override
     public void content(String text, boolean isHeader) {
-        Request request = unanswered.peekLast();
-        if (request != null) {
-            StringBuilder kept = isHeader ? request.headers : request.body;
+        if (latest != null) {
+            StringBuilder kept = isHeader ? latest.headers : latest.body;
             kept.append(isHeader ? text + "\n" : text).setLength(Math.min(kept.length(), MAX_KEPT));
         }
     }
 
-    @Override
-    public void response(int status) {
-        Request request = unanswered.poll();
-        if (request == null || status >= 400 || request.method.matches("GET|HEAD|OPTIONS|TRACE")) {
+    private static void answered(Request request, int status) {
+        if (status >= 400 || request.method.matches("GET|HEAD|OPTIONS|TRACE")) {
             return;
         }
         String path = request.target.replaceFirst("\\?.*", "").replaceFirst("^\\w+://[^/]*", "");

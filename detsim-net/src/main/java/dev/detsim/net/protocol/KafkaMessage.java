@@ -2,6 +2,7 @@ package dev.detsim.net.protocol;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.detsim.core.effect.ByteQueue;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.function.Consumer;
@@ -20,18 +21,13 @@ final class KafkaMessage {
 
     /** Splits one direction of a connection into messages. */
     static final class Frames {
-        private ByteBuffer unread = ByteBuffer.allocate(0);
+        private final ByteQueue unread = new ByteQueue();
 
         /** Adds bytes, and passes on each message that they complete. */
         void add(byte[] bytes, Consumer<KafkaMessage> messages) {
-            if (unread.capacity() - unread.limit() < bytes.length) {
-                unread = ByteBuffer.allocate(2 * (unread.remaining() + bytes.length)).put(unread).flip();
-            }
-            int end = unread.limit();
-            unread.limit(end + bytes.length).put(end, bytes);
-            while (unread.remaining() >= Integer.BYTES
-                    && unread.remaining() - Integer.BYTES >= unread.getInt(unread.position())) {
-                messages.accept(new KafkaMessage(unread).take(unread.getInt()));
+            unread.add(bytes);
+            while (unread.size() >= Integer.BYTES && unread.size() - Integer.BYTES >= unread.view().getInt()) {
+                messages.accept(new KafkaMessage(unread.take(unread.take(Integer.BYTES).getInt())));
             }
         }
     }

@@ -66,13 +66,13 @@ public final class JvmTuning {
         return options;
     }
 
-    /** Returns whether these system properties select one seed, or a few seeds of one test class without a search of its error handling. Unknown properties are empty. */
+    /** Returns whether these system properties select one seed, or a few seeds of one test class without a search. Unknown properties are empty. */
     public static boolean isShort(UnaryOperator<String> properties) {
         String seeds = properties.apply("detsim.seeds").strip();
         return !properties.apply("detsim.seed").isEmpty() || !properties.apply("detsim.plan").isEmpty()
                 || (seeds.matches("\\d{1,2}") && Integer.parseInt(seeds) <= FEW_SEEDS
                         && properties.apply("test").matches("[\\w.$]+(#\\w+)?")
-                        && !properties.apply("detsim.enumerate").contains("error-handling"));
+                        && properties.apply("detsim.enumerate").strip().matches("(off)?"));
     }
 
     /**

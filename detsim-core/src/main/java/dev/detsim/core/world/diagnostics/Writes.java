@@ -14,11 +14,11 @@ import dev.detsim.core.value.LastWrites;
 import dev.detsim.core.value.RawAccess;
 import dev.detsim.core.value.ValueText;
 import dev.detsim.core.value.Write;
+import dev.detsim.core.vm.RealMode;
 import dev.detsim.core.vm.SimThread;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Records writes to the fields that are watched. */
@@ -55,7 +55,7 @@ final class Writes implements DetsimWrites.Witness {
     public void wrote(DetsimContinuation thread, @Nullable Object object, String field, @Nullable Object value,
             String place) {
         if (isSeen(thread) && value != null && ValueText.isHeld(value)) {
-            var now = real(() -> texts.frozen(value));
+            var now = RealMode.get(() -> texts.frozen(value));
             held.add(object, field, value, now);
             note((SimThread) thread, object, field, now, place);
         } else if (isSeen(thread)) {
@@ -67,7 +67,7 @@ final class Writes implements DetsimWrites.Witness {
     public void called(DetsimContinuation thread, Object target, String place) {
         Held one = held.find(target);
         if (one != null && isSeen(thread)) {
-            var now = real(() -> texts.frozen(target));
+            var now = RealMode.get(() -> texts.frozen(target));
             if (one.changesTo(now)) {
                 note((SimThread) thread, one.object, one.field, now, place);
             }
@@ -81,7 +81,7 @@ final class Writes implements DetsimWrites.Witness {
     @Override
     public void updated(DetsimContinuation thread, Object handle, Object target, String place) {
         if (isSeen(thread)) {
-            real(() -> handles.written(handle, target)).filter(one -> watched.contains(one.field()))
+            RealMode.get(() -> handles.written(handle, target)).filter(one -> watched.contains(one.field()))
                     .ifPresent(one -> wrote(thread, target, one.field(), one.value(), place));
         }
     }
@@ -132,7 +132,7 @@ final class Writes implements DetsimWrites.Witness {
 
     /** Returns the accesses that were kept for a report. */
     List<Recorder.Numbered> accesses() {
-        return real(() -> accesses.events(texts, handles));
+        return RealMode.get(() -> accesses.events(texts, handles));
     }
 
     private Write.At at(SimThread t) {
@@ -149,22 +149,13 @@ final class Writes implements DetsimWrites.Witness {
         Write write = new Write(object, field, value, place, at);
         kept.add(write);
         if (told.contains(field)) {
-            String words = real(() -> write.told(texts).toString());
+            String words = RealMode.get(() -> write.told(texts).toString());
             events.add(Kind.WRITE, at.node(), t, () -> new Payload.Text(words));
         }
     }
 
     /** The last ones. */
     List<FieldWrite> last() {
-        return real(kept::all);
-    }
-
-    private static <T> T real(Supplier<T> question) {
-        DetsimMode.enterReal();
-        try {
-            return question.get();
-        } finally {
-            DetsimMode.exitReal();
-        }
+        return RealMode.get(kept::all);
     }
 }

@@ -40,7 +40,7 @@ final class Delegations {
 
     /** Notes that the running thread starts another one. */
     void starts(SimThread running, OwnStack stack, SimThread started) {
-        handOver(running, stack, started, starters);
+        handOver(new Origin(running, stack, operations.at(running, stack)), started, starters);
         wakes(running, stack, started);
     }
 
@@ -48,8 +48,9 @@ final class Delegations {
     void wakes(SimThread running, OwnStack stack, SimThread woken) {
         lastSignals.put(woken.number, running);
         operations.delegates(stack);
-        operations.wakes(running, operations.at(running, stack), woken);
-        handOver(running, stack, woken, wakers);
+        var sender = new Origin(running, stack, operations.at(running, stack));
+        operations.wakes(running, sender.step, woken);
+        handOver(sender, woken, wakers);
         shared.set(woken.number, stack.own().isEmpty() && !wakers.originOf(running).equals(wakers.originOf(woken)));
     }
 
@@ -80,12 +81,12 @@ final class Delegations {
         }
     }
 
-    private void handOver(SimThread running, OwnStack stack, SimThread worker, WorkOrigins<Origin> known) {
-        noteProjectCode(running, stack);
-        if (stack.own().isEmpty()) {
-            known.passOn(running, worker);
+    private void handOver(Origin sender, SimThread worker, WorkOrigins<Origin> known) {
+        noteProjectCode(sender.thread, sender.stack);
+        if (sender.stack.own().isEmpty()) {
+            known.passOn(sender.thread, worker);
         } else {
-            known.assign(worker, new Origin(running, stack, operations.at(running, stack)));
+            known.assign(worker, sender);
         }
     }
 

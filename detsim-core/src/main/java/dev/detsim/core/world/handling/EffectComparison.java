@@ -6,6 +6,7 @@ import dev.detsim.core.effect.SideEffect;
 import dev.detsim.core.plan.ExpectedEffects;
 import dev.detsim.core.time.Clock;
 import dev.detsim.core.trace.HandlingOracle;
+import dev.detsim.core.vm.RealMode;
 import dev.detsim.core.world.handling.EffectOracle.Difference;
 import java.util.HashMap;
 import java.util.List;
@@ -58,14 +59,14 @@ final class EffectComparison {
         };
     }
 
-    /** Notes the error, and the step that gets it. */
-    void injected(ErrorPath error, Optional<OperationTracker.Step> step, Verdicts verdicts) {
-        oracle = new EffectOracle(code, log, expected.rows(), error, step, verdicts);
+    /** Notes the error. */
+    void injected(ErrorPath error, Verdicts verdicts) {
+        oracle = new EffectOracle(code, log, expected.rows(), error, verdicts);
     }
 
     /** Returns whether the disturbed operation lacks an effect. */
     boolean isIncomplete() {
-        return oracle != null && ErrorTiming.inRealMode(() -> !requireNonNull(oracle).missing().isEmpty());
+        return oracle != null && RealMode.get(() -> !requireNonNull(oracle).missing().isEmpty());
     }
 
     /** Pauses the running thread while the service catches up. Call it after a test method, before its teardown. */
@@ -89,14 +90,14 @@ final class EffectComparison {
 
     /** A count that still changes after two periods of catching up belongs to a periodic job. */
     private void compare(EffectOracle own) {
-        Optional<Difference> found = ErrorTiming.inRealMode(own::look);
+        Optional<Difference> found = RealMode.get(own::look);
         for (int period = 0; period < 2 && found.isPresent(); period++) {
             Difference before = found.get();
             for (long end = clock.now() + CATCH_UP_NANOS; found.isPresent() && clock.now() < end;) {
                 if (!timing.pause(QUIET_NANOS)) {
                     return;
                 }
-                found = ErrorTiming.inRealMode(own::look);
+                found = RealMode.get(own::look);
             }
             if (found.isPresent() && found.get().count() == before.count()
                     && found.get().row().kind().equals(before.row().kind())) {

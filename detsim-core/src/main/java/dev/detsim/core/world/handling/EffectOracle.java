@@ -16,11 +16,8 @@ import java.util.stream.Stream;
 /**
  * Compares the side effects of a run with those that its test has without the error. The disturbed operation must have all of its effects,
  * or none. Use it in real mode.
- *
- * @param step the step that has got the error
  */
-record EffectOracle(MainCode code, EffectLog log, List<Row> rows, ErrorPath error, Optional<Step> step,
-        Verdicts verdicts) {
+record EffectOracle(MainCode code, EffectLog log, List<Row> rows, ErrorPath error, Verdicts verdicts) {
     /** The write with which a relay marks the row of an outbox as sent. */
     private static final Pattern SENT_FROM_OUTBOX =
             Pattern.compile("(update|delete from) \\S*(outbox|publication)\\S*");
@@ -69,7 +66,7 @@ record EffectOracle(MainCode code, EffectLog log, List<Row> rows, ErrorPath erro
     }
 
     private Stream<Operation> operations() {
-        return step.stream().flatMap(Step::withParents).map(Step::operation);
+        return error.step.stream().flatMap(Step::withParents).map(Step::operation);
     }
 
     /** Returns the time of the latest poll, if a consumer has started the operation. */

@@ -12,6 +12,7 @@ import dev.detsim.core.time.Clock;
 import dev.detsim.core.trace.CallError;
 import dev.detsim.core.trace.HandlingSurvey;
 import dev.detsim.core.trace.SystemCall;
+import dev.detsim.core.vm.RealMode;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Stepper;
 import dev.detsim.core.vm.Threads;
@@ -81,7 +82,7 @@ public final class ErrorHandling implements Calls, SymptomLog.Observer, TestLog.
         if (isOver || thread == null || thread.dead || !thread.isObserved() || DetsimWorld.current() == null) {
             return Optional.empty();
         }
-        return ErrorTiming.inRealMode(() -> work.apply(thread));
+        return RealMode.get(() -> work.apply(thread));
     }
 
     private void note(Consumer<SimThread> work) {
@@ -154,13 +155,13 @@ public final class ErrorHandling implements Calls, SymptomLog.Observer, TestLog.
             return Optional.empty();
         }
         var path = pathOf(thread, io, stack);
-        path.operation = origin.step().map(OperationTracker.Step::operation);
+        path.step = origin.step();
         error = path;
         Fault injected = errors.inject(fault.get(), thread.process.host().name(), thread);
         if (!own.isOnce()) {
             timing.endLater(injected, path, () -> goesOn(path));
         }
-        if (judge.injected(path, origin.step(), calls.test()) || (!own.isOnce() && !path.isOfDriver())) {
+        if (judge.injected(path, calls.test()) || (!own.isOnce() && !path.isOfDriver())) {
             pauseTest(path);
         }
         return errors.take(io.call(), io.retryKey(), () -> true);

@@ -41,8 +41,8 @@ final class ErrorPath {
     boolean isDelegated;
     /** Whether a library's thread has made the call, whether or not the main code waits for it. */
     boolean isAsynchronous;
-    /** The operation that the call belongs to. */
-    Optional<OperationTracker.Operation> operation = Optional.empty();
+    /** The step of an operation that the call belongs to. */
+    Optional<OperationTracker.Step> step = Optional.empty();
     /** Whether a framework that has called the main code has caught it. */
     boolean hasReachedFramework;
     /** Whether another thread has caught it, as after reading a future. */
@@ -132,7 +132,7 @@ final class ErrorPath {
     @SuppressWarnings("ReferenceEquality")
     void caught(SimThread running, Throwable thrown) {
         boolean isOwnThread = running == thread;
-        if (isUnnoticed() && operation.filter(own -> own.thread == running).isPresent()) {
+        if (isUnnoticed() && step.filter(own -> own.operation().thread == running).isPresent()) {
             caughtInOperation(thrown);
         }
         boolean isError = isIn(thrown) || (isOwnThread && isReplacedBy(thrown));

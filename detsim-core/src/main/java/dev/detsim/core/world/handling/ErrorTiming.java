@@ -7,7 +7,6 @@ import dev.detsim.core.vm.Threads;
 import dev.detsim.core.world.injection.Effects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
 /** Decides how long an error lasts, and pauses the test so that the main code can react to it. */
 final class ErrorTiming {
@@ -16,7 +15,7 @@ final class ErrorTiming {
     /** The time after which it ends even if a client still retries. Kafka's producer gives up after 120 s. */
     private static final long LONGEST_NANOS = TimeUnit.SECONDS.toNanos(130);
     /** The time for which the test waits after an error in the background, and again after its end. */
-    static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final MainCode code;
     private final Threads threads;
@@ -30,15 +29,6 @@ final class ErrorTiming {
         this.clock = clock;
         this.stepper = stepper;
         this.effects = effects;
-    }
-
-    static <T> T inRealMode(Supplier<T> work) {
-        DetsimMode.enterReal();
-        try {
-            return work.get();
-        } finally {
-            DetsimMode.exitReal();
-        }
     }
 
     /** Ends a lasting error once {@code goesOn} is false, which is asked at intervals. */

@@ -63,8 +63,8 @@ final class HandlingJudge {
     }
 
     /** Notes the error, and returns whether its thread serves a port. */
-    boolean injected(ErrorPath path, Optional<OperationTracker.Step> step, String runningTest) {
-        comparison.ifPresent(own -> own.injected(path, step, new Verdicts(path, expected)));
+    boolean injected(ErrorPath path, String runningTest) {
+        comparison.ifPresent(own -> own.injected(path, new Verdicts(path, expected)));
         error = path;
         latest = path;
         test = runningTest;

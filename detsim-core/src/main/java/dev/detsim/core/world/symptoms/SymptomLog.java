@@ -15,6 +15,7 @@ import dev.detsim.core.time.Clock;
 import dev.detsim.core.trace.CauseChain;
 import dev.detsim.core.trace.ProgramFrames;
 import dev.detsim.core.vm.Deadlocks;
+import dev.detsim.core.vm.RealMode;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.ThreadReport;
 import dev.detsim.core.vm.Threads;
@@ -92,21 +93,12 @@ public final class SymptomLog {
     /** Records something in real mode, and then fails the run if that is due. Killed threads and shared initializers belong to no run. */
     void observe(@Nullable SimThread thread, Runnable work) {
         if (!isClosed && (thread == null || (!thread.dead && thread.isObserved()))) {
-            inRealMode(work);
+            RealMode.run(work);
             // If the exception that ends a thread has no handler, it is a failure of its own, and that one counts.
             Throwable due = thread != null && thread.endedBy != null ? null : bugs.takeFailure();
             if (due != null) {
                 onFailure.accept(due);
             }
-        }
-    }
-
-    private static void inRealMode(Runnable work) {
-        DetsimMode.enterReal();
-        try {
-            work.run();
-        } finally {
-            DetsimMode.exitReal();
         }
     }
 
@@ -173,12 +165,7 @@ public final class SymptomLog {
 
     /** Returns whether an exception is, wraps or suppresses a programming error. */
     public static boolean hasProgrammingError(Throwable exception) {
-        DetsimMode.enterReal();
-        try {
-            return Exceptions.programmingErrors(exception).findAny().isPresent();
-        } finally {
-            DetsimMode.exitReal();
-        }
+        return RealMode.get(() -> Exceptions.programmingErrors(exception).findAny().isPresent());
     }
 
     /**
@@ -204,7 +191,7 @@ public final class SymptomLog {
 
     /** Notes that the test expects exceptions of exactly this class. */
     public void allow(Class<?> exception) {
-        inRealMode(() -> bugs.allow(exception));
+        RealMode.run(() -> bugs.allow(exception));
     }
 
     /** Looks for blocked locks, if that is due. Call it after the clock has advanced, and before a thread runs. */
@@ -227,7 +214,7 @@ public final class SymptomLog {
     /** Judges the blocked locks before a test's teardown releases them. The run does not fail before its end, because the test may have failed itself. */
     public void beforeTeardown() {
         if (!isClosed) {
-            inRealMode(() -> settleLocks(_ -> true));
+            RealMode.run(() -> settleLocks(_ -> true));
             bugs.defer();
         }
     }
@@ -252,7 +239,7 @@ public final class SymptomLog {
 
     /** Notes the end of that test. */
     public void testEnds() {
-        inRealMode(table::testEnds);
+        RealMode.run(table::testEnds);
     }
 
     /** Returns the symptoms of the whole run. */

@@ -2,12 +2,13 @@ package dev.detsim.postgres.events;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.detsim.core.effect.ByteQueue;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** Splits one direction of a connection into messages, by the chapter "Frontend/Backend Protocol" of PostgreSQL's manual. */
 final class Messages {
-    private ByteBuffer unread = ByteBuffer.allocate(0);
+    private final ByteQueue unread = new ByteQueue();
 
     /** A message. Reading past the end of its body throws a runtime exception. */
     record Message(char type, ByteBuffer body) {
@@ -47,31 +48,22 @@ final class Messages {
     }
 
     void add(byte[] bytes) {
-        if (unread.capacity() - unread.limit() < bytes.length) {
-            unread = ByteBuffer.allocate(2 * (unread.remaining() + bytes.length)).put(unread).flip();
-        }
-        int end = unread.limit();
-        unread.limit(end + bytes.length).put(end, bytes);
+        unread.add(bytes);
     }
 
     /** Skips one byte, if there is one. */
     boolean skipByte() {
-        boolean hasByte = unread.hasRemaining();
-        unread.position(unread.position() + (hasByte ? 1 : 0));
-        return hasByte;
+        return unread.take(Math.min(1, unread.size())).hasRemaining();
     }
 
     /** Returns the next message if it is complete. The first messages of a client have no type. */
     @Nullable
     Message next(boolean hasType) {
-        int lengthAt = unread.position() + (hasType ? 1 : 0);
-        if (unread.limit() - lengthAt < Integer.BYTES || unread.limit() - lengthAt < unread.getInt(lengthAt)) {
+        int lengthAt = hasType ? 1 : 0;
+        if (unread.size() - lengthAt < Integer.BYTES || unread.size() - lengthAt < unread.view().getInt(lengthAt)) {
             return null;
         }
-        int length = unread.getInt(lengthAt);
-        var message = new Message(hasType ? (char) unread.get() : 0,
-                unread.slice(lengthAt + Integer.BYTES, length - Integer.BYTES));
-        unread.position(lengthAt + length);
-        return message;
+        ByteBuffer whole = unread.take(lengthAt + unread.view().getInt(lengthAt));
+        return new Message(hasType ? (char) whole.get() : 0, whole.position(lengthAt + Integer.BYTES).slice());
     }
 }

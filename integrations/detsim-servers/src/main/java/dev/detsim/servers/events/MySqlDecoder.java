@@ -2,6 +2,7 @@ package dev.detsim.servers.events;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.detsim.core.effect.ByteQueue;
 import dev.detsim.servers.common.SqlStatement;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package dev.detsim.servers.events;
 
+import dev.detsim.core.effect.ByteQueue;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.BitSet;

@@ -1,5 +1,6 @@
 package dev.detsim.servers.events;
 
+import dev.detsim.core.effect.ByteQueue;
 import dev.detsim.servers.common.Event;
 import java.util.ArrayDeque;
 import java.util.Deque;

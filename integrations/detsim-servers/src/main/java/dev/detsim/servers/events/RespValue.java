@@ -2,6 +2,7 @@ package dev.detsim.servers.events;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.detsim.core.effect.ByteQueue;
 import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;

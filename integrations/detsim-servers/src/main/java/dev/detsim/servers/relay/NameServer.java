@@ -2,7 +2,7 @@ package dev.detsim.servers.relay;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.detsim.servers.events.ByteQueue;
+import dev.detsim.core.effect.ByteQueue;
 import dev.detsim.servers.process.Frame;
 import java.net.Inet4Address;
 import java.net.InetAddress;

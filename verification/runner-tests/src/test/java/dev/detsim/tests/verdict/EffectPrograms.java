@@ -120,6 +120,17 @@ record EffectPrograms(HttpClient client, URI store, URI broker) {
         return client.sendAsync(request(broker, "POST", "/events", "", ""), HttpResponse.BodyHandlers.discarding());
     }
 
+    /** It does other work first, so no thread waits for the call when that fails. */
+    void joinsLater() {
+        var sent = client.sendAsync(request(broker, "POST", "/events", "", ""), HttpResponse.BodyHandlers.discarding());
+        pause();
+        sent.join();
+    }
+
+    private static void pause() {
+        LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(10));
+    }
+
     void handsOver(ExecutorService pool) {
         storeReliably();
         pool.submit(() -> announce(""));

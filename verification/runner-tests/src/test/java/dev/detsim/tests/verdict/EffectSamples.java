@@ -131,6 +131,11 @@ final class EffectSamples {
     }
 
     @Test
+    void joinsLater() {
+        service.joinsLater();
+    }
+
+    @Test
     void returnsFuture() throws Exception {
         service.returnsFuture().get();
     }

@@ -38,7 +38,7 @@ class SideEffectsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"single", "severalOperations", "returnsFuture", "catchesUp", "retriesWithKey",
+    @ValueSource(strings = {"single", "severalOperations", "returnsFuture", "joinsLater", "catchesUp", "retriesWithKey",
         "retriesWithKeyInBody", "compensates", "recordsItsFailure", "withBestEffortMetric", "withHeartbeats"})
     void aCorrectProgramHasNone(String test) throws Exception {
         assertThat(search(test).run().expectStatus(0).console()).contains("error handling: no finding in")
@@ -77,6 +77,26 @@ class SideEffectsTest {
                 search("dualWrite", "countsItsFailure").with("symptoms=fail").withBaseline(entries).run()
                         .expectStatus(1)))
                 .singleElement().asString().contains("countsItsFailure");
+    }
+
+    @Test
+    void aBudgetAndShardsKeepAFinding() throws Exception {
+        var failing = search("dualWrite").with("symptoms=fail");
+        var sharded = failing.with("shards=2", "results=" + home.resolve("results"));
+        sharded.with("shard=0").run().expectStatus(0);
+        sharded.with("shard=1").run().expectStatus(0);
+        for (var build : List.of(failing.with("budget=10m"), sharded.with("shard=merge"))) {
+            assertThat(ErrorHandlingTest.findings(build.run().expectStatus(1))).singleElement().asString()
+                    .endsWith(HandlingOracle.PARTIAL.headline());
+        }
+    }
+
+    @Test
+    void theCorpusBringsAFindingBackWithoutTheSearch() throws Exception {
+        var saving = search("dualWrite").with("symptoms=fail", "corpus=" + home.resolve("corpus"));
+        saving.run().expectStatus(1);
+        assertThat(saving.with("enumerate=", "all=true").run().expectStatus(1).failures("dualWrite").getFirst().text("report"))
+                .contains("some effects are there, and others never come");
     }
 
     @Test

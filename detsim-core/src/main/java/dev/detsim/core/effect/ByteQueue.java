@@ -1,4 +1,4 @@
-package dev.detsim.servers.events;
+package dev.detsim.core.effect;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
