@@ -8,8 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A fault of a single system call: a stall of its thread, or an error. Its {@link FaultEvent} has the kind by which a test rules it out, and
- * a strength that encodes this record.
+ * A fault of a single system call: a stall of its thread, or an error. Its {@link FaultEvent} has the kind by which a test rules it out.
  *
  * @param error  empty for a stall
  * @param isOnce whether only this call gets the error. Otherwise, its retries get it too
@@ -17,8 +16,6 @@ import java.util.stream.Stream;
 public record CallFault(FaultKind kind, Optional<CallError> error, boolean isOnce) {
     /** The stall of one thread. */
     public static final CallFault STALL = new CallFault(FaultKind.PAUSE, Optional.empty(), true);
-    /** Exceeds the strength of any other fault of the same kinds. */
-    private static final int FIRST_STRENGTH = 1000;
     private static final List<CallFault> ALL = Stream.concat(Stream.of(STALL),
             Stream.of(SystemCall.values()).flatMap(call -> errorsOf(call).stream())).distinct().toList();
 
@@ -28,13 +25,6 @@ public record CallFault(FaultKind kind, Optional<CallError> error, boolean isOnc
                 .map(isOnce -> new CallFault(call.isOfDisk() ? FaultKind.DISK_ERROR : FaultKind.RESET,
                         Optional.of(error), isOnce)))
                 .toList();
-    }
-
-    /** Returns the call fault with this kind and strength, if there is one. */
-    public static Optional<CallFault> of(FaultKind kind, int strength) {
-        int index = strength - FIRST_STRENGTH;
-        return index >= 0 && index < ALL.size() && ALL.get(index).kind == kind ? Optional.of(ALL.get(index))
-                : Optional.empty();
     }
 
     /** Returns the names that such faults have in plans. */
@@ -51,11 +41,6 @@ public record CallFault(FaultKind kind, Optional<CallError> error, boolean isOnc
                         EditedText.excerpt(ending), named.contains(STALL) ? "nothing after its duration"
                                 : "[with ERROR] or [with ERROR once], where ERROR is one of "
                                         + named.stream().flatMap(fault -> fault.error.stream()).distinct().toList())));
-    }
-
-    /** Returns the strength of its {@link FaultEvent}, which plans do not show. */
-    public int strength() {
-        return FIRST_STRENGTH + ALL.indexOf(this);
     }
 
     /** Returns its name in plans and counters. */

@@ -16,14 +16,15 @@ import java.util.Optional;
  *                 around a bridge or in a ring, or from the sender to the receiver of a slow link, who may be missing: then
  *                 all that the sender sends is slow
  * @param strength percent of packets, of statements or of calls on a disk that it strikes, milliseconds by which a link is slow or a
- *                 clock ahead, or kilobytes a second that fit through a link; {@link #ONCE}, the number of an {@link ErrorReply}, that of a {@link CallFault}, or 0 for other kinds
+ *                 clock ahead, or kilobytes a second that fit through a link; {@link #ONCE}, the number of an {@link ErrorReply}, or 0 for other kinds
  * @param effect   0 if it strikes at that time; else it waits for the so-many-th effect of its targets on network or disk after it,
  *                 and strikes just before that, or when half of its time is over
  * @param place    where the program is when it strikes, in place of its time and effect
  * @param counting what {@code effect} counts
+ * @param ofCall   the stall or the error, if it is the fault of a single system call
  */
 public record FaultEvent(FaultKind kind, long at, long duration, List<String> targets, int strength,
-        int effect, Optional<Place> place, Counting counting) implements Disturbance {
+        int effect, Optional<Place> place, Counting counting, Optional<CallFault> ofCall) implements Disturbance {
     /** The strength of a disk error that fails a single call. */
     public static final int ONCE = -1;
 
@@ -40,7 +41,13 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
     public static FaultEvent beforeOperation(FaultKind kind, String node, int operation, long duration) {
         int strength = kind == FaultKind.DISK_ERROR || kind == FaultKind.SLOW_STATEMENT ? 100 : 0;
         return new FaultEvent(kind, 0, duration, List.of(node), strength, operation,
-                Optional.empty(), Counting.OPERATION);
+                Optional.empty(), Counting.OPERATION, Optional.empty());
+    }
+
+    /** Returns the fault of one system call of a node, which lasts for so many nanoseconds. */
+    public static FaultEvent beforeOperation(CallFault fault, String node, int operation, long duration) {
+        return new FaultEvent(fault.kind(), 0, duration, List.of(node), 0, operation, Optional.empty(),
+                Counting.OPERATION, Optional.of(fault));
     }
 
     /** Returns whether it waits for a time, and not for a place or an operation. */
@@ -55,22 +62,22 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
 
     /** Returns a copy that waits for so many of these. */
     public FaultEvent before(Counting counted, int number) {
-        return new FaultEvent(kind, at, duration, targets, strength, number, Optional.empty(), counted);
+        return new FaultEvent(kind, at, duration, targets, strength, number, Optional.empty(), counted, ofCall);
     }
 
     /** Returns a copy with another duration, in nanoseconds. */
     public FaultEvent lasting(long nanos) {
-        return new FaultEvent(kind, at, nanos, targets, strength, effect, place, counting);
+        return new FaultEvent(kind, at, nanos, targets, strength, effect, place, counting, ofCall);
     }
 
     /** Returns a copy of another kind. */
     public FaultEvent as(FaultKind other) {
-        return new FaultEvent(other, at, duration, targets, strength, effect, place, counting);
+        return new FaultEvent(other, at, duration, targets, strength, effect, place, counting, Optional.empty());
     }
 
     /** Returns a copy with another strength. */
     public FaultEvent withStrength(int other) {
-        return new FaultEvent(kind, at, duration, targets, other, effect, place, counting);
+        return new FaultEvent(kind, at, duration, targets, other, effect, place, counting, ofCall);
     }
 
     /** Returns whether it ends processes, which restart when it is over. */
@@ -81,11 +88,6 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
     /** Returns whether its targets cannot be heard from while it lasts. */
     public boolean isOutage() {
         return isOutage(kind) && ofCall().isEmpty();
-    }
-
-    /** Returns what it does to a single system call, if it is such a fault. */
-    public Optional<CallFault> ofCall() {
-        return CallFault.of(kind, strength);
     }
 
     /** Returns its name in plans, counters and reports. */
@@ -103,11 +105,11 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
 
     /** Returns a copy with another time, in nanoseconds, if it has one. */
     public FaultEvent movedTo(long time) {
-        return isTimed() ? new FaultEvent(kind, time, duration, targets, strength, effect, place, counting) : this;
+        return isTimed() ? new FaultEvent(kind, time, duration, targets, strength, effect, place, counting, ofCall) : this;
     }
     /** One that strikes at its time, or at an effect after it. */
     public FaultEvent(FaultKind kind, long at, long duration, List<String> targets, int strength, int effect) {
-        this(kind, at, duration, targets, strength, effect, Optional.empty(), Counting.EFFECT);
+        this(kind, at, duration, targets, strength, effect, Optional.empty(), Counting.EFFECT, Optional.empty());
     }
 
     /** One that strikes at its time. */
@@ -117,12 +119,12 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
 
     /** The same, just before an effect. */
     public FaultEvent before(int effect) {
-        return new FaultEvent(kind, at, duration, targets, strength, effect);
+        return before(Counting.EFFECT, effect);
     }
 
     /** The same at a place of the program, from which on it lasts so long, in nanoseconds. */
     public FaultEvent before(Place where, long lasts) {
-        return new FaultEvent(kind, 0, lasts, targets, strength, 0, Optional.of(where), Counting.EFFECT);
+        return new FaultEvent(kind, 0, lasts, targets, strength, 0, Optional.of(where), Counting.EFFECT, ofCall);
     }
 
     @Override

@@ -69,15 +69,17 @@ final class FaultReader {
                             + " n1 before operation 17");
         }
         checkTargets(kind, targets);
-        int strength = ofCall.map(CallFault::strength).orElseGet(() -> strength(kind, ending));
+        int strength = ofCall.isPresent() ? 0 : strength(kind, ending);
         long duration = PlanReader.nanos(m.group("lasts"));
+        var unplaced = new FaultEvent(kind, 0, duration, targets, strength, 0, Optional.empty(),
+                FaultEvent.Counting.EFFECT, ofCall);
         if (m.group("operation") != null) {
             check(kind, targets, 1, 1, "one node, whose operations are counted");
-            return new FaultEvent(kind, 0, duration, targets, strength).before(FaultEvent.Counting.OPERATION,
+            return unplaced.before(FaultEvent.Counting.OPERATION,
                     Integer.parseInt(m.group("operation")));
         }
         if (m.group("at") == null) {
-            return new FaultEvent(kind, 0, duration, targets, strength).before(place(m, targets), duration);
+            return unplaced.before(place(m, targets), duration);
         }
         long at = PlanReader.nanos(m.group("at"));
         if (duration > Long.MAX_VALUE - at) {

@@ -93,7 +93,7 @@ final class CallSiteFaults {
     }
 
     private FaultCases.Case of(CallFault fault) {
-        return new FaultCases.Case(target, 0, fault.kind(), fault.strength());
+        return new FaultCases.Case(target, 0, fault.kind(), 0, Optional.of(fault));
     }
 
     /** Returns the faults of an action. {@code random}, from 0 to 1, chooses their durations; without it, they have the usual ones. */

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -29,10 +30,17 @@ final class FaultCases {
     private final Map<String, Long> leftOut = new TreeMap<>();
 
     /** A fault before the operation with this index in the list of a node. */
-    record Case(Survey.Target target, int index, FaultKind kind, int strength) {
+    record Case(Survey.Target target, int index, FaultKind kind, int strength, Optional<CallFault> ofCall) {
+        /** Creates a fault of a whole node or connection. */
+        Case(Survey.Target target, int index, FaultKind kind, int strength) {
+            this(target, index, kind, strength, Optional.empty());
+        }
+
         FaultEvent fault() {
-            return FaultEvent.beforeOperation(kind, target.node(), target.first() + index, target.duration())
-                    .withStrength(strength);
+            int operation = target.first() + index;
+            return ofCall.map(own -> FaultEvent.beforeOperation(own, target.node(), operation, target.duration()))
+                    .orElseGet(() -> FaultEvent.beforeOperation(kind, target.node(), operation, target.duration())
+                            .withStrength(strength));
         }
 
         Survey.Visit visit() {
@@ -42,12 +50,12 @@ final class FaultCases {
         /** Returns the kind and the code location, by which failures are grouped. */
         String location() {
             return noun() + (kind == FaultKind.ERROR_REPLY ? " for "
-                    : CallFault.of(kind, strength).isPresent() ? " in " : " before ") + visit().location();
+                    : ofCall.isPresent() ? " in " : " before ") + visit().location();
         }
 
         /** Returns the name of the fault in a sentence. */
         String noun() {
-            return CallFault.of(kind, strength).map(CallFault::noun).orElseGet(() -> switch (kind) {
+            return ofCall.map(CallFault::noun).orElseGet(() -> switch (kind) {
                 case POWER_OFF -> "power failure";
                 case RESET -> "connection reset";
                 case RESET_ONE_WAY -> "one-way connection reset";

@@ -327,7 +327,7 @@ class CallErrorsTest {
         var faults = Stream
                 .concat(Stream.of(CallFault.STALL),
                         Stream.of(SystemCall.values()).flatMap(call -> CallFault.errorsOf(call).stream()))
-                .map(fault -> FaultEvent.beforeOperation(fault.kind(), "n", 3, 5).withStrength(fault.strength()))
+                .map(fault -> FaultEvent.beforeOperation(fault, "n", 3, 5))
                 .flatMap(fault -> Stream.of(fault, fault.before(new Place("fsync", "a.B.c", 2), 5))).toList();
 
         assertThat(PlanText.parse(PlanText.of(RunPlan.of(1).struck(faults))).faults()).contains(faults);
