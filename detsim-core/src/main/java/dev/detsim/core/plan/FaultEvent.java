@@ -105,7 +105,8 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
 
     /** Returns a copy with another time, in nanoseconds, if it has one. */
     public FaultEvent movedTo(long time) {
-        return isTimed() ? new FaultEvent(kind, time, duration, targets, strength, effect, place, counting, ofCall) : this;
+        return isTimed() ? new FaultEvent(kind, time, duration, targets, strength, effect, place, counting, ofCall)
+                : this;
     }
     /** One that strikes at its time, or at an effect after it. */
     public FaultEvent(FaultKind kind, long at, long duration, List<String> targets, int strength, int effect) {

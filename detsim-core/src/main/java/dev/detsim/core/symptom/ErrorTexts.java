@@ -26,7 +26,7 @@ public final class ErrorTexts {
 
         Optional<ExceptionSummary> in(String text) {
             return !text.contains(part) ? Optional.empty() : pattern.matcher(text).results().findFirst()
-                    .map(found -> new ExceptionSummary(type, found.group(), Optional.empty()));
+                    .map(found -> new ExceptionSummary(type, found.group(), List.of()));
         }
     }
 
@@ -41,7 +41,7 @@ public final class ErrorTexts {
         return NAMED.matcher(text).results().filter(found -> ExceptionSummary.isProgrammingError(found.group(1)))
                 .findFirst()
                 .map(found -> new ExceptionSummary(found.group(1), Objects.requireNonNullElse(found.group(2), ""),
-                        PrintedTrouble.frameIn(text.substring(found.end()).lines().skip(1).toList())))
+                        PrintedTrouble.framesIn(text.substring(found.end()).lines().skip(1).toList())))
                 .or(() -> byMessage(text));
     }
 

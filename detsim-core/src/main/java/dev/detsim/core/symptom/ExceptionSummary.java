@@ -8,9 +8,11 @@ import java.util.Optional;
  *
  * @param type    the name of its class
  * @param message its message; empty if it has none
- * @param frame   its innermost frame in the program
+ * @param frames  its innermost frames in the program, at most {@link #MOST_FRAMES}
  */
-public record ExceptionSummary(String type, String message, Optional<StackTraceElement> frame) {
+public record ExceptionSummary(String type, String message, List<StackTraceElement> frames) {
+    /** Number of frames that identify an exception. Callers further out reach the same bug on different paths. */
+    public static final int MOST_FRAMES = 5;
     /** The ends of the names of the exceptions that no input and no fault should cause. */
     private static final List<String> PROGRAMMING_ERRORS = List.of(".NullPointerException", "IndexOutOfBoundsException",
             ".ClassCastException", ".ConcurrentModificationException", ".AssertionError", ".AssertionFailedError",
@@ -33,9 +35,14 @@ public record ExceptionSummary(String type, String message, Optional<StackTraceE
         return ErrorTexts.isOfJvm(message);
     }
 
+    /** Returns its innermost frame in the program. */
+    public Optional<StackTraceElement> frame() {
+        return frames.stream().findFirst();
+    }
+
     /** Returns the method in which it was created, with its class; empty if that is unknown. */
     public String method() {
-        return frame.map(at -> at.getClassName() + "." + at.getMethodName()).orElse("");
+        return frame().map(at -> at.getClassName() + "." + at.getMethodName()).orElse("");
     }
 
     /** Returns a text that is equal for two exceptions that differ only in their values. */

@@ -38,7 +38,7 @@ public record PrintedTrouble(Symptom.Type type, String message, Optional<Excepti
             var exception = EXCEPTION.matcher(line).region(start, Math.min(line.length(), MOST_CHARACTERS));
             if (exception.find()) {
                 var thrown = new ExceptionSummary(exception.group(1),
-                        Objects.requireNonNullElse(exception.group(2), ""), frameIn(following));
+                        Objects.requireNonNullElse(exception.group(2), ""), framesIn(following));
                 return Optional.of(new PrintedTrouble(level.map(LogLevels.Level::type).orElse(Symptom.Type.WARNING),
                         line.substring(start, exception.start()).replaceFirst("[:\\s]{1,9}$", ""),
                         Optional.of(thrown)));
@@ -55,11 +55,13 @@ public record PrintedTrouble(Symptom.Type type, String message, Optional<Excepti
                 ? level.at() - (line.startsWith("[", level.at() - 1) ? 1 : 0) : 0;
     }
 
-    static Optional<StackTraceElement> frameIn(List<String> lines) {
+    static List<StackTraceElement> framesIn(List<String> lines) {
         return lines.stream().takeWhile(line -> line.stripLeading().startsWith("at "))
                 .filter(line -> line.length() < MOST_CHARACTERS)
                 .map(FRAME::matcher).filter(Matcher::matches)
-                .findFirst().map(frame -> new StackTraceElement(frame.group(1), frame.group(2), frame.group(3),
-                        frame.group(4) == null ? -1 : Integer.parseInt(frame.group(4))));
+                .limit(ExceptionSummary.MOST_FRAMES)
+                .map(frame -> new StackTraceElement(frame.group(1), frame.group(2), frame.group(3),
+                        frame.group(4) == null ? -1 : Integer.parseInt(frame.group(4))))
+                .toList();
     }
 }

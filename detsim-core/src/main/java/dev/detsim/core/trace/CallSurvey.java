@@ -19,11 +19,11 @@ public record CallSurvey(List<CallSite> sites, List<Disturbance> faults, long st
      * A distinct call stack of a network or disk operation.
      *
      * @param id      a hash of the stack, which is the same in every JVM
-     * @param line    a hash of the call and the innermost frame, which stacks with different callers share
+     * @param subject what the call works on, such as {@code the file log.*}. The stacks inside a serializer or a buffer share it
      * @param visits  the number of its calls
      * @param samples for each node, its first call and a random later one; of appends, also the second
      */
-    public record CallSite(long id, long line, SystemCall call, long visits, List<Sample> samples) {
+    public record CallSite(long id, String subject, SystemCall call, long visits, List<Sample> samples) {
     }
 
     /**

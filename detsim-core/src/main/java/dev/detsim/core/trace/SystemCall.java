@@ -72,6 +72,14 @@ public enum SystemCall {
         return errors;
     }
 
+    /** Returns whether it changes a file or a directory, or makes a change durable. */
+    public boolean changesFiles() {
+        return switch (this) {
+            case CREATE, RENAME, UNLINK, MKDIR, OVERWRITE, APPEND, TRUNCATE, FSYNC -> true;
+            default -> false;
+        };
+    }
+
     /** Returns whether it is a call on a file or directory. */
     public boolean isOfDisk() {
         return operation != Operation.NETWORK && operation != Operation.SEND && operation != Operation.END;

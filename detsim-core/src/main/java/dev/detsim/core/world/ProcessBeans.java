@@ -65,9 +65,10 @@ final class ProcessBeans implements DetsimBeans {
 
     @Override
     public Thread[] deadlocked(boolean synchronizers) {
-        return RealMode.get(() -> graph().deadlocked(lock -> synchronizers || !(lock instanceof AbstractOwnableSynchronizer))
-                .stream().filter(t -> t.process == process && t.facade() != null).map(SimThread::facade)
-                .toArray(Thread[]::new));
+        return RealMode
+                .get(() -> graph().deadlocked(lock -> synchronizers || !(lock instanceof AbstractOwnableSynchronizer))
+                        .stream().filter(t -> t.process == process && t.facade() != null).map(SimThread::facade)
+                        .toArray(Thread[]::new));
     }
 
     @Override

@@ -3,7 +3,6 @@ package dev.detsim.core.symptom;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Optional;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
@@ -60,7 +59,7 @@ class PrintedTroubleTest {
         assertThat(found).singleElement().extracting(trouble -> trouble.thrown().orElseThrow())
                 .isEqualTo(new ExceptionSummary(
                         "java.lang.NullPointerException", "no leader",
-                        Optional.of(new StackTraceElement("com.example.Peer", "sync", "Peer.java", 12))));
+                        List.of(new StackTraceElement("com.example.Peer", "sync", "Peer.java", 12))));
     }
 
     @Property(seed = "1", tries = 200)

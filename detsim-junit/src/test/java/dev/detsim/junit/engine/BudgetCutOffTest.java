@@ -35,23 +35,50 @@ class BudgetCutOffTest {
         options.putAll(Map.of("detsim.base", base, "detsim.seeds", seeds));
         machine.isEndless = plan -> plan.seed() == 1;
 
-        assertThat(passes("loopsInSeedOne")).containsSubsequence("seed 1 has no verdict", "Busiest thread: ",
+        assertThat(passes("loopsInSeedOne")).containsSubsequence("seed 1 is not judged", "Busiest thread: ",
                 "LoopingSamples.forever(", "detsim.seed=1", summary, "Incomplete checks:",
                 "seeds: cut off, because seed 1 did not end");
         assertThat(machine.limits).containsEntry("loopsInSeedOne 1", Duration.ofSeconds(71 - Integer.parseInt(seeds)))
                 .doesNotContainKey("loopsInSeedOne " + base);
     }
 
-    @Test
-    void anEndlessCaseEndsItsSearchAndGetsAPlan() {
-        options.put("detsim.enumerate", "call-sites");
+    /** A case gets a twentieth of the search's time, or three times that of a usual run, but at most a third. */
+    @ParameterizedTest
+    @CsvSource({"1, 26", "20, 60", "100, 60"})
+    void anEndlessCaseGetsAPartOfTheBudgetAndAPlan(int usualSeconds, long limitSeconds) {
+        options.putAll(Map.of("detsim.enumerate", "call-sites,limit:1", "detsim.budget", "10m"));
+        machine.runTime = Duration.ofSeconds(usualSeconds);
         machine.isEndless = plan -> !plan.faults().orElse(List.of()).isEmpty();
 
         assertThat(passes("loopsAfterADiskError"))
-                .containsSubsequence("the case with ", "has no verdict", "Busiest thread: store/main",
-                        "LoopingSamples.forever(", "detsim.plan=", "Incomplete checks:",
-                        ": cut off, because the case with ")
-                .containsOnlyOnce("has no verdict").doesNotContain("all pass", "no case is left");
+                .containsSubsequence("the case with ", "is not judged", "Busiest thread: store/main",
+                        "LoopingSamples.forever(", "reproduce: ", "detsim.plan=", "not judged: 1 run", "the case with ",
+                        "reproduce: ",
+                        "Incomplete checks:", ": cut off, because the case with ")
+                .containsOnlyOnce("is not judged").doesNotContain("all pass", "no case is left");
+        assertThat(machine.spentInLoops).map(Duration::toSeconds).containsExactly(limitSeconds);
+    }
+
+    @Test
+    void theSearchContinuesAfterAnEndlessCase() {
+        options.putAll(Map.of("detsim.enumerate", "call-sites", "detsim.budget", "10m"));
+        machine.isEndless = plan -> !plan.faults().orElse(List.of()).isEmpty();
+
+        assertThat(passes("loopsAfterADiskError")).contains("not judged: 12 runs",
+                "12 cases are left, because of the time limit for one run");
+    }
+
+    @Test
+    void aFurtherFindingIsNotRepeatedAfterTheBudget() {
+        options.put("detsim.enumerate", "call-sites,limit:2");
+        machine.runTime = Duration.ofSeconds(7);
+        EngineTestKit.engine(machine.engine()).selectors(Platform.method(LoopingSamples.class, "ignoresTwoErrors"))
+                .configurationParameters(options).execute().testEvents().assertStatistics(tests -> tests.failed(1));
+
+        assertThat(machine.printed())
+                .containsSubsequence("2 findings", "finding 2:", "reproduce: ",
+                        "detsim.budget leaves no time for this finding")
+                .containsOnlyOnce("replaying seed");
     }
 
     @Test

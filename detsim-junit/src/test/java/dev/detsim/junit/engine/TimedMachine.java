@@ -29,6 +29,8 @@ public final class TimedMachine {
     final Map<String, Duration> limits = new ConcurrentHashMap<>();
     /** Selects the runs that never end. Each takes all the time that it is allowed. */
     public Predicate<RunPlan> isEndless = _ -> false;
+    /** The time that each endless run has taken. */
+    final List<Duration> spentInLoops = Collections.synchronizedList(new ArrayList<>());
     private final ByteArrayOutputStream console = new ByteArrayOutputStream();
 
     DetsimEngine engine() {
@@ -57,6 +59,7 @@ public final class TimedMachine {
             if (isEndless.test(run.plan())) {
                 var limit = run.cutOff().orElseThrow(() -> new AssertionError("an endless run has no limit"));
                 clocks.advance(limit.real());
+                spentInLoops.add(limit.real());
                 return cutOffInItsLoop(time -> real.runner().run(run.cutOffAfter(time), body));
             }
             clocks.advance(runTime);

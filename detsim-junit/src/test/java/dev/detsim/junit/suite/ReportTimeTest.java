@@ -79,7 +79,7 @@ class ReportTimeTest {
         options.putAll(Map.of("detsim.seeds", "2", "detsim.timeLimit", "10h", "detsim.explain", "0"));
         machine.isEndless = plan -> plan.seed() == 1;
         assertThat(failuresOf(FailsAndLoops.class)).singleElement().asString().contains("the bug");
-        assertThat(machine.printed()).contains("seed 1 has no verdict");
+        assertThat(machine.printed()).contains("seed 1 is not judged");
     }
 
     private List<String> failuresOf(Class<?> type) throws Exception {

@@ -5,6 +5,7 @@ import dev.detsim.Faults;
 import dev.detsim.Node;
 import dev.detsim.Sim;
 import dev.detsim.junit.Simulation;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,5 +46,21 @@ public final class LoopingSamples {
                 List.of(store));
         store.start();
         done.await();
+    }
+
+    /** Each error gives another failure. */
+    @Simulation
+    void ignoresTwoErrors(Sim sim) throws InterruptedException {
+        Node store = sim.node("store").main(() -> {
+            if (!new File("/first-of-the-store").mkdir()) {
+                throw new AssertionError("no first directory");
+            }
+            if (!new File("/second-of-the-store").mkdir()) {
+                throw new AssertionError("no second directory");
+            }
+        });
+        sim.faults(Faults.swarm().only(FaultKind.DISK_ERROR).pace(Duration.ofDays(100), Duration.ofSeconds(1)),
+                List.of(store));
+        store.start().awaitExit(Duration.ofMinutes(1));
     }
 }

@@ -24,6 +24,8 @@ public final class Overruns {
     private static final Duration OVERRUN = Duration.ofSeconds(10);
     /** A run gets at least this multiple of a usual run's time, so that a slow test can finish its last one. */
     private static final int USUAL_RUNS = 3;
+    private static final int SMALLEST_PART = 20;
+    private static final int LARGEST_PART = 3;
 
     private Overruns() {
     }
@@ -36,6 +38,18 @@ public final class Overruns {
         var real =
                 Collections.max(List.of(OVERRUN, deadline.remaining().plus(OVERRUN), usual.multipliedBy(USUAL_RUNS)));
         return options.cutOffAfter(new CutOff(Deadline.NONE.remaining(), real));
+    }
+
+    /** Does the same for a run that may take only a part of the whole time: a twentieth, or up to a third if usual runs need that. */
+    static RunOptions limitedToPart(RunOptions options, Deadline deadline, Duration usual) {
+        if (!deadline.isSet() || Worlds.isDebugged()) {
+            return options;
+        }
+        long whole = deadline.length().toNanos();
+        var part =
+                Duration.ofNanos(Math.clamp(USUAL_RUNS * usual.toNanos(), whole / SMALLEST_PART, whole / LARGEST_PART));
+        var real = Collections.min(List.of(part, deadline.remaining().plus(OVERRUN)));
+        return options.cutOffAfter(new CutOff(Deadline.NONE.remaining(), Collections.max(List.of(OVERRUN, real))));
     }
 
     /** Returns the name and the stack of the busiest thread, if a cut-off has ended the run. */

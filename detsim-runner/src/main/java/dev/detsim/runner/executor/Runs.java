@@ -160,7 +160,11 @@ public final class Runs implements AutoCloseable {
 
     RunOptions limited(RunOptions options, Deadline deadline) {
         long usual = Math.max(context.time().first().coldTime().toNanos(), state.longestNanos.get());
-        return context.time().isBudgeted() ? Overruns.limited(options, deadline, Duration.ofNanos(usual)) : options;
+        if (!context.time().isBudgeted()) {
+            return options;
+        }
+        return state.check.limitsEachRun() ? Overruns.limitedToPart(options, deadline, Duration.ofNanos(usual))
+                : Overruns.limited(options, deadline, Duration.ofNanos(usual));
     }
 
     /** Makes a run. One without a cut-off time shows how long the limited ones may need. */
@@ -174,18 +178,23 @@ public final class Runs implements AutoCloseable {
         return run;
     }
 
-    /** Prints a warning if a run was cut off, because it may have been in an endless loop. The origin is empty if no plan repeats the run. */
-    public void reportCutOff(RunOutcome outcome, String name, Supplier<Optional<Finding.Origin>> origin) {
-        outcome.cutOff().ifPresent(thread -> {
+    /**
+     * Prints a warning if a run was cut off, because it may have been in an endless loop. The origin is empty if no plan repeats the run.
+     *
+     * @return the run's name, and a line that says how to repeat it; empty unless it was cut off
+     */
+    public Optional<String> reportCutOff(RunOutcome outcome, String name, Supplier<Optional<Finding.Origin>> origin) {
+        return outcome.cutOff().map(thread -> {
             state.cutOff = Optional.of(name);
             var run = outcome.run();
             String repeat = origin.get().map(own -> new Finding(state.check, trial.subject(), 0, own, run, Map.of()))
-                    .map(finding -> "To repeat it without that limit: " + context.log().commandFor(finding))
+                    .map(finding -> "reproduce: " + context.log().commandFor(finding))
                     .orElse("To repeat it, run the search without detsim.budget");
             trial.warn(Plain.text("""
-                    %s has no verdict: detsim.budget has cut it off at %s of virtual time. Look for an endless loop.
+                    %s is not judged: detsim.budget has cut it off at %s of virtual time. Look for an endless loop.
                     Busiest thread: %s
                     %s""".formatted(name, Figures.seconds(run.nanos()), thread.stripTrailing(), repeat)));
+            return Plain.text(name + "\n" + repeat);
         });
     }
 
@@ -216,7 +225,7 @@ public final class Runs implements AutoCloseable {
 
     /** Records a classified run, unless it was only cut off, and returns it. The other parameters are those of {@link #run}. */
     public RunOutcome add(RunOutcome outcome, int order, Function<RunResult, Finding.Origin> origin) {
-        if (outcome.cutOff().isPresent() && !isCanceled()) {
+        if (outcome.cutOff().isPresent() && !state.check.limitsEachRun() && !isCanceled()) {
             state.stop = StopReason.OUT_OF_TIME;
         }
         if (outcome.kind() == RunOutcome.Kind.CUT_OFF) {
@@ -227,7 +236,7 @@ public final class Runs implements AutoCloseable {
         addEvidence(outcome);
         outcome.known().forEach(known -> record().add(state.check, known, 1));
         outcome.refused().values().stream().findFirst().ifPresent(reason -> refuse(outcome, reason));
-        if (state.check == Check.FAULTS || state.check == Check.CALL_SITES || state.check == Check.SCHEDULES) {
+        if (state.check.isSearch()) {
             run.counters().entrySet().stream().filter(counter -> counter.getValue() > 0).map(Map.Entry::getKey)
                     .forEach(context.counted()::add);
         }
@@ -236,21 +245,15 @@ public final class Runs implements AutoCloseable {
                     record().failures() < Sweep.MOST_RECORDED ? run : Sweep.withoutEvents(run), outcome.failures());
             record().add(finding);
             context.log().add(finding);
-        } else if (givesNotices(outcome)) {
+        } else if (!state.check.repeatsSeeds() && outcome.refused().isEmpty()) {
             run.recording().symptoms().likelyBugs().forEach(bug -> record().add(bug,
                     () -> new Finding(state.check, trial.subject(), order, origin.apply(run), Sweep.withoutEvents(run),
                             Map.of())));
         }
-        if ((state.check == Check.SEEDS || state.check == Check.CALL_SITES)
-                && outcome.kind() == RunOutcome.Kind.PASSED) {
+        if (state.check.hasTypicalRuns() && outcome.kind() == RunOutcome.Kind.PASSED) {
             record().passingSeeds().add(run);
         }
         return outcome;
-    }
-
-    /** Two checks only repeat seeds. */
-    private boolean givesNotices(RunOutcome outcome) {
-        return state.check != Check.RACES && state.check != Check.DETERMINISM && outcome.refused().isEmpty();
     }
 
     private void addEvidence(RunOutcome outcome) {

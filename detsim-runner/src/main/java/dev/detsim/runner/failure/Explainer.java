@@ -45,9 +45,10 @@ public final class Explainer implements AutoCloseable {
      * @param tests  the IDs of the tests that get a report
      * @param others further failing seeds, which the report mentions; absent if the input of a property is not to be shrunk
      * @param files  the files that the user has asked for
+     * @param isLate whether a budget leaves no time to repeat the run
      */
     public record Request(Finding finding, Trial trial, List<String> tests, Optional<List<RunResult>> others,
-            RunFiles files) {
+            RunFiles files, boolean isLate) {
     }
 
     /** Creates an explainer whose experiments end with {@code time}, or at the deadline in real time. */
@@ -57,12 +58,15 @@ public final class Explainer implements AutoCloseable {
         this.grouping = grouping;
         stages = new Stages(request.trial(), time, realTime, context.isCanceled());
         experiments = new Experiments(request.trial(), request.finding().run(), context, stages);
-        found = wasCutOff() ? request.finding().run() : null;
+        found = whyNotRepeated().isPresent() ? request.finding().run() : null;
     }
 
     /** A run that has failed and was then cut off is not repeated, because it might never end. */
-    private boolean wasCutOff() {
-        return request.finding().run().counters().containsKey(CounterNames.CUT_OFF);
+    private Optional<String> whyNotRepeated() {
+        if (request.finding().run().counters().containsKey(CounterNames.CUT_OFF)) {
+            return Optional.of("detsim.budget has cut the run off after its failure");
+        }
+        return Optional.of("detsim.budget leaves no time for this finding").filter(_ -> request.isLate());
     }
 
     /** Takes a test through all stages. Returns empty if the finding of a search has passed when it was repeated. */
@@ -132,11 +136,10 @@ public final class Explainer implements AutoCloseable {
     private Replayer.Replayed replay(FailedTest test) {
         if (replayed == null) {
             reports(test).saveOutput();
-            replayed = wasCutOff()
-                    ? Replayer.Replayed.unverified(Replay.never("detsim.budget has cut the run off after its failure"))
-                    : stages.run(Stage.REPLAY,
+            replayed = whyNotRepeated().map(reason -> Replayer.Replayed.unverified(Replay.never(reason)))
+                    .orElseGet(() -> stages.run(Stage.REPLAY,
                             new Replayer(test.trial(), test.run(), experiments, request.files())::replay,
-                            reason -> Replayer.Replayed.unverified(Replay.never(reason)));
+                            reason -> Replayer.Replayed.unverified(Replay.never(reason))));
         }
         return replayed;
     }
@@ -172,8 +175,9 @@ public final class Explainer implements AutoCloseable {
     private Optional<Classifier> classifier(FailedTest test, Replayer.Replayed replay) {
         var trial = test.trial();
         var options = trial.settings().execution();
-        boolean canRunHere = !options.explain().isZero() && options.forks().isEmpty() && !trial.needsOtherJvm()
-                && !test.run().tainted();
+        boolean canRunHere =
+                !request.isLate() && !options.explain().isZero() && options.forks().isEmpty() && !trial.needsOtherJvm()
+                        && !test.run().tainted();
         var passingSeed = context.record().evidence().getOrDefault(test.id(), Evidence.NONE).passingSeed();
         return Optional
                 .of(new Classifier(test, experiments, request.tests().size() > 1 ? trial.subject() : test.subject(),

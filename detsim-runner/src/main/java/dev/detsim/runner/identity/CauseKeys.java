@@ -1,6 +1,7 @@
 package dev.detsim.runner.identity;
 
 import dev.detsim.core.plan.StatedFailure;
+import dev.detsim.core.symptom.ExceptionSummary;
 import dev.detsim.core.trace.Location;
 import dev.detsim.core.trace.ProgramFrames;
 import dev.detsim.core.trace.ThreadStack;
@@ -26,8 +27,6 @@ import java.util.stream.Stream;
 record CauseKeys(Predicate<String> isTestCode) {
     /** The beginning of the key of a race. */
     static final String RACE = "race ";
-    /** Number of innermost frames that identify an exception. Callers further out reach the same bug on different paths. */
-    private static final int THROWING_FRAMES = 5;
     /** Number of innermost frames in which two threads may run the same operation: an accessor and its caller. */
     private static final int OPERATION_FRAMES = 2;
     /** Maximum length of an exception in the description of a cause, in characters. */
@@ -78,16 +77,20 @@ record CauseKeys(Predicate<String> isTestCode) {
             message = Objects.requireNonNullElse(recalled.group(2), "");
         }
         var stack = program(Stream.of(root.getStackTrace()));
-        if ((kind != FailureKind.EXCEPTION && kind != FailureKind.UNSATISFIED_LINK) || type.contains("Timeout")
-                || type.contains("TimedOut") || stack.isEmpty()) {
+        if ((kind != FailureKind.EXCEPTION && kind != FailureKind.UNSATISFIED_LINK) || isTimeout(type)
+                || stack.isEmpty()) {
             return Optional.empty();
         }
         String origin = LINKAGE.contains(type) && !message.isEmpty() ? ""
                 : root.getStackTrace()[0].getClassName() + " " + lines(withoutTests(stack)
-                        .map(frames -> frames.stream().limit(THROWING_FRAMES).toList()).orElse(stack));
+                        .map(frames -> frames.stream().limit(ExceptionSummary.MOST_FRAMES).toList()).orElse(stack));
         return Optional.of(new CommonCause("exception %s at %s: %s".formatted(type, origin, message),
                 Remedy.shortened(type + message.strip().lines().findFirst().map(": "::concat).orElse(""),
                         MOST_CHARACTERS)));
+    }
+
+    static boolean isTimeout(String exceptionClass) {
+        return exceptionClass.contains("Timeout") || exceptionClass.contains("TimedOut");
     }
 
     /** Returns a stack without the tests that call it; empty if one method or none remains, whose caller may then have the bug. */

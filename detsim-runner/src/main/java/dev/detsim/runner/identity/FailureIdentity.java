@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
  *
  * <ul>
  * <li>Groups, shrinking and classification compare {@linkplain #key keys}, which hold within one build. The key of a run includes why its servers were down.
+ * <li>The search by call site forms its findings from {@linkplain #profile profiles}.
  * <li>A plan {@linkplain #matches states} its failure loosely, to survive edits. A wrong match only makes the plan fail a build.
  * <li>A baseline has strict {@linkplain #parts identifiers}, because a wrong match would let a build pass.
  * <li>Different tests share a report if they have the same {@linkplain #causeOf(Throwable) cause}.
@@ -57,12 +58,24 @@ public final class FailureIdentity {
     /** Returns the key of an exception, together with its causes in the servers. */
     public FailureKey key(Throwable thrown, Symptoms symptoms) {
         var own = key(thrown);
-        return new FailureKey(own.type(), own.lines(), own.pattern(),
-                own.cause().filter(_ -> !isExplained(thrown, symptoms)),
-                List.copyOf(ServerCauses.of(symptoms).keySet()));
+        var servers = List.copyOf(ServerCauses.of(symptoms).keySet());
+        return isExplained(thrown, symptoms) ? new FailureKey(own.type(), own.lines(), "", Optional.empty(), servers)
+                : new FailureKey(own.type(), own.lines(), own.pattern(), own.cause(), servers);
     }
 
-    /** The cause of a workload's failure is what a client saw last. That is a matter of chance if a server is down. */
+    /** Returns the facts by which a search sorts and groups a run's failure. */
+    public FailureProfile profile(RunResult run) {
+        return run.failure().map(thrown -> FailureProfile.of(thrown, run.recording().symptoms(), key(run)))
+                .orElseGet(() -> new FailureProfile(FailureProfile.Severity.OTHER, FailureProfile.Basis.FAILURE, "",
+                        List.of(), List.of()));
+    }
+
+    /** Returns the IDs of the errors that the servers of a run have logged. */
+    public static List<String> loggedErrors(RunResult run) {
+        return ServerCauses.loggedErrors(run.recording().symptoms()).stream().map(FailureProfile.Cause::id).toList();
+    }
+
+    /** If a server is down, it is a matter of chance which of a workload's checks notices that, and what a client has seen last. */
     static boolean isExplained(Throwable thrown, Symptoms symptoms) {
         return !symptoms.causes().isEmpty() && ProgramFrames.isTooFewOperations(thrown);
     }

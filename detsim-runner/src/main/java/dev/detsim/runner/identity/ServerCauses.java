@@ -1,13 +1,21 @@
 package dev.detsim.runner.identity;
 
 import dev.detsim.core.plan.StatedFailure;
+import dev.detsim.core.symptom.Forms;
 import dev.detsim.core.symptom.Symptom;
 import dev.detsim.core.symptom.Symptoms;
+import dev.detsim.core.trace.CallError;
+import dev.detsim.core.trace.Location;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/** Identifies the reasons why nodes were out of service at a failure. Baseline entries hash these texts, so they must not change. */
+/** Identifies the reasons why nodes were out of service at a failure. Baseline entries hash the texts of {@link #of}, so those must not change. */
 final class ServerCauses {
+    private static final String TEST_NODE = "test";
+
     private ServerCauses() {
     }
 
@@ -17,6 +25,43 @@ final class ServerCauses {
         symptoms.causes()
                 .forEach(cause -> causes.putIfAbsent(StatedFailure.withoutGeneratedParts(identify(cause)), cause));
         return causes;
+    }
+
+    /**
+     * Returns the reasons that can identify a bug, the earliest first. Their IDs include the callers of an exception, because different bugs
+     * can end in the same helper method. A timeout or a silent exit is only a symptom.
+     */
+    static List<FailureProfile.Cause> known(Symptoms symptoms) {
+        var causes = new LinkedHashMap<String, FailureProfile.Cause>();
+        for (Symptom cause : symptoms.causes()) {
+            if (cause.thrown().map(thrown -> !CauseKeys.isTimeout(thrown.type()))
+                    .orElseGet(() -> !cause.message().matches("exits with status -?\\d+"))) {
+                String id = StatedFailure.withoutGeneratedParts(identify(cause))
+                        + cause.thrown().stream().flatMap(thrown -> thrown.frames().stream()).map(Location::method)
+                                .toList();
+                causes.putIfAbsent(id, new FailureProfile.Cause(id, cause));
+            }
+        }
+        return List.copyOf(causes.values());
+    }
+
+    /** Returns the errors that the nodes besides that of the test have logged, the earliest first. */
+    static List<FailureProfile.Cause> loggedErrors(Symptoms symptoms) {
+        var errors = new LinkedHashMap<String, FailureProfile.Cause>();
+        symptoms.all().stream()
+                .filter(symptom -> symptom.type() == Symptom.Type.ERROR && !symptom.first().node().equals(TEST_NODE))
+                .map(error -> new FailureProfile.Cause(identifyLogged(error), error))
+                .forEach(error -> errors.putIfAbsent(error.id(), error));
+        return List.copyOf(errors.values());
+    }
+
+    /** The handler that logs an injected error has the bug, whichever call has got that error. Any other exception tells bugs apart. */
+    private static String identifyLogged(Symptom error) {
+        boolean isInjected = error.thrown()
+                .filter(thrown -> Stream.of(CallError.values())
+                        .anyMatch(known -> thrown.message().contains(known.message())))
+                .isPresent();
+        return isInjected && !error.message().isBlank() ? Forms.of(error.message()) : error.form();
     }
 
     private static String identify(Symptom cause) {

@@ -7,6 +7,7 @@ import dev.detsim.runner.search.CaseSearch;
 import dev.detsim.runner.search.FailingCases;
 import dev.detsim.runner.search.FaultResults;
 import dev.detsim.runner.search.FaultSearch;
+import dev.detsim.runner.search.FindingList;
 import dev.detsim.runner.sweep.StopReason;
 import dev.detsim.runner.trial.CaseFiles;
 import dev.detsim.runner.verdict.Check;
@@ -15,9 +16,6 @@ import java.util.Optional;
 
 /** Runs a search of faults: {@link Check#FAULTS} or {@link Check#CALL_SITES}. */
 public record FaultPhase(Check check, Source source, CaseFiles files) implements Phase {
-    /** Maximum number of call sites that are shown for one failure. Different bugs of a large system often look the same to its clients. */
-    private static final int MOST_CALL_SITES = 25;
-
     /** Runs the cases of a search, or gets their results from elsewhere. */
     @FunctionalInterface
     public interface Source {
@@ -58,11 +56,14 @@ public record FaultPhase(Check check, Source source, CaseFiles files) implements
         if (whyEmpty.isPresent()) {
             return triedNothing(whyEmpty.get(), all, runs);
         }
-        runs.trial().say(String.join("\n", search.summary(all)));
-        FailingCases
-                .describe(all.inOrder(), check == Check.CALL_SITES ? MOST_CALL_SITES : FailingCases.MOST_LOCATIONS,
-                        files)
-                .forEach(runs.trial()::print);
+        if (check == Check.CALL_SITES) {
+            var findings = new FindingList(all);
+            runs.record().lead(check, findings.leadingCases());
+            findings.print(runs.trial(), search.summary(all), files);
+        } else {
+            runs.trial().say(String.join("\n", search.summary(all)));
+            FailingCases.describe(all.inOrder(), files).forEach(runs.trial()::print);
+        }
         var own = runs.coverage();
         if (check == Check.CALL_SITES && own.status() == StopReason.COMPLETE && all.findings().isEmpty()
                 && all.sites().tried().isEmpty()) {

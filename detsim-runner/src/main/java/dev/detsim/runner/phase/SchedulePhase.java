@@ -28,7 +28,7 @@ public record SchedulePhase(Duration time, CaseFiles files) implements Phase {
         if (!result.lines().isEmpty()) {
             runs.trial().say(String.join("\n", result.lines()));
         }
-        FailingCases.describe(result.failure().stream().toList(), FailingCases.MOST_LOCATIONS, files)
+        FailingCases.describe(result.failure().stream().toList(), files)
                 .forEach(runs.trial()::print);
         return result.coverage();
     }

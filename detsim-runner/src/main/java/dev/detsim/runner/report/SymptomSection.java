@@ -123,8 +123,17 @@ public final class SymptomSection {
 
     /** Returns one line for each reason why nodes were out of service at a run's failure. */
     static Stream<String> causes(RunResult run) {
-        return FailureIdentity.serverCauses(run).stream()
-                .map(cause -> Plain.line(Plain.name(cause.first().place()) + " "
-                        + cause.text().lines().findFirst().orElse("")));
+        return FailureIdentity.serverCauses(run).stream().map(SymptomSection::cause);
+    }
+
+    /** Returns a logged error in one line. */
+    public static String logged(Symptom error) {
+        return Plain.line(Plain.name(error.first().node()) + " logs "
+                + LOGGER_PACKAGE.matcher(error.text().lines().findFirst().orElse("")).replaceFirst("$1"));
+    }
+
+    /** Returns the line for one such reason. */
+    public static String cause(Symptom cause) {
+        return Plain.line(Plain.name(cause.first().place()) + " " + cause.text().lines().findFirst().orElse(""));
     }
 }

@@ -11,6 +11,7 @@ import dev.detsim.core.trace.CallSurvey;
 import dev.detsim.core.trace.SystemCall;
 import dev.detsim.runner.report.Figures;
 import dev.detsim.runner.search.CallSiteFaults.Action;
+import dev.detsim.runner.search.CallSiteFaults.Form;
 import dev.detsim.runner.search.SampledCalls.Start;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,153 +24,116 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Chooses the next case of a search by call site. Each call stack gets its first case before any gets its second. A case that resembles one
- * that has failed goes last. The choices depend only on the runs that were added, and on their order.
+ * Chooses the next case of a search by call site. A place is one kind of system call on one {@linkplain CallSurvey.CallSite#subject subject}.
+ * The places take turns, and those that change files or accept connections begin. Within a place, the forms of faults take turns, then the call stacks, and then the
+ * runs to start from. The choices depend only on the runs that were added,
+ * and on their order.
  */
 final class CallSiteAgenda {
     private final int shard;
     private final int shards;
     private final Draws draws;
-    private final Map<Long, Site> sites = new LinkedHashMap<>();
-    private final Map<Long, Tries> lines = new HashMap<>();
-    private final Map<Group, Integer> firstTries = new EnumMap<>(Group.class);
-    private final Map<Group, Integer> laterTries = new EnumMap<>(Group.class);
-    /** The number of cases that start from each origin. */
-    private final IdentityHashMap<Origin, Integer> followUps = new IdentityHashMap<>();
+    private final Map<Long, Site> sites = new HashMap<>(); // never iterated
+    private final Map<String, Place> places = new LinkedHashMap<>();
     private final Set<String> symptoms = new HashSet<>();
-    /** The sites of the run without faults that get their first case in another shard. Other sites may appear only in this one. */
-    private final Set<Long> ofOtherShards = new HashSet<>();
-    /** The outcomes of each action at each kind of system call. */
-    private final Map<List<Object>, Outcomes> outcomes = new HashMap<>();
-
-    /** The parts of the agenda, in order. */
-    private enum Stage {
-        /** The first case of a call that changes something. */
-        FIRST_CHANGE,
-        /** The first case of any other call, except a lookup. */
-        FIRST_READ,
-        /** The restart of a process that has survived a fault of a call on a file. Its files may lack what it has in memory. */
-        RESTART,
-        LATER
-    }
-
-    /** The groups of system calls that take turns. */
-    private enum Group {
-        CONNECTIONS, SENDS, NAMES, WRITES, FSYNCS, READS, RESTARTS;
-
-        static Group of(SystemCall call) {
-            return switch (call) {
-                case ACCEPT, CONNECT -> CONNECTIONS;
-                case SEND -> SENDS;
-                case CREATE, RENAME, UNLINK, MKDIR -> NAMES;
-                case OVERWRITE, APPEND, TRUNCATE -> WRITES;
-                case FSYNC -> FSYNCS;
-                case END -> RESTARTS;
-                case RECEIVE, AUXILIARY, OTHER_NETWORK, OPEN, FAILING_OPEN, READ, DEVICE_WRITE, LOOKUP, OTHER_DISK ->
-                    READS;
-            };
-        }
-
-        boolean changesFiles() {
-            return this == NAMES || this == WRITES || this == FSYNCS;
-        }
-    }
+    /** The number of cases that have started after the faults of each origin. */
+    private final IdentityHashMap<Origin, Integer> followUps = new IdentityHashMap<>();
+    private final Backoff backoff = new Backoff();
 
     /**
      * A plan with one more fault than its origin.
      *
-     * @param steps  its faults, in words
-     * @param site   the ID of the call stack
-     * @param action the name of the fault
+     * @param site      the ID of the call stack
+     * @param action    the name of the fault
+     * @param relatives what it shares with the cases that would probably repeat its failure
      */
-    record Case(RunPlan plan, List<String> steps, int depth, long site, SystemCall call, String action) {
+    record Case(RunPlan plan, CaseLabel label, long site, SystemCall call, String action, List<String> relatives) {
         boolean isRestart() {
             return call == SystemCall.END;
         }
     }
 
-    /** The cases of a call stack, or of all stacks with the same innermost line. */
-    private static final class Tries {
-        final Map<String, Integer> byAction = new HashMap<>();
-        int all;
+    private static final class Place {
+        final String name;
+        final List<Site> sites = new ArrayList<>();
+        final Map<Form, Integer> byForm = new EnumMap<>(Form.class);
+        /** Whether it comes early in each round. A failed change of a file, or a failed accept, outlasts its call. */
+        final boolean begins;
+        int cases;
+        /** The number of its cases without an earlier fault. */
+        int undisturbed;
 
-        int of(Action action) {
-            return byAction.getOrDefault(action.noun(), 0);
-        }
-
-        void add(Action action) {
-            all++;
-            byAction.merge(action.noun(), 1, Integer::sum);
+        Place(String name, boolean begins) {
+            this.name = name;
+            this.begins = begins;
         }
     }
 
     private final class Site {
         final long id;
         final SystemCall call;
-        final Group group;
-        final Tries line;
-        final Tries own = new Tries();
+        final String subject;
+        final Place place;
         final SampledCalls calls = new SampledCalls(draws);
-        /** The actions that have caused a failure here. */
-        final Set<String> triggers = new HashSet<>();
-        long visits;
+        int cases;
 
         Site(CallSurvey.CallSite found) {
             id = found.id();
             call = found.call();
-            group = Group.of(call);
-            line = lines.computeIfAbsent(found.line(), _ -> new Tries());
+            subject = found.subject();
+            place = places.computeIfAbsent(placeOf(found), name -> new Place(name,
+                    call.changesFiles() || call == SystemCall.END || call == SystemCall.ACCEPT));
         }
-
-        /** A lookup can only be delayed, so it can wait. */
-        Stage stage() {
-            return group == Group.RESTARTS ? Stage.RESTART
-                    : own.all > 0 || ofOtherShards.contains(id) || call == SystemCall.LOOKUP ? Stage.LATER
-                            : group == Group.READS ? Stage.FIRST_READ : Stage.FIRST_CHANGE;
-        }
-
-        /**
-         * Returns whether the next case of an action should have no earlier fault. Seeds already disturb sends and receives in a healthy system,
-         * so the cases of those calls add a fault to others.
-         */
-        boolean wantsUndisturbed(Action action) {
-            return group != Group.SENDS && group != Group.READS && own.of(action) % 2 == 0;
-        }
-
-        /** A rename completes an update that has several steps, so the first case is a crash before it. */
-        boolean prefers(Action action) {
-            return call == SystemCall.RENAME && own.all == 0 && action.parts().getFirst().fault().isCrash();
-        }
-    }
-
-    private static final class Outcomes {
-        int tries;
-        int failures;
     }
 
     private record Choice(Site site, Start start, Action action) {
+        int triesOfForm() {
+            return site.place.byForm.getOrDefault(action.form(), 0);
+        }
+
+        /** A restart only shows what the fault before it has done. */
+        String trigger() {
+            return site.call == SystemCall.END ? start.origin.label().triggers().getLast()
+                    : action.form().type + " at " + site.subject;
+        }
+
+        /** The faults that a run has had before the call may be the real trigger. */
+        List<String> relatives() {
+            return start.faults.isEmpty() ? List.of(trigger()) : List.of(trigger(), start.origin.name());
+        }
     }
 
-    /** Creates the agenda of one of so many shards. Each call stack of the run without faults gets its first case in one of them. */
+    /** Creates the agenda of one of so many shards. Each place of the run without faults gets its first case in one of them. */
     CallSiteAgenda(long key, int shard, int shards) {
         this.shard = shard;
         this.shards = shards;
         draws = new Draws(key, "call sites " + shard);
     }
 
-    private boolean owns(long site) {
-        return Math.floorMod(site, shards) == shard;
+    /** Returns the name of the place to which a call stack belongs. The calls that cannot get an error, such as lookups, are all one place. */
+    static String placeOf(CallSurvey.CallSite site) {
+        if (site.call() == SystemCall.END) {
+            return "restart after " + site.subject();
+        }
+        return site.call().errors().isEmpty() ? "other calls" : site.call().word() + " " + site.subject();
     }
 
     /** Adds the run without faults, which all shards have. */
     void addBase(Origin origin, RunResult run) {
-        var survey = surveyOf(run);
-        survey.sites().stream().map(CallSurvey.CallSite::id).filter(id -> !owns(id)).forEach(ofOtherShards::add);
-        add(origin, run, survey.sites().stream().filter(site -> owns(site.id())).toList(), true);
+        var own = new ArrayList<CallSurvey.CallSite>();
+        for (var found : surveyOf(run).sites()) {
+            if (Math.floorMod(Draws.key(0, placeOf(found)), shards) == shard) {
+                own.add(found);
+            } else {
+                siteOf(found).place.cases = 1;
+            }
+        }
+        add(origin, run, own, true);
     }
 
     /** Adds a run with random faults. */
@@ -180,136 +144,129 @@ final class CallSiteAgenda {
     /** Adds the run of a case. Its calls become starting points if it has reached a new call stack or a new symptom. */
     void addCase(Case tried, RunResult run, boolean hasFailed) {
         var survey = surveyOf(run);
-        var origin = new Origin(tried.plan, tried.steps, tried.depth, hasFailed);
+        var origin = new Origin(tried.plan, tried.label, hasFailed);
         Site site = requireNonNull(sites.get(tried.site));
-        var record = outcomesOf(site, tried.action);
-        record.tries++;
         if (hasFailed) {
-            record.failures++;
-            site.triggers.add(tried.action);
-        } else if (site.group.changesFiles() && survey.struck() == site.id) {
-            // The restarts after one fault at one call stack form a site of their own.
-            long id = Draws.key(site.id, tried.action);
-            survey.survivor().map(end -> new CallSurvey.CallSite(id, id, SystemCall.END, 1, List.of(end)))
+            postponeRelatives(tried);
+        } else if (site.call.changesFiles() && survey.struck() == site.id) {
+            // A process that has survived the fault may have in memory what its files lack. Only a restart shows that.
+            survey.survivor()
+                    .map(end -> new CallSurvey.CallSite(Draws.key(site.id, tried.action), site.place.name,
+                            SystemCall.END, 1, List.of(end)))
                     .ifPresent(end -> siteOf(end).calls.offer(origin, survey, end));
         }
         add(origin, run, survey.sites(), false);
     }
 
+    /** Makes the cases wait that would probably end as this one has. */
+    void postponeRelatives(Case tried) {
+        tried.relatives.forEach(backoff::postpone);
+    }
+
     private Site siteOf(CallSurvey.CallSite found) {
-        return sites.computeIfAbsent(found.id(), _ -> new Site(found));
+        return sites.computeIfAbsent(found.id(), _ -> {
+            var site = new Site(found);
+            site.place.sites.add(site);
+            return site;
+        });
     }
 
     private static CallSurvey surveyOf(RunResult run) {
         return run.recording().evidence().survey().callSites();
     }
 
-    private Outcomes outcomesOf(Site site, String action) {
-        return outcomes.computeIfAbsent(List.of(site.call, action), _ -> new Outcomes());
-    }
-
     private void add(Origin origin, RunResult run, List<CallSurvey.CallSite> reached, boolean isAlwaysOrigin) {
         boolean isNew = symptoms.addAll(run.recording().symptoms().all().stream().map(Symptom::form).toList());
         isNew |= reached.stream().anyMatch(site -> !sites.containsKey(site.id()));
-        for (var found : reached) {
-            Site site = siteOf(found);
-            site.visits += found.visits();
-            if (isNew || isAlwaysOrigin) {
-                site.calls.offer(origin, surveyOf(run), found);
-            }
+        if (isNew || isAlwaysOrigin) {
+            reached.forEach(found -> siteOf(found).calls.offer(origin, surveyOf(run), found));
         }
     }
 
-    /** Removes the next case from the agenda. */
+    /** Removes the next case from the agenda. A case that has to wait comes only if no other is left. */
     Optional<Case> next() {
-        var inOrder = sites.values().stream().sorted(inTurns()).toList();
-        return first(inOrder, false).or(() -> first(inOrder, true));
+        var inOrder = places.values().stream()
+                .sorted(Comparator.<Place>comparingInt(place -> place.cases).thenComparing(place -> !place.begins))
+                .toList();
+        return first(inOrder,
+                choice -> !choice.start.origin.hasFailed() && choice.relatives().stream().noneMatch(backoff::isWaiting))
+                .or(() -> first(inOrder, _ -> true));
     }
 
-    /**
-     * The groups take turns, and so do the lines of a group. A helper method with many callers therefore gets no more cases than another line. A
-     * rare site gets its first case early, and a frequent one its later cases.
-     */
-    private Comparator<Site> inTurns() {
-        return Comparator.comparing(Site::stage).thenComparingInt(site -> turnsAt(site).getOrDefault(site.group, 0))
-                .thenComparingInt(site -> site.line.all).thenComparingInt(site -> site.own.all)
-                .thenComparingLong(site -> site.stage() == Stage.LATER ? -site.visits : site.visits);
+    private Optional<Case> first(List<Place> inOrder, Predicate<Choice> isDue) {
+        return inOrder.stream().flatMap(place -> best(place, isDue).stream()).findFirst().map(this::take);
     }
 
-    private Map<Group, Integer> turnsAt(Site site) {
-        return site.stage() == Stage.LATER ? laterTries : firstTries;
-    }
-
-    private Optional<Case> first(List<Site> inOrder, boolean allowsKnown) {
-        return inOrder.stream().flatMap(site -> best(site, allowsKnown).stream()).findFirst().map(this::take);
-    }
-
-    /**
-     * Takes turns among the actions, the calls and their origins. Fewer earlier faults give a simpler plan. A thread that has passed more call
-     * sites has more state to break.
-     */
-    private Optional<Choice> best(Site site, boolean allowsKnown) {
-        return site.calls.starts()
-                .flatMap(start -> start.untried.stream().map(action -> new Choice(site, start, action)))
-                .filter(choice -> allowsKnown || !resemblesFailure(choice))
-                .min(Comparator.<Choice>comparingInt(choice -> site.own.of(choice.action))
-                        .thenComparingInt(choice -> site.prefers(choice.action) ? -1 : site.line.of(choice.action))
-                        .thenComparing(choice -> choice.start.faults.isEmpty() != site.wantsUndisturbed(choice.action))
-                        .thenComparingInt(choice -> choice.start.tries)
-                        .thenComparingInt(choice -> choice.start.faults.size())
-                        .thenComparingInt(choice -> choice.start.faults.isEmpty() ? 0
-                                : followUps.getOrDefault(choice.start.origin, 0))
+    /** Of equal starts, it takes the thread that has passed the most call sites, because that has the most state to break. */
+    private Optional<Choice> best(Place place, Predicate<Choice> isDue) {
+        return place.sites.stream()
+                .flatMap(site -> site.calls.starts()
+                        .flatMap(start -> start.untried.stream().map(action -> new Choice(site, start, action))))
+                .filter(isDue)
+                .min(Comparator.comparingInt(Choice::triesOfForm).thenComparing(choice -> choice.action.form())
+                        .thenComparingInt(choice -> choice.site.cases).thenComparingInt(this::wear)
                         .thenComparingInt(choice -> -choice.start.sample.progress())
-                        .thenComparingDouble(choice -> choice.start.tieBreak));
+                        .thenComparingLong(choice -> Draws.key(choice.start.tieBreak, choice.action.noun())));
     }
 
-    /** An action that has failed in more than half of its cases at a kind of call probably hits one bug everywhere. */
-    private boolean resemblesFailure(Choice choice) {
-        var record = outcomesOf(choice.site, choice.action.noun());
-        return choice.start.origin.hasFailed() || choice.site.triggers.contains(choice.action.noun())
-                || (record.failures > 1 && 2 * record.failures > record.tries);
+    /** A start with few earlier faults gives a simple plan, so it comes first until other cases have used it. */
+    private int wear(Choice choice) {
+        Start start = choice.start;
+        return start.faults.isEmpty() ? choice.site.place.undisturbed
+                : start.faults.size() + followUps.getOrDefault(start.origin, 0);
     }
 
     private Case take(Choice choice) {
         Start start = choice.start;
         Site site = choice.site;
-        var duration = site.own.of(choice.action) > 0 ? Optional.of(draws.unit()) : Optional.<Double>empty();
-        turnsAt(site).merge(site.group, 1, Integer::sum);
-        followUps.merge(start.origin, 1, Integer::sum);
+        var duration = choice.triesOfForm() > 0 ? Optional.of(draws.unit()) : Optional.<Double>empty();
         start.untried.remove(choice.action);
-        start.tries++;
-        site.own.add(choice.action);
-        site.line.add(choice.action);
+        site.cases++;
+        site.place.cases++;
+        site.place.byForm.merge(choice.action.form(), 1, Integer::sum);
+        if (start.faults.isEmpty()) {
+            site.place.undisturbed++;
+        } else {
+            followUps.merge(start.origin, 1, Integer::sum);
+        }
+        backoff.advance();
         var faults = Stream.concat(start.faults.stream().map(FaultEvent.class::cast),
                 CallSiteFaults.faults(choice.action, start.sample, duration).stream());
-        return new Case(CaseRuns.withFaults(start.origin.plan(), faults.toList()), stepsOf(choice),
-                start.origin.depth() + 1, site.id, site.call, choice.action.noun());
+        return new Case(CaseRuns.withFaults(start.origin.plan(), faults.toList()), labelOf(choice), site.id, site.call,
+                choice.action.noun(), choice.relatives());
     }
 
-    /** A restart forms one step with the fault before it, so that reports tell restarts apart by that fault. */
-    private static List<String> stepsOf(Choice choice) {
+    private static CaseLabel labelOf(Choice choice) {
         Start start = choice.start;
-        var steps = new ArrayList<>(start.origin.depth() > 0 || start.faults.isEmpty() ? start.origin.steps()
-                : List.of(Figures.count(start.faults.size(), "random fault")));
-        String before = choice.site.group == Group.RESTARTS ? steps.removeLast() + ", then " : "";
-        steps.add(before + choice.action.location());
-        return steps;
+        CaseLabel before = start.origin.label();
+        var steps = new ArrayList<>(before.steps().isEmpty() && !start.faults.isEmpty()
+                ? List.of(Figures.count(start.faults.size(), "random fault")) : before.steps());
+        steps.add(choice.action.location());
+        var triggers = new ArrayList<>(start.faults.isEmpty() && before.depth() == 0 ? List.of() : before.triggers());
+        triggers.add(choice.trigger());
+        String place = choice.action.form() + " " + choice.site.place.name;
+        return new CaseLabel(steps, choice.site.call == SystemCall.END ? before.place() + ", then " + place : place,
+                triggers);
     }
 
     /** Returns the number of cases that are left. */
     long size() {
-        return sizeOf(sites.values().stream());
+        return sizeOf(allSites());
     }
 
     /** Returns the IDs of the call stacks at which only some calls get cases. */
     Set<Long> sampled() {
-        return sites.values().stream().filter(site -> site.group != Group.RESTARTS && site.calls.isPartial())
+        return allSites().filter(site -> site.call != SystemCall.END && site.calls.isPartial())
                 .map(site -> site.id).collect(Collectors.toUnmodifiableSet());
     }
 
     /** Returns how many of the cases that are left are restarts. */
     long restarts() {
-        return sizeOf(sites.values().stream().filter(site -> site.group == Group.RESTARTS));
+        return sizeOf(allSites().filter(site -> site.call == SystemCall.END));
+    }
+
+    private Stream<Site> allSites() {
+        return places.values().stream().flatMap(place -> place.sites.stream());
     }
 
     private static long sizeOf(Stream<Site> sites) {

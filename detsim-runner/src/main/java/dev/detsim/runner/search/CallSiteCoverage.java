@@ -2,6 +2,7 @@ package dev.detsim.runner.search;
 
 import dev.detsim.runner.report.Figures;
 import dev.detsim.runner.report.Omissions;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,8 +13,8 @@ import java.util.stream.Stream;
 /**
  * What a search by call site has covered.
  *
- * @param seen    the IDs of the call stacks that its runs have reached
- * @param tried   those at which it has injected a fault
+ * @param seen    the places of the call stacks that its runs have reached, by the IDs of those stacks
+ * @param tried   the stacks at which it has injected a fault
  * @param sampled those at which only some calls get faults
  * @param seeds   the number of its runs with random faults
  * @param left    the number of cases that it knew and did not run
@@ -21,25 +22,50 @@ import java.util.stream.Stream;
  * @param missed  the number of cases whose run did not repeat the call that was to get the fault
  * @param deepest the largest number of faults that it has placed in one run
  * @param down    the largest number of nodes that were down at once, by the number of targets
+ * @param notJudged the name and the command of each run that was cut off
+ * @param passing the number of passing runs in which servers have logged each error, by its ID
  */
-public record CallSiteCoverage(Set<Long> seen, Set<Long> tried, Set<Long> sampled, long seeds, long left, long restarts,
+public record CallSiteCoverage(Map<Long, String> seen, Set<Long> tried, Set<Long> sampled, long seeds, long left,
+        long restarts,
         long missed,
         int deepest,
-        Map<Integer, Long> down) {
-    static final CallSiteCoverage NONE = new CallSiteCoverage(Set.of(), Set.of(), Set.of(), 0, 0, 0, 0, 0, Map.of());
+        Map<Integer, Long> down, List<String> notJudged, Map<String, Long> passing) {
+    /** Maximum number of runs that were cut off whose commands are repeated in the summary. */
+    private static final int MOST_NOT_JUDGED = 3;
+    static final CallSiteCoverage NONE =
+            new CallSiteCoverage(Map.of(), Set.of(), Set.of(), 0, 0, 0, 0, 0, Map.of(), List.of(), Map.of());
 
     CallSiteCoverage plus(CallSiteCoverage other) {
         var most = new TreeMap<>(down);
         other.down.forEach((targets, nodes) -> most.merge(targets, nodes, Math::max));
-        return new CallSiteCoverage(union(seen, other.seen), union(tried, other.tried), union(sampled, other.sampled),
+        var reached = new HashMap<>(other.seen);
+        reached.putAll(seen);
+        return new CallSiteCoverage(Map.copyOf(reached), union(tried, other.tried), union(sampled, other.sampled),
                 seeds + other.seeds,
                 left + other.left, restarts + other.restarts, missed + other.missed,
-                Math.max(deepest, other.deepest), most);
+                Math.max(deepest, other.deepest), most,
+                Stream.concat(notJudged.stream(), other.notJudged.stream()).toList(),
+                FaultResults.merged(passing, other.passing, Long::sum));
     }
 
     private static Set<Long> union(Set<Long> one, Set<Long> other) {
         return other.isEmpty() ? one
                 : Stream.concat(one.stream(), other.stream()).collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Returns the number of places to which some call stacks belong. */
+    static long places(Map<Long, String> seen, Set<Long> stacks) {
+        return stacks.stream().filter(seen::containsKey).map(seen::get).distinct().count();
+    }
+
+    private Stream<String> cutOff() {
+        if (notJudged.isEmpty()) {
+            return Stream.empty();
+        }
+        return Stream.concat(
+                Stream.of("not judged: " + Figures.count(notJudged.size(), "run") + " that detsim.budget has cut off"
+                        + (notJudged.size() > MOST_NOT_JUDGED ? "; the warnings above have all of them" : "")),
+                notJudged.stream().limit(MOST_NOT_JUDGED).flatMap(String::lines).map("  "::concat));
     }
 
     private Stream<String> sample() {
@@ -60,20 +86,30 @@ public record CallSiteCoverage(Set<Long> seen, Set<Long> tried, Set<Long> sample
                         + " did not reach the intended call, because the run differed from the one that had listed it");
     }
 
+    private String whyLeft(FaultResults results, boolean isOutOfTime, int limit) {
+        if (isOutOfTime) {
+            return "the time ran out";
+        } else if (results.cases() >= limit) {
+            return "of limit:" + limit;
+        }
+        return left <= notJudged.size() ? "of the time limit for one run" : "the search has ended early";
+    }
+
     /** Returns the result, followed by indented details. */
     List<String> lines(FaultResults results, boolean isOutOfTime, int limit) {
         String end = left == 0 ? "no case is left" + (sampled.isEmpty() ? "" : " in the sample")
                 : Figures.count(left, "case") + (left == 1 ? " is" : " are") + " left, because "
-                        + (isOutOfTime ? "the time ran out"
-                                : results.cases() >= limit ? "of limit:" + limit : "the search has ended early");
+                        + whyLeft(results, isOutOfTime, limit);
         var details = Stream.of(
-                "call stacks: %s seen, %s tried".formatted(Figures.count(seen.size()), Figures.count(tried.size())),
+                "places: %s seen, %s tried; call stacks: %s seen, %s tried".formatted(
+                        Figures.count(places(seen, seen.keySet())), Figures.count(places(seen, tried)),
+                        Figures.count(seen.size()), Figures.count(tried.size())),
                 Figures.count(results.cases(), "case")
                         + (deepest > 1 ? ", with up to " + deepest + " faults at call sites; " : "; ") + end);
         return Stream.concat(
                 Stream.of("search by call site, %s%s: %s".formatted(Figures.count(results.runs().total(), "run"),
                         seeds == 0 ? "" : " including " + Figures.count(seeds, "seed"), results.runs().text())),
-                Stream.of(details, sample(), restartsLeft(), missedCalls(), Omissions.mostDown(down),
+                Stream.of(details, sample(), restartsLeft(), missedCalls(), cutOff(), Omissions.mostDown(down),
                         FaultCoverage.unfinished(results))
                         .flatMap(lines -> lines)
                         .map("  "::concat))

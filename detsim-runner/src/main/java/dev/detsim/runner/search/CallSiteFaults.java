@@ -3,7 +3,6 @@ package dev.detsim.runner.search;
 import dev.detsim.FaultKind;
 import dev.detsim.core.plan.CallFault;
 import dev.detsim.core.plan.FaultEvent;
-import dev.detsim.core.trace.CallError;
 import dev.detsim.core.trace.CallSurvey;
 import dev.detsim.core.trace.Operation;
 import dev.detsim.core.trace.Survey;
@@ -28,11 +27,25 @@ final class CallSiteFaults {
     private final Survey.Target target;
     private final Survey.Visit visit;
 
+    /** The forms of actions, in the order in which a place gets them. Lasting errors and kills find the most bugs. */
+    enum Form {
+        LASTING_ERROR("an error"), KILL("a crash"), SINGLE_ERROR("an error"), STALL("a stall"), SLOW_ERROR("an error"),
+        MESSAGE_FAULT("an error"), POWER_FAILURE("a crash");
+
+        /** Faults of one type on one file or socket mostly hit the same bug. */
+        final String type;
+
+        Form(String type) {
+            this.type = type;
+        }
+    }
+
     /** One fault before a call, or a stall and then an error. */
-    record Action(List<FaultCases.Case> parts, String noun) {
+    record Action(Form form, List<FaultCases.Case> parts, String noun) {
         /** Names it. The name is the same at all calls. */
-        Action(List<FaultCases.Case> parts) {
-            this(parts, parts.stream().map(FaultCases.Case::noun).collect(Collectors.joining(" and ")).intern());
+        Action(Form form, FaultCases.Case... parts) {
+            this(form, List.of(parts),
+                    Stream.of(parts).map(FaultCases.Case::noun).collect(Collectors.joining(" and ")).intern());
         }
 
         /** Returns its name with the code location. */
@@ -48,32 +61,30 @@ final class CallSiteFaults {
         visit = target.visits().getFirst();
     }
 
-    /** Returns all actions. An error comes first, because the code that handles it belongs to this call alone. Seeds reset connections anyway. */
+    /** Returns all actions. */
     List<Action> actions() {
         if (call == SystemCall.END) {
-            return crashes().filter(_ -> sample.mayDisable()).limit(1).map(List::of).map(Action::new).toList();
+            return crashes().filter(_ -> sample.mayDisable()).limit(1).toList();
         }
         var errors = errors();
-        int early = errors.isEmpty() || (call.errors().contains(CallError.ECONNRESET) && stall().findAny().isPresent())
-                ? 0 : 1;
-        var first = errors.stream().limit(early).map(List::of);
-        var slowError = stall()
-                .flatMap(stall -> errors.stream().limit(call.isOfDisk() ? 1 : 0).map(error -> List.of(stall, error)));
-        var others = Stream
-                .concat(FaultCases.all(List.of(target)).filter(each -> ON_MESSAGES.contains(each.kind())), crashes())
-                .map(List::of);
-        return Stream.of(first, stall().map(List::of), slowError, others, errors.stream().skip(early).map(List::of))
-                .flatMap(parts -> parts)
-                .filter(parts -> sample.mayDisable() || parts.stream().noneMatch(part -> part.fault().disables()))
-                .map(Action::new).toList();
+        var slowError = stall().flatMap(stall -> errors.stream().limit(call.isOfDisk() ? 1 : 0)
+                .map(error -> new Action(Form.SLOW_ERROR, stall, of(error))));
+        var onMessages = FaultCases.all(List.of(target)).filter(each -> ON_MESSAGES.contains(each.kind()))
+                .map(each -> new Action(Form.MESSAGE_FAULT, each));
+        return Stream
+                .of(errors.stream()
+                        .map(error -> new Action(error.isOnce() ? Form.SINGLE_ERROR : Form.LASTING_ERROR, of(error))),
+                        stall().map(stall -> new Action(Form.STALL, stall)), slowError, onMessages, crashes())
+                .flatMap(actions -> actions)
+                .filter(action -> sample.mayDisable()
+                        || action.parts.stream().noneMatch(part -> part.fault().disables()))
+                .toList();
     }
 
     /** A lasting error on the replies of a dependency would hit the test's own calls too. */
-    private List<FaultCases.Case> errors() {
-
+    private List<CallFault> errors() {
         return CallFault.errorsOf(call).stream()
-                .filter(fault -> allows(fault.kind()) && (fault.isOnce() || !sample.isReply()))
-                .map(this::of).toList();
+                .filter(fault -> allows(fault.kind()) && (fault.isOnce() || !sample.isReply())).toList();
     }
 
     private Stream<FaultCases.Case> stall() {
@@ -82,10 +93,11 @@ final class CallSiteFaults {
                 .filter(_ -> isAllowed && target.role() == Survey.Role.PROGRAM && visit.operation() != Operation.REPLY);
     }
 
-    private Stream<FaultCases.Case> crashes() {
+    private Stream<Action> crashes() {
         return Stream.of(FaultKind.KILL, FaultKind.POWER_OFF)
                 .filter(kind -> allows(kind) && target.role() != Survey.Role.STUBS)
-                .map(kind -> new FaultCases.Case(target, 0, kind, 0));
+                .map(kind -> new Action(kind == FaultKind.KILL ? Form.KILL : Form.POWER_FAILURE,
+                        new FaultCases.Case(target, 0, kind, 0)));
     }
 
     private boolean allows(FaultKind kind) {

@@ -5,11 +5,14 @@ import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.trace.Omission;
 import dev.detsim.runner.executor.RunOutcome;
 import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.identity.FailureIdentity;
 import dev.detsim.runner.report.Figures;
 import dev.detsim.runner.report.Omissions;
 import dev.detsim.runner.report.Progress;
 import dev.detsim.runner.trial.UndisturbedRun;
 import dev.detsim.runner.verdict.Check;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -50,10 +53,10 @@ public final class CallSiteSearch implements CaseSearch {
         exploration = new Exploration(Exploration.Listing.CALL_SITES, 0, false, runs.trial().searches().errorReplies(),
                 Optional.empty());
         var plan = caseRuns.base().plan();
-        var own = caseRuns.run(plan, exploration, FaultSearch.BASE, List.of());
+        var own = caseRuns.run(plan, exploration, FaultSearch.BASE, CaseLabel.of(List.of()));
         boolean hasOnlyDependencies = own.hasOnlyDependencies(own.survey().callSites().hasTargets());
         base = hasOnlyDependencies ? plan.with(plan.settings().targetingDependencies()) : plan;
-        first = hasOnlyDependencies ? caseRuns.run(base, exploration, FaultSearch.BASE, List.of()) : own;
+        first = hasOnlyDependencies ? caseRuns.run(base, exploration, FaultSearch.BASE, CaseLabel.of(List.of())) : own;
         ofBase = hasOnlyDependencies ? own.results().plus(first.results()) : own.results();
     }
 
@@ -103,7 +106,10 @@ public final class CallSiteSearch implements CaseSearch {
         private final int shards;
         private final CallSiteAgenda agenda;
         private final int seeds;
-        private final Set<Long> seen = new HashSet<>();
+        /** The place of each call stack that a run has reached. */
+        private final Map<Long, String> seen = new HashMap<>();
+        private final Map<String, Long> passing = new HashMap<>();
+        private final List<String> notJudged = new ArrayList<>();
         private final Set<Long> tried = new HashSet<>();
         private final Map<Integer, Long> down = new TreeMap<>();
         private FaultResults results = FaultResults.NONE;
@@ -137,9 +143,9 @@ public final class CallSiteSearch implements CaseSearch {
             runs.record().addProgress(check(), Math.max(1.0, ranCases) / Math.max(1, chosenCases + agenda.size()));
             return results.plus(new FaultResults(RunCounts.NONE, ranCases, 0, 0, 0, Map.of(), Map.of(), Map.of()))
                     .covering(
-                            new CallSiteCoverage(Set.copyOf(seen), Set.copyOf(tried), agenda.sampled(), ranSeeds,
+                            new CallSiteCoverage(Map.copyOf(seen), Set.copyOf(tried), agenda.sampled(), ranSeeds,
                                     chosenCases - ranCases + agenda.size(), agenda.restarts() + chosenRestarts, missed,
-                                    deepest, down));
+                                    deepest, down, List.copyOf(notJudged), Map.copyOf(passing)));
         }
 
         private boolean hasEnoughFailures(int more) {
@@ -185,13 +191,13 @@ public final class CallSiteSearch implements CaseSearch {
             runs.forEach(batch.size(), index -> {
                 Job job = batch.get(index);
                 var ran = caseRuns.run(job.plan, exploration, job.order,
-                        job.chosen.map(CallSiteAgenda.Case::steps).orElse(List.of("random faults")));
+                        job.chosen.map(CallSiteAgenda.Case::label).orElse(CaseLabel.SEED));
                 done.put(index, ran);
                 return !ran.isFatal() && !hasEnoughFailures(
                         (int) done.values().stream().filter(each -> !each.results().findings().isEmpty()).count());
             }, _ -> "%s, %s of %s tried, %s failed%s".formatted(Figures.count(runs.count(), "run"),
-                    Figures.count(tried.size()),
-                    Figures.count(seen.size(), "call stack"),
+                    Figures.count(CallSiteCoverage.places(seen, tried)),
+                    Figures.count(CallSiteCoverage.places(seen, seen.keySet()), "place"),
                     Figures.count(results.runs().count(RunOutcome.Kind.FAILED)),
                     runs.deadline().isSet()
                             ? ", about " + Progress.roughly(runs.deadline().remaining().toNanos()) + " left"
@@ -204,6 +210,8 @@ public final class CallSiteSearch implements CaseSearch {
             results = results.plus(ran.results());
             isFatal |= ran.isFatal();
             if (ran.outcome().kind() == RunOutcome.Kind.CUT_OFF) {
+                ran.notJudged().ifPresent(notJudged::add);
+                job.chosen.ifPresent(agenda::postponeRelatives);
                 return; // Its case is still left.
             }
             cover(ran);
@@ -224,13 +232,16 @@ public final class CallSiteSearch implements CaseSearch {
                 if (!chosen.isRestart() && Omission.UNUSED_ERROR.subjects(ran.counters()).isEmpty()) {
                     tried.add(chosen.site());
                 }
-                deepest = Math.max(deepest, chosen.depth());
+                deepest = Math.max(deepest, chosen.label().depth());
             }
             agenda.addCase(chosen, ran.outcome().run(), hasFailed(ran));
         }
 
         private void cover(CaseRuns.Ran ran) {
-            ran.survey().callSites().sites().forEach(site -> seen.add(site.id()));
+            if (ran.outcome().kind() == RunOutcome.Kind.PASSED) {
+                FailureIdentity.loggedErrors(ran.outcome().run()).forEach(error -> passing.merge(error, 1L, Long::sum));
+            }
+            ran.survey().callSites().sites().forEach(site -> seen.putIfAbsent(site.id(), CallSiteAgenda.placeOf(site)));
             var counters = ran.outcome().run().counters();
             Omissions.mostDownIn(counters.keySet(), name -> counters.getOrDefault(name, 0L))
                     .forEach((targets, most) -> down.merge(targets, most, Math::max));

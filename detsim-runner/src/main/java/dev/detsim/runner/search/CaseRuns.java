@@ -14,6 +14,7 @@ import dev.detsim.core.trace.Omission;
 import dev.detsim.core.trace.Survey;
 import dev.detsim.runner.executor.RunOutcome;
 import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.identity.FailureProfile;
 import dev.detsim.runner.report.Failure;
 import dev.detsim.runner.sweep.Sweep;
 import dev.detsim.runner.verdict.Finding;
@@ -26,8 +27,12 @@ import java.util.stream.Stream;
 
 /** Makes the runs of a {@link CaseSearch}, and turns each into {@link FaultResults}. */
 record CaseRuns(Runs runs, RunOptions base) {
-    /** A run, and what it adds to the results of its search. */
-    record Ran(RunOutcome outcome, FaultResults results) {
+    /**
+     * A run, and what it adds to the results of its search.
+     *
+     * @param notJudged its name and its command, if it was cut off
+     */
+    record Ran(RunOutcome outcome, FaultResults results, Optional<String> notJudged) {
         Survey survey() {
             return outcome.run().recording().evidence().survey();
         }
@@ -63,29 +68,29 @@ record CaseRuns(Runs runs, RunOptions base) {
      * Runs a plan and records the run. A budget can cut off any run but the one without faults.
      *
      * @param order the position of the run in its search
-     * @param steps its faults and their code locations, in words
      */
-    Ran run(RunPlan plan, Exploration exploration, int order, List<String> steps) {
+    Ran run(RunPlan plan, Exploration exploration, int order, CaseLabel label) {
         var options = base.planned(plan).exploring(exploration);
         var outcome = runs.tryOut(order == FaultSearch.BASE ? options : runs.limited(options));
         var run = outcome.run();
         if (exploration.listing() == Exploration.Listing.CALL_SITES && outcome.hasFailed() && !Sweep.isHarmful(run)
                 && outcome.failures().values().stream().allMatch(MissedPlace.class::isInstance)) {
             // Without the later faults of its seed, a run can differ shortly before the first of them. It has found nothing else.
-            return new Ran(outcome, FaultResults.NONE);
+            return new Ran(outcome, FaultResults.NONE, Optional.empty());
         }
         var survey = run.recording().evidence().survey();
         Supplier<RunPlan> named =
                 () -> exploration.diskStates() == 0 ? plan : DiskStates.named(plan, survey.powerFailures());
         Supplier<String> text = () -> PlanText.of(named.get(), run);
         runs.add(outcome, order, _ -> new Finding.Case(text.get()));
-        runs.reportCutOff(outcome, "the case with " + describe(steps),
+        var notJudged = runs.reportCutOff(outcome, "the case with " + label.text(),
                 () -> Optional.of(new Finding.Case(PlanText.of(named.get()))));
         long sampled = survey.powerFailures().stream().filter(failure -> !failure.isComplete()).count();
         return new Ran(outcome,
                 new FaultResults(RunCounts.of(outcome), 0, 0, survey.powerFailures().isEmpty() ? 0 : 1, sampled,
                         Map.of(), outcome.hasFailed() ? Map.of() : unfinished(run),
-                        outcome.hasFailed() ? finding(order, steps, run, text.get()) : Map.of()));
+                        outcome.hasFailed() ? finding(order, label, run, text.get()) : Map.of()),
+                notJudged.filter(_ -> !outcome.hasFailed()));
     }
 
     private static Map<String, Long> unfinished(RunResult run) {
@@ -95,21 +100,20 @@ record CaseRuns(Runs runs, RunOptions base) {
                 .collect(Collectors.toMap(name -> name, _ -> 1L));
     }
 
-    private Map<String, FailingCases> finding(int order, List<String> steps, RunResult run, String plan) {
-        var key = runs.identity().key(run);
-        return Map.of((steps.isEmpty() ? "" : steps.getLast()) + "\n" + key,
-                FailingCases.of(order, describe(steps), key, run, plan));
-    }
-
-    private static String describe(List<String> steps) {
-        return steps.isEmpty() ? "no injected fault" : String.join(", then ", steps);
+    /** Seeds whose failures have no known cause stay apart, so that each keeps its plan. */
+    private Map<String, FailingCases> finding(int order, CaseLabel label, RunResult run, String plan) {
+        boolean isUnexplainedSeed =
+                label.equals(CaseLabel.SEED) && runs.identity().profile(run).basis() == FailureProfile.Basis.TRIGGER;
+        var failed = FailingCases.of(order, isUnexplainedSeed ? CaseLabel.ofSeed(run.seed()) : label,
+                runs.identity(), run, plan);
+        return Map.of(failed.id(), failed);
     }
 
     /** Implements {@link CaseSearch#repeat}. */
     void repeat(FailingCases failed) {
         if (!runs.run(base.planned(PlanText.parse(failed.plan())), failed.order(), _ -> new Finding.Case(failed.plan()))
                 .hasFailed()) {
-            runs.record().fail(Failure.notReplayed("a shard's case with " + failed.location(), failed.headline()));
+            runs.record().fail(Failure.notReplayed("a shard's case with " + failed.label().text(), failed.headline()));
         }
     }
 }

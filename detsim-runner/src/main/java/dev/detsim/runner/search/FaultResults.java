@@ -49,7 +49,7 @@ public record FaultResults(RunCounts runs, long cases, long pairs, long states, 
         return findings.values().stream().sorted(Comparator.comparingInt(FailingCases::order)).toList();
     }
 
-    private static <V> Map<String, V> merged(Map<String, V> one, Map<String, V> other, BinaryOperator<V> sum) {
+    static <V> Map<String, V> merged(Map<String, V> one, Map<String, V> other, BinaryOperator<V> sum) {
         if (other.isEmpty()) {
             return one;
         }

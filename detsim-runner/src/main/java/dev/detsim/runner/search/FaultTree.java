@@ -65,7 +65,7 @@ final class FaultTree {
                 new Exploration(listsOperations ? Exploration.Listing.OPERATIONS : Exploration.Listing.NOTHING,
                         searches.diskStates() ? Exploration.ALL_DISK_STATES : SAMPLED_STATES, searches.diskStates(),
                         searches.errorReplies(), Optional.empty()),
-                order, faults.stream().map(FaultCases.Case::location).toList());
+                order, CaseLabel.of(faults.stream().map(FaultCases.Case::location).toList()));
         count(ran.results());
         isFatal |= ran.isFatal();
         return ran;

@@ -6,12 +6,16 @@ import java.util.List;
 /**
  * A run whose calls are starting points of the search by call site.
  *
- * @param steps its faults up to the last one that the search has placed, in words
- * @param depth the number of faults that the search has placed in it
+ * @param label its faults up to the last one that the search has placed
  */
-record Origin(RunPlan plan, List<String> steps, int depth, boolean hasFailed) {
-    /** Creates an origin without a fault of the search. */
+record Origin(RunPlan plan, CaseLabel label, boolean hasFailed) {
+    /** Creates an origin without a fault of the search. If it has failed, its random faults may also be the trigger of the cases that keep them. */
     Origin(RunPlan plan, boolean hasFailed) {
-        this(plan, List.of(), 0, hasFailed);
+        this(plan, new CaseLabel(List.of(), "", hasFailed ? List.of(CaseLabel.RANDOM) : List.of()), hasFailed);
+    }
+
+    /** Returns a text that is equal for the runs that begin with the same trigger, or else have the same random faults. */
+    String name() {
+        return label.depth() == 0 ? "seed " + plan.seed() : label.triggers().getFirst();
     }
 }

@@ -29,11 +29,10 @@ final class SampledCalls {
         final List<Disturbance> faults;
         final CallSurvey.Sample sample;
         final List<Action> untried;
-        final double tieBreak;
-        int tries;
+        final long tieBreak;
 
         private Start(Origin origin, CallSurvey survey, CallSurvey.CallSite site, CallSurvey.Sample sample,
-                double tieBreak) {
+                long tieBreak) {
             this.origin = origin;
             this.sample = sample;
             this.tieBreak = tieBreak;
@@ -68,7 +67,7 @@ final class SampledCalls {
         visits += site.visits();
         for (var sample : site.samples()) {
             Reservoir kept = origin.hasFailed() ? failing : sample.faultsBefore() == 0 ? undisturbed : passing;
-            kept.offer(() -> new Start(origin, survey, site, sample, draws.unit()));
+            kept.offer(() -> new Start(origin, survey, site, sample, draws.below(Integer.MAX_VALUE)));
         }
     }
 

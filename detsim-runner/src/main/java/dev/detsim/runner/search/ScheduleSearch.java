@@ -108,7 +108,8 @@ public final class ScheduleSearch {
         var location = Figures.count(failed.preemptions(), "preemption");
         return new Result(List.of("a schedule with %s fails%s".formatted(location, detail)),
                 Optional.of(
-                        FailingCases.of(0, location, runs.identity().key(failed.run()), failed.run(), failed.plan())),
+                        FailingCases.of(0, CaseLabel.of(List.of(location)), runs.identity(), failed.run(),
+                                failed.plan())),
                 runs.coverage());
     }
 

@@ -15,6 +15,7 @@ import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.report.Explanation;
 import dev.detsim.runner.report.Failure;
 import dev.detsim.runner.report.SeedReport;
+import dev.detsim.runner.search.FindingList;
 import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.summary.SummaryRow;
 import dev.detsim.runner.sweep.DataRaceError;
@@ -67,6 +68,13 @@ final class FindingReports {
             var distinct = finding.failures().keySet().stream()
                     .filter(test -> seen.computeIfAbsent(test, _ -> new HashSet<>()).add(keyOf(finding, test)))
                     .toList();
+            var rank = context.record().rankOf(finding);
+            if (rank.isPresent() && first.isEmpty()) {
+                if (reportsFurther(finding, rank.getAsInt())) {
+                    write(request(finding, List.copyOf(finding.failures().keySet()), false, findings), first, realTime);
+                }
+                continue;
+            }
             boolean hasFurther =
                     distinct.size() > first.size() && reportsEachFailure(finding) && further++ < MOST_FURTHER;
             if (hasFurther || !first.isEmpty()) {
@@ -75,12 +83,16 @@ final class FindingReports {
         }
     }
 
+    /** The list of findings has the plans of those that get no report. */
+    private boolean reportsFurther(Finding finding, int rank) {
+        return !LostSeed.is(finding.run()) && (rank < FindingList.MOST_SHOWN
+                || (rank <= MOST_FURTHER && setup.trial().settings().overrides().wantsSeveralFailures()));
+    }
+
     /** A search lists its further failures with their plans. A plain class continues after a failure without being asked to. */
     private boolean reportsEachFailure(Finding finding) {
         if (finding.check() == Check.ERROR_HANDLING) {
             return true;
-        } else if (finding.check() == Check.CALL_SITES) {
-            return setup.trial().settings().overrides().wantsSeveralFailures() && !LostSeed.is(finding.run());
         }
         return finding.isOfSweep() && !LostSeed.is(finding.run())
                 && (finding.run().tests().isEmpty() || setup.trial().settings().overrides().wantsSeveralFailures());
@@ -93,13 +105,16 @@ final class FindingReports {
         var others = all.stream().filter(other -> other.isOfSweep() && other.run().seed() != finding.run().seed())
                 .map(Finding::run).toList();
         return new Explainer.Request(finding, trial, tests, Optional.of(others).filter(_ -> isFirst),
-                reports.isEmpty() ? RunFiles.of(trial) : RunFiles.of(trial).onlyOutput());
+                reports.isEmpty() ? RunFiles.of(trial) : RunFiles.of(trial).onlyOutput(),
+                !isFirst && finding.check().limitsEachRun() && context.time().isBudgeted()
+                        && context.time().deadline().isOver());
     }
 
     private void write(Explainer.Request request, List<String> first, Deadline realTime) {
         var finding = request.finding();
         if (finding.run().failure().orElse(null) instanceof DataRaceError) {
-            publish(TestRecord.WHOLE, guarded(request, TestRecord.WHOLE, () -> unclassified(races(request))), first);
+            publish(finding, TestRecord.WHOLE, guarded(request, TestRecord.WHOLE, () -> unclassified(races(request))),
+                    first);
             return;
         }
         var written = new HashMap<String, ReportedFailure>();
@@ -108,7 +123,7 @@ final class FindingReports {
                 first.stream().filter(this::alwaysFails).collect(Collectors.toSet()));
         try (var explainer = new Explainer(request, context, grouping, resources.explain(), realTime)) {
             for (String test : request.tests()) {
-                publish(test, guarded(request, test, () -> {
+                publish(finding, test, guarded(request, test, () -> {
                     var report = explainer.explain(test);
                     report.ifPresent(own -> written.put(test, own));
                     sayWhyItCounts(finding, test);
@@ -129,13 +144,19 @@ final class FindingReports {
         }
     }
 
-    private void publish(String test, TestRecord.Report report, List<String> first) {
+    private void publish(Finding finding, String test, TestRecord.Report report, List<String> first) {
         if (first.contains(test)) {
             context.record().explain(test, report);
-        } else {
-            setup.trial().say("another failure:\n" + report.error());
-            GradleWorker.show("detsim: another failure:\n" + report.error());
+            return;
         }
+        var rank = context.record().rankOf(finding);
+        String name = rank.isPresent() ? "finding " + (rank.getAsInt() + 1) : "another failure";
+        var file = Optional.ofNullable(reports.getOrDefault(finding, Map.of()).get(test))
+                .filter(_ -> rank.orElse(0) >= FindingList.MOST_SHOWN)
+                .flatMap(own -> trialOf(finding).reportWriter().savedReport(own.explanation()));
+        String text = name + file.map(path -> " has its report in " + path).orElseGet(() -> ":\n" + report.error());
+        setup.trial().say(text);
+        GradleWorker.show("detsim: " + text);
     }
 
     private static TestRecord.Report report(ReportedFailure report) {

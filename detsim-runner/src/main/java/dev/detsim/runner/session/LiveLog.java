@@ -123,7 +123,8 @@ final class LiveLog implements FindingLog {
             if (keys.size() < MOST_DISTINCT && keys.add(setup.triage().identity().key(run))) {
                 isNew = true;
                 lines.add(headline(finding, run));
-                lines.addAll(Failure.firstLines(run));
+                lines.addAll(
+                        finding.check() == Check.CALL_SITES ? Failure.causes(run).toList() : Failure.firstLines(run));
             } else if (isFirst && lines.isEmpty()) {
                 lines.add(headline(finding, run));
             }

@@ -1,6 +1,7 @@
 package dev.detsim.runner.session;
 
 import dev.detsim.core.run.Worlds;
+import dev.detsim.core.symptom.Symptom;
 import dev.detsim.core.symptom.SymptomRules;
 import dev.detsim.runner.executor.LastWords;
 import dev.detsim.runner.executor.RunContext;
@@ -85,9 +86,12 @@ final class SubjectRun {
         }
     }
 
-    /** Returns the likely bugs that have failed no run. */
+    /** Returns the likely bugs that have failed no run. An exit that is the cause of a finding has failed one. */
     List<Notice> notices() {
-        return record.notices(symptomRules()).stream()
+        var causes =
+                record.findings().stream().flatMap(finding -> finding.run().recording().symptoms().causes().stream())
+                        .map(Symptom::form).collect(Collectors.toSet());
+        return record.notices(symptomRules()).stream().filter(notice -> !causes.contains(notice.bug().form()))
                 .filter(notice -> record.refusal().isEmpty() || notice.first().check() == Check.ERROR_HANDLING)
                 .toList();
     }

@@ -34,6 +34,11 @@ public final class Deadline {
         return remaining().dividedBy(Math.max(1, tasks));
     }
 
+    /** Returns the length of the whole period. */
+    public Duration length() {
+        return Duration.ofNanos(length);
+    }
+
     /** Returns the remaining time, which is negative after the deadline. */
     public Duration remaining() {
         return Duration.ofNanos(length - elapsedNanos());

@@ -27,6 +27,26 @@ public enum Check {
     /** Plain tests in other orders. */
     TEST_ORDER;
 
+    /** Returns whether it is a search whose runs count for the requirements on all runs. */
+    public boolean isSearch() {
+        return this == FAULTS || this == CALL_SITES || this == SCHEDULES;
+    }
+
+    /** Returns whether the symptoms of a failure are compared with those of its passing runs. */
+    public boolean hasTypicalRuns() {
+        return this == SEEDS || this == CALL_SITES;
+    }
+
+    /** Returns whether it only repeats seeds of the sweep. */
+    public boolean repeatsSeeds() {
+        return this == RACES || this == DETERMINISM;
+    }
+
+    /** Returns whether it limits the time of each run, and continues after a run that was cut off. */
+    public boolean limitsEachRun() {
+        return this == CALL_SITES;
+    }
+
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT).replace('_', ' ');

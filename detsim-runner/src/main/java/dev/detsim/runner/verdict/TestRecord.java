@@ -20,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -50,6 +51,7 @@ public final class TestRecord {
     private final Map<Check, Double> progress = new EnumMap<>(Check.class);
     private final Map<String, Evidence> evidence = new LinkedHashMap<>();
     private final List<Finding> findings = new ArrayList<>();
+    private final Map<Check, List<Integer>> leading = new EnumMap<>(Check.class);
     private final List<Throwable> errors = new ArrayList<>();
     private final Map<String, Report> reports = new HashMap<>();
     private final Map<Check, Map<KnownFailure, Long>> known = new EnumMap<>(Check.class);
@@ -118,6 +120,17 @@ public final class TestRecord {
     /** Adds a failing run. */
     public synchronized void add(Finding finding) {
         findings.add(finding);
+    }
+
+    /** Notes the {@linkplain Finding#order orders} of the failing runs that stand for the distinct bugs of a check, the worst first. */
+    public synchronized void lead(Check check, List<Integer> orders) {
+        leading.put(check, orders);
+    }
+
+    /** Returns the position of a failing run among those; empty if it is none of them. */
+    public synchronized OptionalInt rankOf(Finding finding) {
+        int rank = leading.getOrDefault(finding.check(), List.of()).indexOf(finding.order());
+        return rank < 0 ? OptionalInt.empty() : OptionalInt.of(rank);
     }
 
     /** Counts runs of a check that had a known failure. */
@@ -204,10 +217,11 @@ public final class TestRecord {
         return new LinkedHashMap<>(evidence);
     }
 
-    /** Returns the findings in the order of their checks. Those of a JVM that died come last, because little is known about them. */
+    /** Returns the findings in the order of their checks and {@linkplain #rankOf ranks}. Those of a JVM that died come last, because little is known about them. */
     public synchronized List<Finding> findings() {
         return findings.stream().sorted(Comparator.comparing((Finding finding) -> LostSeed.is(finding.run()))
-                .thenComparing(Finding::check).thenComparingInt(Finding::order)).toList();
+                .thenComparing(Finding::check).thenComparingInt(finding -> rankOf(finding).orElse(Integer.MAX_VALUE))
+                .thenComparingInt(Finding::order)).toList();
     }
 
     /** Returns whether the subject may have a test that has not failed. */

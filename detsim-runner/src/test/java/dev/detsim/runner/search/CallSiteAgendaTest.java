@@ -44,10 +44,12 @@ class CallSiteAgendaTest {
         return run(Optional.empty(), ids);
     }
 
-    /** Sites whose IDs have the same last digit share their innermost line. A fault has hit site 1. */
+    /** Sites whose IDs have the same last digit are one place. A fault has hit site 1. */
     private static RunResult run(Optional<CallSurvey.Sample> survivor, int... ids) {
-        var sites = IntStream.of(ids).mapToObj(id -> new CallSurvey.CallSite(id, id % 10, SystemCall.FSYNC, id,
-                IntStream.range(0, 3).mapToObj(call -> sample(Operation.FSYNC, 10 * id + call)).toList())).toList();
+        var sites = IntStream.of(ids)
+                .mapToObj(id -> new CallSurvey.CallSite(id, "file " + id % 10, SystemCall.FSYNC, id,
+                        IntStream.range(0, 3).mapToObj(call -> sample(Operation.FSYNC, 10 * id + call)).toList()))
+                .toList();
         return run(new CallSurvey(sites, List.of(), 1, true, survivor));
     }
 
@@ -67,33 +69,77 @@ class CallSiteAgendaTest {
     }
 
     @Test
-    void eachSiteGetsOneCaseBeforeAnyGetsASecondAndTheRarestIsFirst() {
+    void thePlacesTakeTurns() {
         agenda.addBase(BASE, reaching(3, 1, 2));
-        assertThat(rest(agenda)).containsExactly(1L, 2L, 3L, 3L, 2L, 1L, 3L, 2L, 1L);
+        assertThat(rest(agenda)).containsExactly(3L, 1L, 2L, 3L, 1L, 2L, 3L, 1L, 2L);
     }
 
     @Test
-    void stacksWithTheSameLineShareItsLaterCases() {
+    void theStacksOfAPlaceShareItsTurns() {
         agenda.addBase(BASE, reaching(1, 11, 21, 2));
-        assertThat(rest(agenda)).startsWith(1L, 2L, 11L, 21L, 2L, 2L).hasSize(12);
+        var order = rest(agenda);
+        assertThat(List.of(order.get(1), order.get(3), order.get(5))).containsOnly(2L);
+        assertThat(List.of(order.get(0), order.get(2), order.get(4))).containsExactlyInAnyOrder(1L, 11L, 21L);
+        assertThat(order).hasSize(12);
     }
 
     @Test
-    void aSurvivingProcessIsRestartedOnceEachSiteHasHadACase() {
+    void callsThatChangeFilesBeginAndCallsWithoutErrorsAreOnePlace() {
+        var calls = List.of(SystemCall.LOOKUP, SystemCall.OTHER_DISK, SystemCall.READ, SystemCall.RENAME);
+        agenda.addBase(
+                BASE, run(
+                        new CallSurvey(calls.stream()
+                                .map(call -> new CallSurvey.CallSite(calls.indexOf(call), "file " + call, call, 1,
+                                        List.of(sample(Operation.DISK, 1))))
+                                .toList(), List.of(), 0, true, Optional.empty())));
+        assertThat(Stream.generate(agenda::next).limit(4)
+                .map(next -> next.orElseThrow().call().errors().isEmpty() ? "other" : next.orElseThrow().call().word()))
+                .containsExactly("rename", "other", "read", "other");
+    }
+
+    @Test
+    void theFormsOfFaultsTakeTurns() {
+        var target =
+                new Survey.Target("n", Survey.Role.PROGRAM, List.of("POWER_OFF", "PAUSE", "KILL", "DISK_ERROR"), 1, 1,
+                        List.of(new Survey.Visit(Operation.FSYNC, CallPart.OTHER, "")));
+        var sample = new CallSurvey.Sample(target, 0, true, 1, false, 0);
+        agenda.addBase(BASE,
+                run(new CallSurvey(
+                        List.of(new CallSurvey.CallSite(1, "file", SystemCall.FSYNC, 2, List.of(sample, sample))),
+                        List.of(), 0,
+                        true, Optional.empty())));
+        assertThat(Stream.generate(agenda::next).limit(7).map(next -> next.orElseThrow().action())).containsExactly(
+                "lasting EIO", "kill",
+                "single EIO", "thread stall", "thread stall and single EIO", "power failure", "lasting EIO");
+    }
+
+    @Test
+    void theRestartOfASurvivingProcessIsAPlaceOfItsOwn() {
         agenda.addBase(BASE, reaching(1, 2));
         agenda.addCase(agenda.next().orElseThrow(), run(Optional.of(sample(Operation.END, 99))), false);
         assertThat(agenda.restarts()).isOne();
-        assertThat(rest(agenda)).containsExactly(2L, RESTART, 2L, 1L, 2L, 1L);
+        assertThat(rest(agenda)).containsExactly(2L, RESTART, 1L, 2L, 1L, 2L);
     }
 
     @Test
-    void aRestartLikeAFailingOneGoesLast() {
-        agenda.addBase(BASE, reaching(1));
+    void aRestartLikeAFailingOneWaits() {
+        agenda.addBase(BASE, reaching(1, 2));
         var survives = run(Optional.of(sample(Operation.END, 99)));
         agenda.addCase(agenda.next().orElseThrow(), survives, false);
-        agenda.addCase(agenda.next().orElseThrow(), reaching(), true);
+        agenda.addCase(agenda.next().orElseThrow(), reaching(), false);
+        var restart = agenda.next().orElseThrow();
         agenda.addCase(agenda.next().orElseThrow(), survives, false);
-        assertThat(rest(agenda)).containsExactly(1L, RESTART);
+        agenda.addCase(restart, reaching(), true);
+        assertThat(rest(agenda)).containsExactly(2L, 2L, RESTART, 1L);
+    }
+
+    /** A second bug may have the same trigger, and a search with a budget never runs out of other cases. */
+    @Test
+    void theWaitOfRelativesEndsWhileOtherCasesAreLeft() {
+        agenda.addBase(BASE, reaching(
+                IntStream.concat(IntStream.of(1), IntStream.range(0, 50).map(index -> 10 * index + 2)).toArray()));
+        agenda.addCase(agenda.next().orElseThrow(), reaching(), true);
+        assertThat(rest(agenda).indexOf(1L)).isEqualTo(Backoff.FIRST_WAIT);
     }
 
     @Test
@@ -102,11 +148,12 @@ class CallSiteAgendaTest {
         var kill = new Survey.Target("n", Survey.Role.PROGRAM, List.of("KILL"), 1, 1,
                 List.of(new Survey.Visit(Operation.FSYNC, CallPart.OTHER, "")));
         var later = new CallSurvey.Sample(kill, 1, true, 1, false, 99);
-        var seed = run(new CallSurvey(List.of(new CallSurvey.CallSite(1, 1, SystemCall.FSYNC, 1, List.of(later))),
-                List.of(new FaultCases.Case(kill, 0, FaultKind.KILL, 0).fault()), 0, true, Optional.empty()));
+        var seed =
+                run(new CallSurvey(List.of(new CallSurvey.CallSite(1, "file 1", SystemCall.FSYNC, 1, List.of(later))),
+                        List.of(new FaultCases.Case(kill, 0, FaultKind.KILL, 0).fault()), 0, true, Optional.empty()));
         IntStream.range(0, 1000).forEach(_ -> agenda.addSeed(BASE, seed));
-        assertThat(agenda.next().orElseThrow().steps()).containsExactly("kill before call 12");
-        assertThat(agenda.next().orElseThrow().steps()).startsWith("1 random fault");
+        assertThat(agenda.next().orElseThrow().label().steps()).containsExactly("kill before call 12");
+        assertThat(agenda.next().orElseThrow().label().steps()).startsWith("1 random fault");
     }
 
     @Test
@@ -142,24 +189,29 @@ class CallSiteAgendaTest {
 
         agenda.addCase(agenda.next().orElseThrow(), reaching(1, 2), false);
         assertThat(agenda.size()).isEqualTo(7);
-        assertThat(agenda.next()).get().extracting(CallSiteAgenda.Case::site, CallSiteAgenda.Case::depth)
+        assertThat(agenda.next()).get().extracting(CallSiteAgenda.Case::site, next -> next.label().depth())
                 .containsExactly(2L, 2);
     }
 
     @Test
-    void shardsDivideTheSitesOfTheRunWithoutFaults() {
+    void shardsDivideThePlacesOfTheRunWithoutFaults() {
         var shards = List.of(new CallSiteAgenda(0, 0, 2), new CallSiteAgenda(0, 1, 2));
-        shards.forEach(shard -> shard.addBase(BASE, reaching(1, 2)));
+        shards.forEach(shard -> shard.addBase(BASE, reaching(1, 2, 3, 4, 5, 6)));
+        var cases = shards.stream().map(CallSiteAgendaTest::rest).toList();
 
-        assertThat(shards).map(CallSiteAgendaTest::rest).containsExactly(List.of(2L, 2L, 2L), List.of(1L, 1L, 1L));
+        assertThat(cases.getFirst()).isNotEmpty().doesNotContainAnyElementsOf(cases.getLast());
+        assertThat(cases.getFirst().size() + cases.getLast().size()).isEqualTo(18);
     }
 
-    /** Site 3 appears only in this shard's seed. By its ID, it would belong to the other shard, as site 1 does. */
+    /** Place 7 appears only in seeds. By its name, it would belong to only one of the shards. */
     @Test
-    void aShardGivesTheFirstCaseToEachSiteThatOnlyItsOwnRunsReach() {
-        var shard = new CallSiteAgenda(0, 0, 2);
-        shard.addBase(BASE, reaching(1, 4));
-        shard.addSeed(BASE, reaching(1, 3));
-        assertThat(rest(shard)).startsWith(3L, 4L).contains(1L);
+    void aShardGivesTheFirstCaseToEachPlaceThatOnlyItsOwnRunsReach() {
+        var firstCases = IntStream.range(0, 2).mapToObj(index -> {
+            var shard = new CallSiteAgenda(0, index, 2);
+            shard.addBase(BASE, reaching(1));
+            shard.addSeed(BASE, reaching(1, 7));
+            return rest(shard).subList(0, 2);
+        });
+        assertThat(firstCases).containsExactlyInAnyOrder(List.of(1L, 7L), List.of(7L, 1L));
     }
 }

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,8 @@ import org.jspecify.annotations.Nullable;
 public final class CallSites {
     /** A stall lasts at most this many times the mean duration of faults, if the test allows long outages. */
     private static final int LONGEST_STALL = 25;
+    /** The counters and IDs in the name of a file. */
+    private static final Pattern NUMBERS = Pattern.compile("\\b[a-f]*+\\d[0-9a-f]*+\\b|\\d++");
 
     private final boolean isWanted;
     private final boolean hasOnlyDependencies;
@@ -68,10 +71,10 @@ public final class CallSites {
         boolean mayDisable(String node);
     }
 
-    private record Name(long id, long line, boolean isReply, Supplier<String> location) {
+    private record Name(long id, Supplier<String> subject, boolean isReply, Supplier<String> location) {
     }
 
-    private record Site(long line, SystemCall call, String location, Map<String, Visits> byNode) {
+    private record Site(String subject, SystemCall call, String location, Map<String, Visits> byNode) {
     }
 
     /** The calls of one node at one site. */
@@ -151,7 +154,7 @@ public final class CallSites {
         if (target.role() == Survey.Role.STUBS) {
             String location = calls.part(operation).isOfStub() ? calls.location() : null;
             return location == null ? null : new Name(Draws.key(stacks.current().id(), location),
-                    Draws.key(0, location), calls.part(operation) == CallPart.STUB_REPLY, () -> location);
+                    () -> "the calls to " + location, calls.part(operation) == CallPart.STUB_REPLY, () -> location);
         }
         if (operation == Operation.REPLY) {
             return request(thread, target);
@@ -159,12 +162,13 @@ public final class CallSites {
         CallStacks.Stack stack = isDependency(target) ? null : stacks.current();
         if (stack != null && !stack.frames().isEmpty()) {
             programs.add(target.node());
-            return new Name(Draws.key(stack.id(), call.name()), Draws.key(stack.line(), call.name()), false,
+            return new Name(Draws.key(stack.id(), call.name()),
+                    () -> call.isOfDisk() ? fileIn(what.get()) : socketsOf(stack), false,
                     () -> word(call, stack, what) + " at " + stack.frames());
         }
         Name request = operation == Operation.SEND ? requests.get(target.node()) : null;
         return request == null ? null
-                : new Name(Draws.mix(request.id), Draws.mix(request.line), true,
+                : new Name(Draws.mix(request.id), request.subject, true,
                         () -> "the reply to " + request.location.get());
     }
 
@@ -180,11 +184,22 @@ public final class CallSites {
             return null;
         }
         String origin = caller.map(Calls.Caller::location).orElse("");
-        var name = new Name(Draws.key(stack.id(), "request " + origin), Draws.key(stack.line(), "request " + origin),
+        var name = new Name(Draws.key(stack.id(), "request " + origin),
+                () -> origin.isEmpty() ? socketsOf(stack) : "the requests from " + origin,
                 false,
                 () -> "a request from " + (origin.isEmpty() ? stack.frames() : origin));
         requests.put(receiver.node(), name);
         return name;
+    }
+
+    /** Returns the first file in the description of a call, without its numbers. */
+    private static String fileIn(String what) {
+        return "the file "
+                + NUMBERS.matcher(what.replaceFirst("^(look at|\\S+) ", "").replaceFirst(" -> .*", "")).replaceAll("*");
+    }
+
+    private static String socketsOf(CallStacks.Stack stack) {
+        return "the sockets of " + stack.entry();
     }
 
     private boolean isDependency(Survey.Target target) {
@@ -202,7 +217,8 @@ public final class CallSites {
      */
     private void visit(Name name, Survey.Target target, SystemCall call, Operation operation, int progress) {
         Site site =
-                sites.computeIfAbsent(name.id, _ -> new Site(name.line, call, name.location.get(), new TreeMap<>()));
+                sites.computeIfAbsent(name.id,
+                        _ -> new Site(name.subject.get(), call, name.location.get(), new TreeMap<>()));
         Visits visits = site.byNode.computeIfAbsent(target.node(), _ -> new Visits());
         long earlier = visits.count++;
         Limits room = Objects.requireNonNull(limits);
@@ -232,7 +248,7 @@ public final class CallSites {
     CallSurvey surveyed() {
         return !isWanted ? CallSurvey.NONE : new CallSurvey(sites.entrySet().stream().map(entry -> {
             var visits = entry.getValue().byNode.values();
-            return new CallSurvey.CallSite(entry.getKey(), entry.getValue().line, entry.getValue().call,
+            return new CallSurvey.CallSite(entry.getKey(), entry.getValue().subject, entry.getValue().call,
                     visits.stream().mapToLong(own -> own.count).sum(),
                     visits.stream().flatMap(own -> own.samples.stream()).toList());
         }).toList(), List.copyOf(faults), struck, limits != null, survivor);

@@ -25,11 +25,11 @@ public final class CallStacks {
      * The frames of the program on a stack. A recursion counts once, whatever its depth.
      *
      * @param id      their hash, which is the same in every JVM
-     * @param line    the hash of the innermost one
+     * @param entry   the method of the outermost one, with which its thread has begun
      * @param frames  the innermost ones as text; empty if there are none
      * @param jdkCall the method of the JDK that the program calls
      */
-    record Stack(long id, long line, String frames, String jdkCall) {
+    record Stack(long id, String entry, String frames, String jdkCall) {
     }
 
     /** Returns the stack of the running thread. Call it in real mode. */
@@ -40,11 +40,15 @@ public final class CallStacks {
 
     private Stack decode(List<StackTraceElement> all) {
         var frames = all.stream().filter(this::isOfProgram).distinct().toList();
-        return new Stack(hash(frames), hash(frames.stream().limit(1).toList()), IntStream.range(0, frames.size())
-                .filter(i -> i == 0 || !frames.get(i).getClassName().equals(frames.get(i - 1).getClassName()))
-                .limit(SHOWN).mapToObj(frames::get).map(Location::brief).collect(Collectors.joining(" < ")),
-                frames.isEmpty() ? ""
-                        : Location.brief(all.get(all.indexOf(frames.getFirst()) - 1)).replaceFirst("\\(.*", ""));
+        return new Stack(hash(frames), frames.isEmpty() ? "" : methodOf(frames.getLast()),
+                IntStream.range(0, frames.size())
+                        .filter(i -> i == 0 || !frames.get(i).getClassName().equals(frames.get(i - 1).getClassName()))
+                        .limit(SHOWN).mapToObj(frames::get).map(Location::brief).collect(Collectors.joining(" < ")),
+                frames.isEmpty() ? "" : methodOf(all.get(all.indexOf(frames.getFirst()) - 1)));
+    }
+
+    private static String methodOf(StackTraceElement frame) {
+        return Location.brief(frame).replaceFirst("\\(.*", "");
     }
 
     /** Returns a hash of frames that is the same in every JVM. */

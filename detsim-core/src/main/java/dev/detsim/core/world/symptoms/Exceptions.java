@@ -4,8 +4,8 @@ import dev.detsim.core.symptom.ExceptionSummary;
 import dev.detsim.core.trace.CauseChain;
 import dev.detsim.core.trace.Location;
 import dev.detsim.core.trace.ProgramFrames;
+import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,7 +42,7 @@ public final class Exceptions {
         try {
             return exactly(decisive(thrown));
         } catch (RuntimeException brokenGetter) {
-            return new ExceptionSummary(thrown.getClass().getName(), "", Optional.empty());
+            return new ExceptionSummary(thrown.getClass().getName(), "", List.of());
         }
     }
 
@@ -50,9 +50,9 @@ public final class Exceptions {
     public static ExceptionSummary exactly(Throwable thrown) {
         try {
             return new ExceptionSummary(thrown.getClass().getName(),
-                    SymptomTable.bounded(Objects.requireNonNullElse(thrown.getMessage(), "")), frame(thrown));
+                    SymptomTable.bounded(Objects.requireNonNullElse(thrown.getMessage(), "")), frames(thrown));
         } catch (RuntimeException brokenGetter) {
-            return new ExceptionSummary(thrown.getClass().getName(), "", Optional.empty());
+            return new ExceptionSummary(thrown.getClass().getName(), "", List.of());
         }
     }
 
@@ -63,9 +63,10 @@ public final class Exceptions {
     }
 
     /** The first call of {@code getStackTrace} fixes the frames, and those of a class loader are left out only inside the simulation. */
-    private static Optional<StackTraceElement> frame(Throwable thrown) {
-        return thrown instanceof ClassNotFoundException ? Optional.empty()
-                : ProgramFrames.of(thrown).filter(Location::isShown).findFirst().map(Location::original);
+    private static List<StackTraceElement> frames(Throwable thrown) {
+        return thrown instanceof ClassNotFoundException ? List.of()
+                : ProgramFrames.of(thrown).filter(Location::isShown).limit(ExceptionSummary.MOST_FRAMES)
+                        .map(Location::original).toList();
     }
 
     /** Returns whether the JVM, a collection or an assertion library has created an exception, and not a statement of the program. */

@@ -33,10 +33,10 @@ class CallSiteSearchTest {
             keepsAPartialRecord          | ENOSPC in write at CallSitePrograms.
             dropsAMessage                | lasting ECONNRESET in a request to a stub from Checkout.charge(
             """)
-    void findsEachBugAndItsPlanReplays(String program, String location) {
+    void findsEachBugAndItsPlanReplays(String program, String location) throws IOException {
         var found = search(program);
 
-        assertThat(found.failed()).contains(location);
+        assertThat(found.failed() + found.findingsFile()).contains(location);
         assertThat(search(program, "plan", found.plan()).failed()).doesNotContain("diverged", "never reached");
     }
 
@@ -72,8 +72,8 @@ class CallSiteSearchTest {
     }
 
     @Test
-    void theClientsRetryAbsorbsASingleError() {
-        assertThat(search("dropsAMessage").failed()).doesNotContain("single ECONNRESET");
+    void theClientsRetryAbsorbsASingleError() throws IOException {
+        assertThat(search("dropsAMessage").findingsFile()).doesNotContain("single ECONNRESET");
     }
 
     @Tag("slow")
@@ -174,7 +174,7 @@ class CallSiteSearchTest {
     void aCaseRunsInAForkAndIsShrunkAndSavedInTheCorpus(@TempDir Path corpus) throws IOException {
         assertThat(search("stopsAccepting", "explain", "1m", "forks", "1", "corpus", corpus.toString()).failed())
                 .containsSubsequence(
-                        "Minimal trigger: 1 fault", "fails with EMFILE (Too many open files)",
+                        "Minimal trigger: 1 fault", " with EMFILE (Too many open files)",
                         "CallSitePrograms.greets(", "Replay: verified in a fresh JVM");
         try (var files = Files.list(corpus)) {
             assertThat(files).singleElement(InstanceOfAssertFactories.PATH).content()

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -48,6 +51,13 @@ record Outcome(String printed, Optional<String> failure) {
     String failed() {
         assertThat(failure).as(printed).isPresent();
         return printed + failure.orElseThrow();
+    }
+
+    /** Returns the text of the file with all findings of a search by call site. */
+    String findingsFile() throws IOException {
+        return Files.readString(
+                Path.of(printed.lines().filter(line -> line.endsWith("-findings.txt")).findFirst().orElseThrow()
+                        .replaceFirst("[^:]*: ", "")));
     }
 
     /** Returns the file of the first failing case. */

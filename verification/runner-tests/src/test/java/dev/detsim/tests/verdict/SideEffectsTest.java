@@ -95,7 +95,8 @@ class SideEffectsTest {
     void theCorpusBringsAFindingBackWithoutTheSearch() throws Exception {
         var saving = search("dualWrite").with("symptoms=fail", "corpus=" + home.resolve("corpus"));
         saving.run().expectStatus(1);
-        assertThat(saving.with("enumerate=", "all=true").run().expectStatus(1).failures("dualWrite").getFirst().text("report"))
+        assertThat(saving.with("enumerate=", "all=true").run().expectStatus(1).failures("dualWrite").getFirst()
+                .text("report"))
                 .contains("some effects are there, and others never come");
     }
 
