@@ -1,7 +1,6 @@
 package dev.detsim.core.process;
 
 import dev.detsim.agent.ClassFileReader;
-import dev.detsim.core.vm.RealMode;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassHierarchyResolver;
 import java.lang.classfile.ClassModel;

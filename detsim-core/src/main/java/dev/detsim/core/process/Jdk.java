@@ -1,6 +1,5 @@
 package dev.detsim.core.process;
 
-import dev.detsim.core.vm.RealMode;
 import java.lang.invoke.MethodHandle;
 import java.util.ArrayList;
 import java.util.Arrays;

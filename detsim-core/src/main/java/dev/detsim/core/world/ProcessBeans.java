@@ -5,7 +5,7 @@ import dev.detsim.core.management.MemoryBeans;
 import dev.detsim.core.management.VmOptions;
 import dev.detsim.core.process.SimProcess;
 import dev.detsim.core.vm.LockGraph;
-import dev.detsim.core.vm.RealMode;
+import dev.detsim.core.process.RealMode;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Snapshot;
 import dev.detsim.core.vm.ThreadReport;

@@ -14,7 +14,7 @@ import dev.detsim.core.value.LastWrites;
 import dev.detsim.core.value.RawAccess;
 import dev.detsim.core.value.ValueText;
 import dev.detsim.core.value.Write;
-import dev.detsim.core.vm.RealMode;
+import dev.detsim.core.process.RealMode;
 import dev.detsim.core.vm.SimThread;
 import java.util.Arrays;
 import java.util.List;

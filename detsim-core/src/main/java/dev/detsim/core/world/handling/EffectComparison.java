@@ -6,7 +6,7 @@ import dev.detsim.core.effect.SideEffect;
 import dev.detsim.core.plan.ExpectedEffects;
 import dev.detsim.core.time.Clock;
 import dev.detsim.core.trace.HandlingOracle;
-import dev.detsim.core.vm.RealMode;
+import dev.detsim.core.process.RealMode;
 import dev.detsim.core.world.handling.EffectOracle.Difference;
 import java.util.HashMap;
 import java.util.List;

@@ -12,7 +12,7 @@ import dev.detsim.core.time.Clock;
 import dev.detsim.core.trace.CallError;
 import dev.detsim.core.trace.HandlingSurvey;
 import dev.detsim.core.trace.SystemCall;
-import dev.detsim.core.vm.RealMode;
+import dev.detsim.core.process.RealMode;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Stepper;
 import dev.detsim.core.vm.Threads;

@@ -15,7 +15,7 @@ import dev.detsim.core.time.Clock;
 import dev.detsim.core.trace.CauseChain;
 import dev.detsim.core.trace.ProgramFrames;
 import dev.detsim.core.vm.Deadlocks;
-import dev.detsim.core.vm.RealMode;
+import dev.detsim.core.process.RealMode;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.ThreadReport;
 import dev.detsim.core.vm.Threads;

@@ -1,4 +1,4 @@
-package dev.detsim.core.vm;
+package dev.detsim.core.process;
 
 import java.util.function.Supplier;
 
