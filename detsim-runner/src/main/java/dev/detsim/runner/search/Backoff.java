@@ -5,9 +5,8 @@ import java.util.Map;
 
 /** The relatives of failing cases, which sit out some cases of the search. The wait grows with each failure, but always ends, because they may hold another bug. */
 final class Backoff {
-    /** The number of cases for which relatives wait after their first failure. */
-    static final int FIRST_WAIT = 64;
-    private static final int GROWTH = 4;
+    /** The number of cases for which relatives wait after their first failure. Each further failure adds as many; faster growth hides bugs with the same trigger. */
+    static final int FIRST_WAIT = 24;
 
     private final Map<String, Wait> waits = new HashMap<>(); // never iterated
     private long cases;
@@ -24,7 +23,7 @@ final class Backoff {
     void postpone(String relatives) {
         if (!isWaiting(relatives)) {
             Wait before = waits.get(relatives);
-            long length = before == null ? FIRST_WAIT : GROWTH * before.length;
+            long length = FIRST_WAIT + (before == null ? 0 : before.length);
             waits.put(relatives, new Wait(length, cases + length));
         }
     }

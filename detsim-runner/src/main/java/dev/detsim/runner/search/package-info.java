@@ -13,27 +13,10 @@
  *
  * <h2>The order of the cases by call site</h2>
  *
- * <ol>
- * <li>The test runs without faults. If it calls {@code sim.faults}, up to eight of its seeds follow, and further seeds
- * get at most a quarter of the later runs and steps. Elections and recoveries show their call sites only there.
- * <li>Each call site gets one case before any gets a second. Calls that change something come first, and among those
- * the rarest. Lookups such as {@code stat} wait for the later cases, because they change nothing and get no error. Six
- * groups of calls take turns: new connections, sends, changes of file names, writes, fsyncs, and all others. Within a
- * group, the innermost lines take turns, and each line goes through its faults. The first case of a {@code rename} is a
- * crash.
- * <li>If a case reaches a new call site or a new symptom, further cases start from its run. If a process survives the
- * fault of a call that changes a file, one more case also kills it at the end of the faults. Only a restart shows that
- * its files lack what it had in memory. These restarts follow the first cases.
- * <li>A case goes last if it resembles one that has failed, even with a failure from the baseline. It does so if it
- * starts from a failing run, has the same fault at the same call site, or has a fault that has failed most cases at
- * that kind of call.
- * </ol>
- *
- * <p>Each call site keeps three random samples of up to 24 calls: those without an earlier fault, other calls of
- * passing runs, and calls of failing runs. Each call is combined with each fault. At new connections and changes of
- * files, a fault takes turns between calls without and with earlier faults. Other call sites prefer calls with few
- * earlier faults, because seeds already disturb a healthy system there. Among equal calls, the one whose thread has
- * passed the most call sites comes first.
+ * <p>The test runs without faults. If it calls {@code sim.faults}, up to eight of its seeds follow, and further seeds
+ * get at most a quarter of the later runs and steps. {@code CallSiteAgenda} chooses the cases, and the manual states
+ * their order. Each call stack keeps three random samples of up to 24 calls: those without an earlier fault, other
+ * calls of passing runs, and calls of failing runs. Each call is combined with each fault.
  *
  * <h2>Yields in the schedule search</h2>
  *
