@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param deepest the largest number of faults that it has placed in one run
  * @param down    the largest number of nodes that were down at once, by the number of targets
  * @param notJudged the name and the command of each run that was cut off
- * @param passing the number of passing runs in which servers have logged each error, by its ID
+ * @param passing the number of simple passing runs in which servers have logged each error, by its ID
  */
 public record CallSiteCoverage(Map<Long, String> seen, Set<Long> tried, Set<Long> sampled, long seeds, long left,
         long restarts,

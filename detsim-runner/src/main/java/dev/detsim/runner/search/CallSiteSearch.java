@@ -98,6 +98,9 @@ public final class CallSiteSearch implements CaseSearch {
 
     /** A run that has been chosen: a case, or else a seed. */
     private record Job(RunPlan plan, Optional<CallSiteAgenda.Case> chosen, int order) {
+        CaseLabel label() {
+            return chosen.map(CallSiteAgenda.Case::label).orElse(CaseLabel.SEED);
+        }
     }
 
     /** The search of one shard. */
@@ -132,7 +135,7 @@ public final class CallSiteSearch implements CaseSearch {
                     : 0;
             agenda = new CallSiteAgenda(base.key(), shard, shards);
             agenda.addBase(new Origin(base, hasFailed(first)), first.outcome().run());
-            cover(first);
+            cover(first, CaseLabel.SEED);
         }
 
         FaultResults run() {
@@ -190,8 +193,7 @@ public final class CallSiteSearch implements CaseSearch {
             var done = new ConcurrentSkipListMap<Integer, CaseRuns.Ran>();
             runs.forEach(batch.size(), index -> {
                 Job job = batch.get(index);
-                var ran = caseRuns.run(job.plan, exploration, job.order,
-                        job.chosen.map(CallSiteAgenda.Case::label).orElse(CaseLabel.SEED));
+                var ran = caseRuns.run(job.plan, exploration, job.order, job.label());
                 done.put(index, ran);
                 return !ran.isFatal() && !hasEnoughFailures(
                         (int) done.values().stream().filter(each -> !each.results().findings().isEmpty()).count());
@@ -214,7 +216,7 @@ public final class CallSiteSearch implements CaseSearch {
                 job.chosen.ifPresent(agenda::postponeRelatives);
                 return; // Its case is still left.
             }
-            cover(ran);
+            cover(ran, job.label());
             if (job.chosen.isEmpty()) {
                 ranSeeds++;
                 seedSteps += ran.outcome().run().steps();
@@ -237,8 +239,8 @@ public final class CallSiteSearch implements CaseSearch {
             agenda.addCase(chosen, ran.outcome().run(), hasFailed(ran));
         }
 
-        private void cover(CaseRuns.Ran ran) {
-            if (ran.outcome().kind() == RunOutcome.Kind.PASSED) {
+        private void cover(CaseRuns.Ran ran, CaseLabel label) {
+            if (ran.outcome().kind() == RunOutcome.Kind.PASSED && label.isSimple()) {
                 FailureIdentity.loggedErrors(ran.outcome().run()).forEach(error -> passing.merge(error, 1L, Long::sum));
             }
             ran.survey().callSites().sites().forEach(site -> seen.putIfAbsent(site.id(), CallSiteAgenda.placeOf(site)));

@@ -34,7 +34,7 @@ record CaseGroup(String description, List<FailingCases> members) {
     /**
      * Groups the failing cases of a search, given in its order. The worst group comes first.
      *
-     * @param passing the number of passing runs in which servers have logged each error
+     * @param passing the number of simple passing runs in which servers have logged each error
      */
     static List<CaseGroup> of(List<FailingCases> failed, Map<String, Long> passing) {
         Set<String> fatal = mostlyFatal(failed, passing);
@@ -46,10 +46,10 @@ record CaseGroup(String description, List<FailingCases> members) {
                 .map(CaseGroup::simplestFirst).sorted(Comparator.comparing(CaseGroup::severity)).toList();
     }
 
-    /** Returns the logged errors after which more than two runs of three fail. A case with several faults may have logged one for a harmless fault. */
+    /** Returns the logged errors after which more than two {@linkplain CaseLabel#isSimple simple} runs of three fail. */
     private static Set<String> mostlyFatal(List<FailingCases> failed, Map<String, Long> passing) {
         var failing = new HashMap<String, Long>();
-        failed.stream().filter(each -> each.label().depth() <= 1).forEach(
+        failed.stream().filter(each -> each.label().isSimple()).forEach(
                 each -> each.profile().errors().forEach(error -> failing.merge(error.id(), each.cases(), Long::sum)));
         return failing.entrySet().stream()
                 .filter(error -> error.getValue() > 2 * passing.getOrDefault(error.getKey(), 0L))

@@ -31,6 +31,11 @@ public record CaseLabel(List<String> steps, String place, List<String> triggers)
         return (int) triggers.stream().filter(trigger -> !trigger.equals(RANDOM)).count();
     }
 
+    /** Returns whether the search has placed at most one fault. With more, a server may have logged an error for a harmless one. */
+    boolean isSimple() {
+        return depth() <= 1;
+    }
+
     String text() {
         return steps.isEmpty() ? "no injected fault" : String.join(", then ", steps);
     }

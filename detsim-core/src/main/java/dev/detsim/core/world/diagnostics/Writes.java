@@ -1,5 +1,6 @@
 package dev.detsim.core.world.diagnostics;
 
+import dev.detsim.core.process.RealMode;
 import dev.detsim.core.time.Clock;
 import dev.detsim.core.trace.FieldWrite;
 import dev.detsim.core.trace.Kind;
@@ -14,7 +15,6 @@ import dev.detsim.core.value.LastWrites;
 import dev.detsim.core.value.RawAccess;
 import dev.detsim.core.value.ValueText;
 import dev.detsim.core.value.Write;
-import dev.detsim.core.process.RealMode;
 import dev.detsim.core.vm.SimThread;
 import java.util.Arrays;
 import java.util.List;

@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import dev.detsim.core.effect.SideEffect;
 import dev.detsim.core.plan.ExpectedEffects;
+import dev.detsim.core.process.RealMode;
 import dev.detsim.core.time.Clock;
 import dev.detsim.core.trace.HandlingOracle;
-import dev.detsim.core.process.RealMode;
 import dev.detsim.core.world.handling.EffectOracle.Difference;
 import java.util.HashMap;
 import java.util.List;
