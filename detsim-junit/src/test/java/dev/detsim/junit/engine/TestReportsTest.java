@@ -40,7 +40,10 @@ class TestReportsTest {
                 .replaceAll("(?<=\"module\": \")[^\"]*(?=detsim-junit)", "")
                 .replaceAll("(\"began\": )\"[^\"]+\"", "$1\"#\"").replaceAll("(\"seconds\": )[0-9.]+", "$1#")
                 .replaceAll("(\"(detsim.report|fingerprint|report)\": )\"[^\"\\\\]*+(\\\\.[^\"\\\\]*+)*+\"", "$1\"#\"")
-                .replaceAll("(\"at\": \\[)\\s*(\"[^\"]+\")[^]]*", "$1$2");
+                .replaceAll("(\"at\": \\[)\\s*(\"[^\"]+\")[^]]*", "$1$2")
+                // A sweep's warnings name the classes that other tests of this JVM have loaded.
+                .replaceAll("\\{\\s*(\"check\": \"seeds\",)\\s*(\"status\": .+?,)\\s*(\"runs\": \\d+,)\\s*\"leftOut\": \\[[^]]*]\\s*}",
+                        "{$1 $2 $3 \"leftOut\": #}");
     }
 
     static List<String> mistakes(String schema, String report) {

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The lines that state what a search of error handling has found and covered. */
-public record HandlingSummary(HandlingResults results, Trial trial) {
+public final class HandlingSummary {
     /** Maximum number of items that a list on the console shows. */
     private static final int SHOWN = 5;
     private static final String NO_CALL =
@@ -29,6 +29,18 @@ public record HandlingSummary(HandlingResults results, Trial trial) {
     private static final String NO_TEST =
             "no test passes in a simulation and makes a file or socket call in the main code. Fix"
                     + " the tests that did not pass, or select others";
+
+    private final HandlingResults results;
+    private final Trial trial;
+    /** What the search has left out, by headings. */
+    private final Map<String, List<String>> lists;
+
+    /** Summarizes a search. That reads the main code, to find its error handlers. */
+    public HandlingSummary(HandlingResults results, Trial trial) {
+        this.results = results;
+        this.trial = trial;
+        lists = lists();
+    }
 
     /** Returns how far the search has come, without regard to its findings. */
     public Coverage coverage() {
@@ -42,7 +54,16 @@ public record HandlingSummary(HandlingResults results, Trial trial) {
             status = StopReason.NOT_RUN;
             reason = Optional.of(results.seen().isEmpty() && results.gaps().isEmpty() ? NO_CALL : NO_TEST);
         }
-        return new Coverage(Check.ERROR_HANDLING, status, results.runs(), reason);
+        return new Coverage(Check.ERROR_HANDLING, status, results.runs(), reason)
+                .leavingOut(Stream.concat(casesLeft().stream(), lists.entrySet().stream()
+                        .filter(list -> !list.getValue().isEmpty()).flatMap(HandlingSummary::brief)).map(Plain::text));
+    }
+
+    private static Stream<String> brief(Map.Entry<String, List<String>> list) {
+        var items = list.getValue();
+        return Stream.concat(Stream.of(list.getKey() + (items.isEmpty() ? "" : ":")),
+                Stream.concat(items.stream().limit(SHOWN), Stream.of("and " + Figures.count(items.size() - SHOWN) + " more")
+                        .filter(_ -> items.size() > SHOWN)).map("  "::concat));
     }
 
     /**
@@ -64,16 +85,9 @@ public record HandlingSummary(HandlingResults results, Trial trial) {
             findings.forEach(found -> lines.add("  %-6s  %s: %s".formatted(levelOf(found),
                     Location.brief(found.bug().place()), found.bug().oracle().headline())));
         }
-        var lists = lists();
-        lists.forEach((heading, items) -> {
-            lines.add("  " + heading + (items.isEmpty() ? "" : ":"));
-            items.stream().limit(SHOWN).forEach(item -> lines.add("    " + item));
-            if (items.size() > SHOWN) {
-                lines.add("    and " + Figures.count(items.size() - SHOWN) + " more");
-            }
-        });
+        lists.entrySet().stream().flatMap(HandlingSummary::brief).map("  "::concat).forEach(lines::add);
         if (!results.seen().isEmpty() || !lists.isEmpty()) {
-            save(findings, command, lists).ifPresent(file -> lines.add("  All findings and lists: " + file));
+            save(findings, command).ifPresent(file -> lines.add("  All findings and lists: " + file));
         }
         return lines.stream().map(Plain::text).toList();
     }
@@ -85,10 +99,7 @@ public record HandlingSummary(HandlingResults results, Trial trial) {
     private String headline(List<HandlingResults.Found> findings) {
         long strong = findings.stream().filter(found -> found.bug().isStrong()).count();
         int known = results.findings().size() - findings.size();
-        String end = results.left() == 0 ? "no case is left in the sample"
-                : Figures.count(results.left(), "case") + " left, because "
-                        + (results.status() == StopReason.COMPLETE ? "the limit is reached; raise it with limit:COUNT"
-                                : "the search is " + results.status());
+        String end = casesLeft().orElse("no case is left in the sample");
         return "detsim: error handling: %s%s in %s\n  tried %s of %s in the main code, and %s of %s; %s".formatted(
                 findings.isEmpty() ? "no finding"
                         : "%s and %d weak".formatted(Figures.count(strong, "strong finding"), findings.size() - strong),
@@ -97,31 +108,37 @@ public record HandlingSummary(HandlingResults results, Trial trial) {
                 Figures.count(results.tried().size()), Figures.count(results.seen().size(), "call stack"), end);
     }
 
+    private Optional<String> casesLeft() {
+        return results.left() == 0 ? Optional.empty() : Optional.of(Figures.count(results.left(), "case") + " left, because "
+                + (results.status() == StopReason.COMPLETE ? "the limit is reached; raise it with limit:COUNT"
+                        : "the search is " + results.status()));
+    }
+
     private Set<String> triedPlaces() {
         return results.tried().stream().map(results.seen()::get).collect(Collectors.toSet());
     }
 
     private Map<String, List<String>> lists() {
-        var lists = new LinkedHashMap<String, List<String>>();
+        var byHeading = new LinkedHashMap<String, List<String>>();
         var tried = triedPlaces();
         var left =
                 results.seen().values().stream().filter(place -> !tried.contains(place)).distinct().sorted().toList();
         if (!left.isEmpty()) {
-            lists.put(Figures.count(left.size(), "place") + " got no error", left);
+            byHeading.put(Figures.count(left.size(), "place") + " got no error", left);
         }
         results.gaps().forEach(
-                (gap, names) -> lists.put(Figures.count(names.size(), gap.noun) + " " + gap.text, List.copyOf(names)));
+                (gap, names) -> byHeading.put(Figures.count(names.size(), gap.noun) + " " + gap.text, List.copyOf(names)));
         var finder = new IoHandlers(trial.subject().type().getClassLoader());
         var all = results.outputs().stream().flatMap(output -> finder.in(output).stream()).toList();
         var missed = all.stream()
                 .filter(frame -> !results.handlers().contains(frame.getClassName() + ":" + frame.getLineNumber()))
                 .map(Location::brief).toList();
         if (!all.isEmpty()) {
-            lists.put("no case reached %s of %s of I/O errors".formatted(Figures.count(missed.size()),
+            byHeading.put("no case reached %s of %s of I/O errors".formatted(Figures.count(missed.size()),
                     Figures.count(all.size(), "handler"))
                     .replaceFirst("^no case reached 0 of", "the cases reached all"), missed);
         }
-        return lists;
+        return byHeading;
     }
 
     private Stream<String> unusedNames() {
@@ -130,8 +147,7 @@ public record HandlingSummary(HandlingResults results, Trial trial) {
                         && results.seen().values().stream().noneMatch(place -> place.contains(" at " + name)));
     }
 
-    private Optional<Path> save(List<HandlingResults.Found> findings, Function<HandlingResults.Found, String> command,
-            Map<String, List<String>> lists) {
+    private Optional<Path> save(List<HandlingResults.Found> findings, Function<HandlingResults.Found, String> command) {
         var text = new StringBuilder(headline(findings) + "\n\n");
         findings.forEach(found -> text.append("%s: %s\n  %s\nreproduce: %s\n\n".formatted(levelOf(found),
                 found.bug().oracle().headline(), String.join("\n  ", found.bug().details()), command.apply(found))));

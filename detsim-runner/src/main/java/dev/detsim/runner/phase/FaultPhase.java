@@ -70,6 +70,7 @@ public record FaultPhase(Check check, Source source, CaseFiles files) implements
             return runs.coverage(StopReason.NOT_RUN, "no case of the search by call site could inject its fault");
         }
         boolean isRefused = own.status() == StopReason.COMPLETE && all.runs().count(RunOutcome.Kind.REFUSED) > 0;
-        return new Coverage(check(), isRefused ? StopReason.REFUSED : own.status(), all.runs().total(), own.reason());
+        return new Coverage(check(), isRefused ? StopReason.REFUSED : own.status(), all.runs().total(), own.reason())
+                .leavingOut(search.leftOut(all));
     }
 }

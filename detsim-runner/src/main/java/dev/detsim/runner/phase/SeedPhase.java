@@ -102,16 +102,21 @@ public final class SeedPhase implements Phase {
             } else if (runs.record().refusal().isEmpty()) {
                 Summary.runWarnings(result).forEach(trial::print);
             }
-            if (time.isBudgeted() && result.earlyStop().equals(Optional.of(StopReason.OUT_OF_TIME))) {
-                String reason = "its share of detsim.budget is used up; " + time.variety().level();
-                trial.say("ran no more seeds, because " + reason);
-                var coverage = runs.coverage();
-                return coverage.status() == StopReason.CUT_OFF ? coverage : runs.coverage(coverage.status(), reason);
-            }
-            return result.cancelled() ? runs.coverage(StopReason.CANCELED, "canceled after %d of %d seeds%s"
-                    .formatted(result.tally().seeds(), planned, result.passed() ? ", none of which failed" : ""))
-                    : runs.coverage();
+            return coverage(runs, trial, result).leavingOut(Summary.leftOut(result));
         }
+    }
+
+    private static Coverage coverage(Runs runs, Trial trial, SweepResult result) {
+        var time = runs.context().time();
+        if (time.isBudgeted() && result.earlyStop().equals(Optional.of(StopReason.OUT_OF_TIME))) {
+            String reason = "its share of detsim.budget is used up; " + time.variety().level();
+            trial.say("ran no more seeds, because " + reason);
+            var coverage = runs.coverage();
+            return coverage.status() == StopReason.CUT_OFF ? coverage : runs.coverage(coverage.status(), reason);
+        }
+        return result.cancelled() ? runs.coverage(StopReason.CANCELED, "canceled after %d of %d seeds%s"
+                .formatted(result.tally().seeds(), trial.plan().seeds().count(), result.passed() ? ", none of which failed" : ""))
+                : runs.coverage();
     }
 
     private static boolean needsMoreSeeds(Tally soFar, TestRecord record, int planned) {

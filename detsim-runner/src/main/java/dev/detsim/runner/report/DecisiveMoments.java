@@ -5,6 +5,8 @@ import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.ThreadStack;
 import dev.detsim.core.trace.TraceEvent;
 import dev.detsim.runner.cause.Requests;
+import dev.detsim.runner.report.MomentsReport.Moment;
+import dev.detsim.runner.report.MomentsReport.Role;
 import dev.detsim.runner.shrink.Cause;
 import dev.detsim.runner.shrink.RacingPair;
 import dev.detsim.runner.shrink.Rise;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The section of a failure report that shows the two racing accesses. */
 final class DecisiveMoments {
@@ -29,21 +32,33 @@ final class DecisiveMoments {
     static String of(Cause cause, List<TraceEvent> accesses, Requests requests, int frames) {
         var pair = cause.pair().orElseThrow();
         var access = accesses.stream().map(event -> (Payload.Access) event.payload()).toList();
+        var actions = actions(pair, accesses, requests);
         var lines = new ArrayList<String>();
         lines.add("Decisive moments: "
                 + access.stream().findFirst().map(first -> "a race on " + first.name()).orElse("two threads race")
                 + " (the last decision that the failure needs; the other order "
                 + (cause.isDecidedByPair() ? "passes" : "avoids this failure") + agreement(pair, cause.otherPairs())
                 + ")");
-        lines.addAll(moment("first", pair.first(),
-                action(pair.first(), requests.carriedBy(pair.first(), pair.first().step())),
-                access.stream().findFirst(), frames));
-        lines.addAll(moment("then ", pair.second(),
-                action(pair.second(), requests.carriedBy(pair.second(), pair.second().step() + 1)),
-                access.stream().skip(1).findFirst(), frames));
+        lines.addAll(moment("first", pair.first(), actions.getFirst(), access.stream().findFirst(), frames));
+        lines.addAll(moment("then ", pair.second(), actions.getLast(), access.stream().skip(1).findFirst(), frames));
         cause.rise().map(DecisiveMoments::rise).ifPresent(lines::add);
         others(pair, cause.otherPairs()).ifPresent(lines::add);
         return String.join("\n  ", lines);
+    }
+
+    /** Returns the same two accesses for the JSON report. */
+    static Stream<Moment> moments(RacingPair pair, List<TraceEvent> accesses, Requests requests) {
+        var actions = actions(pair, accesses, requests);
+        return Stream.of(Moment.of(Role.FIRST, pair.first(), actions.getFirst()),
+                Moment.of(Role.THEN, pair.second(), actions.getLast()));
+    }
+
+    private static List<String> actions(RacingPair pair, List<TraceEvent> accesses, Requests requests) {
+        var recorded = accesses.stream().map(event -> Timeline.brief((Payload.Access) event.payload())).toList();
+        var first = pair.first();
+        var second = pair.second();
+        return List.of(recorded.isEmpty() ? action(first, requests.carriedBy(first, first.step())) : recorded.get(0),
+                recorded.size() < 2 ? action(second, requests.carriedBy(second, second.step() + 1)) : recorded.get(1));
     }
 
     private static String action(ThreadStack stack, Optional<String> message) {
@@ -51,9 +66,8 @@ final class DecisiveMoments {
                 .orElse(stack.frames().isEmpty() ? "starts" : "continues");
     }
 
-    private static List<String> moment(String order, ThreadStack stack, String next, Optional<Payload.Access> access,
+    private static List<String> moment(String order, ThreadStack stack, String action, Optional<Payload.Access> access,
             int most) {
-        var action = access.map(Timeline::brief).orElse(next);
         var head = order + " " + Plain.name(stack.place()) + " " + action;
         var frames = stack.telling().stream()
                 .filter(frame -> access.map(Payload.Access::frame).filter(own -> isSameLine(own, frame)).isEmpty())

@@ -8,6 +8,8 @@ import dev.detsim.core.trace.Operation;
 import dev.detsim.core.trace.ThreadStack;
 import dev.detsim.runner.cause.Recovery;
 import dev.detsim.runner.cause.Stall;
+import dev.detsim.runner.report.MomentsReport.Moment;
+import dev.detsim.runner.report.MomentsReport.Role;
 import dev.detsim.runner.shrink.FaultWindow;
 import java.util.List;
 import java.util.Optional;
@@ -39,19 +41,39 @@ final class FaultSections {
 
     private static String call(DeviceCall call, int frames) {
         var stack = call.stack();
-        String what = switch (call.operation()) {
+        return call.operation() == Operation.END ? what(call) : Plain.name(stack.place()) + ": " + what(call) + " at "
+                + Durations.text(call.nanos()) + in(stack, frames);
+    }
+
+    private static String what(DeviceCall call) {
+        return switch (call.operation()) {
             case SEND, REPLY -> "send";
-            default -> call.what().isEmpty() ? stack.action().orElse("a network call") : Plain.line(call.what());
+            case END -> "the end of the faults";
+            default -> call.what().isEmpty() ? call.stack().action().orElse("a network call") : Plain.line(call.what());
         };
-        return call.operation() == Operation.END ? "the end of the faults"
-                : Plain.name(stack.place()) + ": " + what + " at " + Durations.text(call.nanos()) + in(stack, frames);
+    }
+
+    /** Returns the limits of a window for the JSON report. */
+    static Stream<Moment> moments(FaultWindow window) {
+        return Stream.concat(window.after().map(call -> Moment.of(Role.AFTER, call.stack(), what(call))).stream(),
+                window.before().map(call -> Moment.of(Role.BEFORE, call.stack(), what(call))).stream());
+    }
+
+    static Moment moment(Recovery.Finding finding) {
+        return Moment.of(Role.RECOVERY, finding.read().stack(), state(finding));
+    }
+
+    static Moment moment(Stall stall) {
+        return Moment.of(Role.STALL, stall.event().stack(), stall.event().text());
+    }
+
+    private static String state(Recovery.Finding finding) {
+        return Timeline.relative(finding.read().path() + " " + finding.loss().orElse(finding.read().state())
+                + finding.passing().map("; in the passing run, it "::concat).orElse(""));
     }
 
     static Optional<String> recovery(List<Recovery.Finding> findings, int frames) {
-        return findings.stream().map(finding -> "Recovery: " + Timeline.relative(finding.read().path() + " "
-                + finding.loss().orElse(finding.read().state())
-                + finding.passing().map("; in the passing run, it "::concat).orElse(""))
-                + "\n  " + Plain.name(finding.event().place())
+        return findings.stream().map(finding -> "Recovery: " + state(finding) + "\n  " + Plain.name(finding.event().place())
                 + (finding.read().isContent() ? " reads it" : " looks for it")
                 + in(finding.read().stack(), frames)).reduce((first, second) -> first + "\n" + second);
     }

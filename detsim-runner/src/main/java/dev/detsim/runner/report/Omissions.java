@@ -39,8 +39,7 @@ public final class Omissions {
         var down = mostDownIn(tally.counters().keySet(), name -> requireNonNull(tally.counters().get(name)).most());
         down.remove(1); // A single target is no cluster.
         return Stream.of(outage.stream(), mostDown(down), coarse.stream(), lines(counters).stream())
-                .flatMap(part -> part)
-                .map("  "::concat);
+                .flatMap(part -> part);
     }
 
     /** Reads the largest number of nodes that were down at once from some counters, by the number of targets. */

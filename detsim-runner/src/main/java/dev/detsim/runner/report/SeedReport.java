@@ -37,13 +37,15 @@ import java.util.Optional;
  * @param check      the check that found it
  * @param ids        the identifiers of its baseline entries
  * @param plan       the plan of the run, unless its seed and the options repeat it
+ * @param decisiveMoments the racing accesses, the window of a fault, the stall and the recovery, if any is known
+ * @param keep       the command that adds its shrunk plan to the corpus
  */
 public record SeedReport(long seed, String headline, String command, Optional<String> script,
         Optional<Boolean> reproduced, Optional<String> remark, Optional<Cause> cause, BigDecimal seconds, long step,
         String hash,
         Optional<String> date, Optional<Needs> takes, List<String> waiting, List<Race> races, List<Event> events,
         List<String> steps, Optional<String> report, Optional<String> classification, Check check, List<String> ids,
-        Optional<String> plan) {
+        Optional<String> plan, Optional<MomentsReport> decisiveMoments, Optional<String> keep) {
     private static final int NANO_DIGITS = 9;
 
     /**
@@ -130,7 +132,7 @@ public record SeedReport(long seed, String headline, String command, Optional<St
                 explanation.reduction().map(Needs::of), explanation.told().waiting(), explanation.first().races(),
                 Event.of(story.events()), Steps.of(explanation, story), Optional.of(Plain.text(report)),
                 Optional.of(explanation.diagnosis().orElseGet(Diagnosis.Category.UNKNOWN::alone).text()), Check.SEEDS,
-                List.of(), Optional.empty());
+                List.of(), Optional.empty(), story.momentsReport(), explanation.keepCommand());
     }
 
     /** One of which only the first run is known. */
@@ -140,13 +142,13 @@ public record SeedReport(long seed, String headline, String command, Optional<St
                 Optional.empty(), Optional.empty(), Cause.of(run.failure()), seconds(run.nanos()), run.steps(),
                 Figures.hash(run.hash()), failure.date().map(Object::toString), Optional.empty(), List.of(), List.of(),
                 List.of(), List.of(), report.map(Plain::text), Optional.empty(), Check.SEEDS, List.of(),
-                Optional.empty());
+                Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /** Returns a copy with what {@code detsim.prove} needs to repeat the failure. */
     public SeedReport foundBy(Check finder, List<String> identifiers, Optional<String> failingPlan) {
         return new SeedReport(seed, headline, command, script, reproduced, remark, cause, seconds, step, hash, date,
                 takes, waiting, races,
-                events, steps, report, classification, finder, identifiers, failingPlan);
+                events, steps, report, classification, finder, identifiers, failingPlan, decisiveMoments, keep);
     }
 }

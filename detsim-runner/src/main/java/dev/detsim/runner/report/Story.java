@@ -110,6 +110,15 @@ final class Story {
                 .flatMap(Optional::stream).reduce((first, second) -> first + "\n" + second);
     }
 
+    /** Returns the same for the JSON report. */
+    Optional<MomentsReport> momentsReport() {
+        return decisiveMoments(MomentsReport.MOST_FRAMES).map(text -> new MomentsReport(Plain.text(text),
+                Stream.of(stall.map(FaultSections::moment).stream(), chain.recovery().stream().map(FaultSections::moment),
+                        cause().pair().stream()
+                                .flatMap(race -> DecisiveMoments.moments(race, chain.racingAccesses(), requests)),
+                        cause().window().stream().flatMap(FaultSections::moments)).flatMap(part -> part).toList()));
+    }
+
     /** Returns the part of the chain that fits into so many lines of a console. */
     List<Row> chain(int lines) {
         return chain.rows(lines, Timeline::height).stream().map(row -> row.noting(carried(row.event()))).toList();

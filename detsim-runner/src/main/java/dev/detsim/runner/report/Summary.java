@@ -26,7 +26,7 @@ public final class Summary {
         text.add(pace(result));
         exploration(result).ifPresent(text::add);
         if (result.passed()) {
-            Omissions.lines(result.tally()).forEach(text::add);
+            Omissions.lines(result.tally()).map("  "::concat).forEach(text::add);
         }
         FailureGroup.table(test, result.all().failed()).forEach(text::add);
         Novelty.line(result.tally()).ifPresent(text::add);
@@ -90,6 +90,12 @@ public final class Summary {
     private static String heap(HeapUse heap) {
         return "  heap use: %s after %d seeds, %s at the end".formatted(
                 Figures.megabytes(heap.early()), HeapUse.WARM, Figures.megabytes(heap.late()));
+    }
+
+    /** Returns the lines and warnings of the summary that say what a sweep has not covered. */
+    public static Stream<String> leftOut(SweepResult result) {
+        return Stream.concat(Omissions.lines(result.tally()).filter(_ -> result.passed()),
+                SweepWarnings.lines(result.tally()).map(line -> line.replace(SweepWarnings.PREFIX, "")));
     }
 
     /** Returns the runs' own warnings, for a sweep of one seed, which gets no summary. */

@@ -26,18 +26,20 @@ import java.util.Optional;
  * @param failures    the seeds that failed it, the first of them explained
  * @param races       data races that were looked for and found, whether it failed or not
  * @param checks      how far each requested check has come
+ * @param likelyBugs  the likely bugs that have failed no run
  * @param unfinished  true if its sweep has not come to its end; otherwise empty
  */
 public record TestReport(String test, String subject, String module, Verdict verdict, Optional<String> message,
         Instant began,
         BigDecimal seconds, Seeds seeds, Map<String, String> knobs, String fingerprint,
-        List<SeedReport> failures, Collection<Race> races, List<Coverage> checks, Optional<Boolean> unfinished) {
+        List<SeedReport> failures, Collection<Race> races, List<Coverage> checks, List<LikelyBugReport> likelyBugs,
+        Optional<Boolean> unfinished) {
     /** Creates a finished entry without checks. */
     public TestReport(String test, String subject, String module, Verdict verdict, Optional<String> message,
             Instant began, BigDecimal seconds, Seeds seeds, Map<String, String> knobs, String fingerprint,
             List<SeedReport> failures, Collection<Race> races) {
         this(test, subject, module, verdict, message, began, seconds, seeds, knobs, fingerprint, failures, races,
-                List.of(), Optional.empty());
+                List.of(), List.of(), Optional.empty());
     }
 
     /** How a test ended. */
@@ -66,7 +68,7 @@ public record TestReport(String test, String subject, String module, Verdict ver
     /** Returns a copy that is marked as unfinished. */
     public TestReport asUnfinished() {
         return new TestReport(test, subject, module, verdict, message, began, seconds, seeds, knobs, fingerprint,
-                failures, races, checks, Optional.of(true));
+                failures, races, checks, likelyBugs, Optional.of(true));
     }
 
     /** What failed it, in plain words that fit into an issue; empty if no seed has. */

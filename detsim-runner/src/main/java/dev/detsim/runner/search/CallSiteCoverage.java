@@ -5,6 +5,7 @@ import dev.detsim.runner.report.Omissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -86,6 +87,21 @@ public record CallSiteCoverage(Map<Long, String> seen, Set<Long> tried, Set<Long
                         + " did not reach the intended call, because the run differed from the one that had listed it");
     }
 
+    private Optional<String> casesLeft(FaultResults results, boolean isOutOfTime, int limit) {
+        return left == 0 ? Optional.empty() : Optional.of(Figures.count(left, "case") + (left == 1 ? " is" : " are") + " left, because "
+                + whyLeft(results, isOutOfTime, limit));
+    }
+
+    private Stream<String> gaps(FaultResults results) {
+        return Stream.of(sample(), restartsLeft(), missedCalls(), cutOff(), Omissions.mostDown(down),
+                FaultCoverage.unfinished(results)).flatMap(lines -> lines);
+    }
+
+    /** Returns what the search has not covered. */
+    Stream<String> leftOut(FaultResults results, boolean isOutOfTime, int limit) {
+        return Stream.concat(casesLeft(results, isOutOfTime, limit).stream(), gaps(results));
+    }
+
     private String whyLeft(FaultResults results, boolean isOutOfTime, int limit) {
         if (isOutOfTime) {
             return "the time ran out";
@@ -97,9 +113,7 @@ public record CallSiteCoverage(Map<Long, String> seen, Set<Long> tried, Set<Long
 
     /** Returns the result, followed by indented details. */
     List<String> lines(FaultResults results, boolean isOutOfTime, int limit) {
-        String end = left == 0 ? "no case is left" + (sampled.isEmpty() ? "" : " in the sample")
-                : Figures.count(left, "case") + (left == 1 ? " is" : " are") + " left, because "
-                        + whyLeft(results, isOutOfTime, limit);
+        String end = casesLeft(results, isOutOfTime, limit).orElse("no case is left" + (sampled.isEmpty() ? "" : " in the sample"));
         var details = Stream.of(
                 "places: %s seen, %s tried; call stacks: %s seen, %s tried".formatted(
                         Figures.count(places(seen, seen.keySet())), Figures.count(places(seen, tried)),
@@ -109,10 +123,7 @@ public record CallSiteCoverage(Map<Long, String> seen, Set<Long> tried, Set<Long
         return Stream.concat(
                 Stream.of("search by call site, %s%s: %s".formatted(Figures.count(results.runs().total(), "run"),
                         seeds == 0 ? "" : " including " + Figures.count(seeds, "seed"), results.runs().text())),
-                Stream.of(details, sample(), restartsLeft(), missedCalls(), cutOff(), Omissions.mostDown(down),
-                        FaultCoverage.unfinished(results))
-                        .flatMap(lines -> lines)
-                        .map("  "::concat))
+                Stream.concat(details, gaps(results)).map("  "::concat))
                 .toList();
     }
 }

@@ -260,12 +260,22 @@ public final class CallSiteSearch implements CaseSearch {
         if (!ofBase.findings().isEmpty()) {
             return List.of("the test fails without an injected fault, so its call sites were not searched");
         }
-        var omissions = results.findings().isEmpty() ? Omissions.lines(first.counters()) : List.<String>of();
-        return Stream.concat(
-                results.sites()
-                        .lines(results, runs.wasStopped() && runs.deadline().isOver(), runs.trial().searches().limit())
-                        .stream(),
-                omissions.stream().map("  "::concat)).toList();
+        return Stream.concat(results.sites().lines(results, isOutOfTime(), runs.trial().searches().limit()).stream(),
+                omissions(results).map("  "::concat)).toList();
+    }
+
+    @Override
+    public Stream<String> leftOut(FaultResults results) {
+        return !ofBase.findings().isEmpty() ? summary(results).stream() : Stream.concat(
+                results.sites().leftOut(results, isOutOfTime(), runs.trial().searches().limit()), omissions(results));
+    }
+
+    private boolean isOutOfTime() {
+        return runs.wasStopped() && runs.deadline().isOver();
+    }
+
+    private Stream<String> omissions(FaultResults results) {
+        return results.findings().isEmpty() ? Omissions.lines(first.counters()).stream() : Stream.empty();
     }
 
     @Override

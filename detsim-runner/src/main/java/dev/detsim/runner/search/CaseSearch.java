@@ -3,6 +3,7 @@ package dev.detsim.runner.search;
 import dev.detsim.runner.verdict.Check;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A search whose cases are plans with faults before operations. Its constructor runs the test without faults. */
 public interface CaseSearch {
@@ -25,6 +26,9 @@ public interface CaseSearch {
 
     /** Returns the lines that state what these results cover. */
     List<String> summary(FaultResults results);
+
+    /** Returns those lines of the summary that state what these results leave out. */
+    Stream<String> leftOut(FaultResults results);
 
     /** Returns a text that is equal for all shards that run the same search. */
     String name();

@@ -25,7 +25,7 @@ record FaultCoverage(Survey survey, FaultCases cases, Searches searches, FaultRe
 
     /** Returns the result, followed by indented details. */
     List<String> lines() {
-        if (results.cases() == 0 && !results.findings().isEmpty() && results.runs().total() == 1) {
+        if (failsWithoutFault()) {
             return List.of("the test fails without an injected fault, so nothing was enumerated");
         }
         var verdict = results.runs().text() + (Omission.RESTART.subjects(results.unfinished().keySet()).isEmpty() ? ""
@@ -35,14 +35,28 @@ record FaultCoverage(Survey survey, FaultCases cases, Searches searches, FaultRe
                     Figures.count(results.runs().total(), "run"),
                     Figures.count(results.cases()), Figures.count(cases.chosen().size(), "case")));
         }
-        var details = Stream.of(kinds(), pairs(), states(), untried(), leftOut("first", cases.leftOut()),
-                leftOut("second", results.leftOut()), skippedKinds(), silence(), unfinished(results),
-                results.findings().isEmpty() ? omissions.stream() : Stream.<String>empty());
+        var details = Stream.of(kinds(), pairs(), states(), gaps());
         return Stream.concat(
                 Stream.of("%s, %s: %s, under one schedule".formatted(subject(),
                         Figures.count(results.runs().total(), "run"),
                         verdict)),
                 details.flatMap(lines -> lines).map("  "::concat)).toList();
+    }
+
+    /** Returns what the search has not covered. */
+    Stream<String> leftOut() {
+        return failsWithoutFault() || wasStopped ? lines().stream() : Stream.of(Stream.of("all schedules but one"),
+                states().filter(_ -> results.sampled() > 0), gaps()).flatMap(lines -> lines);
+    }
+
+    private boolean failsWithoutFault() {
+        return results.cases() == 0 && !results.findings().isEmpty() && results.runs().total() == 1;
+    }
+
+    private Stream<String> gaps() {
+        return Stream.of(untried(), leftOut("first", cases.leftOut()), leftOut("second", results.leftOut()),
+                skippedKinds(), silence(), unfinished(results),
+                omissions.stream().filter(_ -> results.findings().isEmpty())).flatMap(lines -> lines);
     }
 
     private String subject() {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 
 /** Runs a test without faults, and then once for each of its operations and each kind of fault. */
 public final class FaultSearch implements CaseSearch {
@@ -124,6 +125,11 @@ public final class FaultSearch implements CaseSearch {
     @Override
     public List<String> summary(FaultResults results) {
         return new FaultCoverage(survey, cases, searches, results, omissions, runs.wasStopped()).lines();
+    }
+
+    @Override
+    public Stream<String> leftOut(FaultResults results) {
+        return new FaultCoverage(survey, cases, searches, results, omissions, runs.wasStopped()).leftOut();
     }
 
     @Override

@@ -119,14 +119,15 @@ public final class ScheduleSearch {
             return new Result(List.of(), Optional.empty(), runs.wasStopped() ? runs.coverage()
                     : runs.coverage(StopReason.NOT_RUN, "an assumption fails in each schedule of the first seed"));
         }
-        var limits =
-                Stream.concat(gaps.stream().map(ScheduleSearch::describe), NEVER_VARIED.stream()).map("    "::concat);
+        var limits = Stream.concat(gaps.stream().map(ScheduleSearch::describe), NEVER_VARIED.stream()).toList();
+        var coverage = hasBound || runs.wasStopped() ? runs.coverage() : runs.coverage(StopReason.OUT_OF_TIME, NO_BOUND);
         return new Result(
                 Stream.of(Stream.of(line + " (within the limits below)"), details.stream().map("  "::concat),
-                        Stream.of("  this is no proof, because the search did not vary:"), limits)
+                        Stream.of("  this is no proof, because the search did not vary:"), limits.stream().map("    "::concat))
                         .flatMap(lines -> lines).toList(),
                 Optional.empty(),
-                hasBound || runs.wasStopped() ? runs.coverage() : runs.coverage(StopReason.OUT_OF_TIME, NO_BOUND));
+                coverage.leavingOut(Stream.concat(Stream.of("the schedules beyond this result: " + line),
+                        limits.stream().map("not varied: "::concat))));
     }
 
     private static String describe(Survey.Gap gap) {

@@ -27,6 +27,7 @@ import dev.detsim.runner.verdict.Refusal;
 import dev.detsim.runner.verdict.TestRecord;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
@@ -41,6 +42,7 @@ final class SubjectRun {
     private final LiveLog log;
     private final RunContext context;
     private final FindingReports reports;
+    private final Map<String, String> commands = new ConcurrentHashMap<>();
     private final Instant began = Instant.now();
 
     SubjectRun(Setup setup, List<Phase> phases, TestRecord record, Resources resources, BooleanSupplier isCanceled,
@@ -94,6 +96,14 @@ final class SubjectRun {
         return record.notices(symptomRules()).stream().filter(notice -> !causes.contains(notice.bug().form()))
                 .filter(notice -> record.refusal().isEmpty() || notice.first().check() == Check.ERROR_HANDLING)
                 .toList();
+    }
+
+    /** Returns the command that repeats the first run with a likely bug. It can write a plan, so all tests of a class share the result. */
+    String commandFor(Notice notice) {
+        return commands.computeIfAbsent(notice.bug().form(), _ -> {
+            var trial = setup.trialOf(notice.first(), "");
+            return trial.reportWriter().command(trial.failure(notice.first().run(), List.of()));
+        });
     }
 
     private SymptomRules symptomRules() {

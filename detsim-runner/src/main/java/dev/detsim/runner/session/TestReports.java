@@ -4,6 +4,7 @@ import dev.detsim.runner.identity.FailureKey;
 import dev.detsim.runner.option.Setting;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.phase.SeedPhase;
+import dev.detsim.runner.report.LikelyBugReport;
 import dev.detsim.runner.report.SeedReport;
 import dev.detsim.runner.report.TestReport;
 import dev.detsim.runner.sweep.StopReason;
@@ -40,7 +41,8 @@ record TestReports(Settings settings, List<SubjectRun> runs) {
     TestReport withoutSeeds(String test, Subject subject, TestReport.Verdict verdict, String message) {
         return new TestReport(test, subject.qualified(), module(), verdict, Optional.of(message), Instant.now(),
                 BigDecimal.ZERO,
-                new TestReport.Seeds(0, Optional.empty(), 0, 0, 0), options(settings), "", List.of(), List.of());
+                new TestReport.Seeds(0, Optional.empty(), 0, 0, 0), options(settings), "", List.of(), List.of(),
+                List.of(), likelyBugs(), Optional.empty());
     }
 
     /** Returns the entries for the tests that run without simulation, or for a class of which no test has run. */
@@ -76,10 +78,19 @@ record TestReports(Settings settings, List<SubjectRun> runs) {
                         seeds(verdict, run),
                         options(run.setup().trial().settings()), run.setup().trial().fingerprint().toString(),
                         failures(verdict), record.races(),
-                        record.checks(),
+                        record.checks(), likelyBugs(),
                         record.checks().stream().filter(check -> check.status() == StopReason.CANCELED).findAny()
                                 .map(_ -> true)))
                 .orElseGet(() -> withoutSeeds(verdict.name(), record.subject(), word, message.orElse("")));
+    }
+
+    /** A flaky-test search has several runs of one test, which can show the same likely bug. */
+    private List<LikelyBugReport> likelyBugs() {
+        var forms = new HashSet<String>();
+        return runs.stream().filter(run -> !run.record().isShard())
+                .flatMap(run -> run.notices().stream().filter(notice -> forms.add(notice.bug().form()))
+                        .map(notice -> LikelyBugReport.of(notice, run.commandFor(notice))))
+                .toList();
     }
 
     private Optional<SubjectRun> runOf(TestRecord record) {

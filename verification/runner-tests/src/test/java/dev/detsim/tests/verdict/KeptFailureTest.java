@@ -21,6 +21,7 @@ class KeptFailureTest {
         var report = build.with("explain=5m").runIn(home).expect("race", FAILED);
         String keep = report.console().lines().filter(line -> line.startsWith("Keep as a regression test: "))
                 .findFirst().orElseThrow();
+        assertThat(keep).endsWith(": " + report.failures("race").getFirst().text("keep"));
         assertThat(home.resolve("src")).doesNotExist();
 
         assertThat(new ProcessBuilder("sh", "-c", keep.substring(keep.indexOf(": ") + 2)).start().waitFor()).isZero();
