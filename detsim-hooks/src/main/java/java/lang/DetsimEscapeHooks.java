@@ -88,6 +88,8 @@ public final class DetsimEscapeHooks {
         if (!DetsimNatives.admits(caller.getName())) {
             String advice = call.contains("netty_transport_native")
                     ? "It would open real sockets, so configure the program to use Netty's NIO transport"
+                    : call.contains("netty_tcnative")
+                            ? "It does not load there even if it is allowed, so configure the program to use SslProvider.JDK"
                     : "If the program cannot do without it, let it in by -Ddetsim.natives=" + caller.getPackageName()
                             + ". or put it behind an interface of your own, and give the simulation another one";
             throw new UnsatisfiedLinkError(

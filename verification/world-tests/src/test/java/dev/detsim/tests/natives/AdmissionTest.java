@@ -52,6 +52,12 @@ class AdmissionTest {
     }
 
     @Test
+    void theOptionIsNotAdvisedForNettysNativeTls() {
+        assertThat(run(sim -> System.loadLibrary("netty_tcnative_linux_x86_64")).failure().orElseThrow())
+                .hasMessageContaining("use SslProvider.JDK").hasMessageNotContaining(PROPERTY);
+    }
+
+    @Test
     void whoIsNamedLoadsItsLibraryAndCallsIt() {
         System.setProperty(PROPERTY, OWN);
         RunResult first = run(sim -> loadAndCall());
