@@ -17,7 +17,12 @@ import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Finds the files that a restarted process has read, and that probably made it fail. */
+/**
+ * Finds the files that a restarted process has read, and that probably made it fail.
+ *
+ * <p>The first 1,000 lookups of each process are recorded. Files that lost data or differ from the passing run come first. That run has a kill in place of
+ * the power failure, or the same fault just outside its window.
+ */
 public final class Recovery {
     /** Number of a thread's next exceptions and log lines that count as its reaction to a read. */
     private static final int REACTION = 3;

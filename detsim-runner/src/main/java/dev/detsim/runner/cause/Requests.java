@@ -15,7 +15,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Finds the commands, statements and HTTP requests that have touched what a failed check read, and those that delayed writes carry. */
+/**
+ * Finds the commands, statements and HTTP requests that have touched what a failed check read, and those that delayed writes carry.
+ *
+ * <p>Which answer an assertion uses is not visible, so it is guessed from the latest reads and the failure's message. If the tables of the last query are
+ * unknown, the report says that the statement was not understood. The section is left out if the timeline has the same rows, and no race precedes them.
+ */
 public final class Requests {
     /** The check has read one of this many last requests. */
     private static final int LAST = 8;

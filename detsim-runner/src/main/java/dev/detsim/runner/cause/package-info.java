@@ -28,6 +28,11 @@
  * <li>the messages between the last fault and the failure;
  * <li>after a crash, the calls that wrote the files that recovery has read.
  * </ul>
+ *
+ * <h2>The variable of a race</h2>
+ *
+ * <p>A race has a variable if both accesses were recorded, both use it, and one changes it. Two calls on a concurrent map with different keys have none, and
+ * neither have two calls on a collection that the program implements itself.
  */
 @NullMarked
 package dev.detsim.runner.cause;

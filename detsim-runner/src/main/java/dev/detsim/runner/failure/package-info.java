@@ -21,6 +21,15 @@
  * <li>If the option is set to more than 0, the classification and grouping of plain tests get 20 s more in total.
  * <li>If it is not set, each classification, grouping and recording of details gets at least two minutes.
  * </ul>
+ *
+ * <p>When the time is over, the running experiment is cut off. The start of a JVM, a replay, and the stages classification, grouping and details can overrun
+ * the limit. If the JVM of an experiment dies, nothing is concluded from that experiment, and the next one runs in a new JVM.
+ *
+ * <h2>Traced code</h2>
+ *
+ * <p>The details record the memory accesses of the project's own classes. They also record those of a library class in which a thread was delayed or has
+ * failed, or whose code ran near the decisive moments. A delay or a race at a call of a socket does not count, because the order that matters is at the server.
+ * Only the last few thousand events before the failure are kept, plus a few thousand around each recent fault, delay, preemption or spurious wakeup.
  */
 @NullMarked
 package dev.detsim.runner.failure;

@@ -16,6 +16,19 @@ import java.util.stream.Stream;
 /**
  * The failing cases of a search by call site that one bug explains. In doubt they form several groups, because a wrong merge hides a bug.
  *
+ * <p>The first of these rules that applies gives the cause of a failure:
+ *
+ * <ol>
+ * <li>An uncaught exception, a deadlock or a {@code SymptomError} is its own cause.
+ * <li>Lost or inconsistent data has its symptom and its trigger.
+ * <li>An assertion of the test, while a server is out of service, has the assertion and the reason in that server.
+ * <li>Any other failure while a server is out of service has that reason, with the five innermost methods of its exception. A timeout or a silent exit is
+ * no reason.
+ * <li>If a server has logged an error after which most runs fail, the failure has its symptom and the first such error. An injected error does not tell two
+ * logged errors apart, but any other exception does.
+ * <li>Any other failure has its symptom and its trigger.
+ * </ol>
+ *
  * @param members the simplest case, followed by the others in the order of the search
  */
 record CaseGroup(String description, List<FailingCases> members) {

@@ -14,8 +14,8 @@
  * <h2>The order of the cases by call site</h2>
  *
  * <p>The test runs without faults. If it calls {@code sim.faults}, up to eight of its seeds follow, and further seeds
- * get at most a quarter of the later runs and steps. {@code CallSiteAgenda} chooses the cases, and the manual states
- * their order. Each call stack keeps three random samples of up to 24 calls: those without an earlier fault, other
+ * get at most a quarter of the later runs and steps. {@code CallSiteAgenda} chooses the cases, and
+ * {@code docs/contributing/benchmarks.md} states their order. Each call stack keeps three random samples of up to 24 calls: those without an earlier fault, other
  * calls of passing runs, and calls of failing runs. Each call is combined with each fault.
  *
  * <h2>Yields in the schedule search</h2>

@@ -20,6 +20,16 @@
  * <p>The reports of one test get half of the time that is left, or all of it for the last test. If that time is short,
  * a plain class with a failure ends its sweep after half of its share, or as soon as all of its tests have failed,
  * unless {@code detsim.failures} asks for more.
+ *
+ * <p>A test that needs less than its share leaves the rest to the others, and the last test gets all of the remaining time. If time is not short, tests whose
+ * runs look alike get all their seeds too, because their dates, hash orders and delays still differ. Time does not move between plain tests and simulations, or
+ * back to an earlier Maven module.
+ *
+ * <p>A condition that is never true fails a test only after 50 seeds, and so does a fault kind without effect. Such a test gets up to 5 s beyond its share to
+ * reach 50 seeds, even if the budget is used up. Each reported failure is replayed once, even then.
+ *
+ * <p>A failure of a first seed is printed at once, and saved at its test's turn. The test times of Surefire, Failsafe and Gradle include the first seeds; those
+ * of other tools do not.
  */
 @NullMarked
 package dev.detsim.runner.session;

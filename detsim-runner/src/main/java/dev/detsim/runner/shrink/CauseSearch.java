@@ -12,7 +12,18 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Experiments with a minimal trigger. The most useful ones come first, because the time may run out. */
+/**
+ * Experiments with a minimal trigger. The most useful ones come first, because the time may run out.
+ *
+ * <p>A failure gets no racing accesses in these cases:
+ *
+ * <ul>
+ * <li>Faults alone cause it.
+ * <li>No single point is found at which stopping a thread makes the difference between passing and failing.
+ * <li>Such a point is found, but a fault happens later. Stopping the thread may then only change which operation the fault interrupts.
+ * <li>The two threads are on different nodes, and the run has faults.
+ * </ul>
+ */
 record CauseSearch(Trigger original, Trigger minimal, Attempts attempts) {
     /** Share of the remaining time that the search for an earlier decision may use. */
     private static final double RISE_TIME_SHARE = 0.5;

@@ -49,7 +49,7 @@ class ReferenceTablesTest {
 
     @Test
     void theStrategies() {
-        assertThat(firstColumn("concepts/scheduling", "| Strategy |"))
+        assertThat(firstColumn("contributing/architecture", "| Strategy |"))
                 .isEqualTo(names(SearchStrategy.values(), strategy -> lowerCase(strategy).replace('_', '-')));
     }
 
@@ -66,7 +66,7 @@ class ReferenceTablesTest {
 
     @Test
     void theOptionsOfPlans() {
-        assertThat(page("reference/plans"))
+        assertThat(page("contributing/plan-format"))
                 .contains(names(PlanSettings.Option.values(), option -> "`option " + lowerCase(option) + " "));
     }
 
@@ -90,7 +90,7 @@ class ReferenceTablesTest {
     void eachPlatformHasOneOfThreeStatuses() {
         List<String> statuses = firstColumn("reference/compatibility", "| Status |");
 
-        assertThat(statuses).containsExactly("Checked by CI", "Tried once", "Never run");
+        assertThat(statuses).containsExactly("Checked by CI", "Tried once", "Untried");
         assertThat(Stream.of("| Platform |", "| JDK that runs simulations |")
                 .flatMap(header -> rows("reference/compatibility", header).stream()).map(row -> row.get(1)))
                 .hasSameElementsAs(statuses);
