@@ -90,8 +90,9 @@ public final class DetsimEscapeHooks {
                     ? "It would open real sockets, so configure the program to use Netty's NIO transport"
                     : call.contains("netty_tcnative")
                             ? "It does not load there even if it is allowed, so configure the program to use SslProvider.JDK"
-                    : "If the program cannot do without it, let it in by -Ddetsim.natives=" + caller.getPackageName()
-                            + ". or put it behind an interface of your own, and give the simulation another one";
+                            : "If the program cannot do without it, let it in by -Ddetsim.natives="
+                                    + caller.getPackageName()
+                                    + ". or put it behind an interface of your own, and give the simulation another one";
             throw new UnsatisfiedLinkError(
                     call + ": this native library is not let into a simulation, as what it does is real. " + advice);
         }

@@ -42,7 +42,8 @@ class TestReportsTest {
                 .replaceAll("(\"(detsim.report|fingerprint|report)\": )\"[^\"\\\\]*+(\\\\.[^\"\\\\]*+)*+\"", "$1\"#\"")
                 .replaceAll("(\"at\": \\[)\\s*(\"[^\"]+\")[^]]*", "$1$2")
                 // A sweep's warnings name the classes that other tests of this JVM have loaded.
-                .replaceAll("\\{\\s*(\"check\": \"seeds\",)\\s*(\"status\": .+?,)\\s*(\"runs\": \\d+,)\\s*\"leftOut\": \\[[^]]*]\\s*}",
+                .replaceAll(
+                        "\\{\\s*(\"check\": \"seeds\",)\\s*(\"status\": .+?,)\\s*(\"runs\": \\d+,)\\s*\"leftOut\": \\[[^]]*]\\s*}",
                         "{$1 $2 $3 \"leftOut\": #}");
     }
 

@@ -62,8 +62,10 @@ public final class HandlingSummary {
     private static Stream<String> brief(Map.Entry<String, List<String>> list) {
         var items = list.getValue();
         return Stream.concat(Stream.of(list.getKey() + (items.isEmpty() ? "" : ":")),
-                Stream.concat(items.stream().limit(SHOWN), Stream.of("and " + Figures.count(items.size() - SHOWN) + " more")
-                        .filter(_ -> items.size() > SHOWN)).map("  "::concat));
+                Stream.concat(items.stream().limit(SHOWN),
+                        Stream.of("and " + Figures.count(items.size() - SHOWN) + " more")
+                                .filter(_ -> items.size() > SHOWN))
+                        .map("  "::concat));
     }
 
     /**
@@ -109,9 +111,10 @@ public final class HandlingSummary {
     }
 
     private Optional<String> casesLeft() {
-        return results.left() == 0 ? Optional.empty() : Optional.of(Figures.count(results.left(), "case") + " left, because "
-                + (results.status() == StopReason.COMPLETE ? "the limit is reached; raise it with limit:COUNT"
-                        : "the search is " + results.status()));
+        return results.left() == 0 ? Optional.empty()
+                : Optional.of(Figures.count(results.left(), "case") + " left, because "
+                        + (results.status() == StopReason.COMPLETE ? "the limit is reached; raise it with limit:COUNT"
+                                : "the search is " + results.status()));
     }
 
     private Set<String> triedPlaces() {
@@ -127,7 +130,8 @@ public final class HandlingSummary {
             byHeading.put(Figures.count(left.size(), "place") + " got no error", left);
         }
         results.gaps().forEach(
-                (gap, names) -> byHeading.put(Figures.count(names.size(), gap.noun) + " " + gap.text, List.copyOf(names)));
+                (gap, names) -> byHeading.put(Figures.count(names.size(), gap.noun) + " " + gap.text,
+                        List.copyOf(names)));
         var finder = new IoHandlers(trial.subject().type().getClassLoader());
         var all = results.outputs().stream().flatMap(output -> finder.in(output).stream()).toList();
         var missed = all.stream()

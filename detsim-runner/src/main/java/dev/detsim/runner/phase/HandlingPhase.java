@@ -52,7 +52,9 @@ public record HandlingPhase(Function<Runs, Share> search, Planner planner) imple
         for (int order = 0; order < share.findings.size(); order++) {
             repeat(share.findings.get(order), order, runs);
         }
-        return runs.hasFailed() ? new Coverage(check(), StopReason.FAILED, share.coverage.runs(), Optional.empty(), share.coverage.leftOut())
+        return runs.hasFailed()
+                ? new Coverage(check(), StopReason.FAILED, share.coverage.runs(), Optional.empty(),
+                        share.coverage.leftOut())
                 : share.coverage;
     }
 

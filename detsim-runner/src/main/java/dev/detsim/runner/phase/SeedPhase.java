@@ -115,7 +115,8 @@ public final class SeedPhase implements Phase {
             return coverage.status() == StopReason.CUT_OFF ? coverage : runs.coverage(coverage.status(), reason);
         }
         return result.cancelled() ? runs.coverage(StopReason.CANCELED, "canceled after %d of %d seeds%s"
-                .formatted(result.tally().seeds(), trial.plan().seeds().count(), result.passed() ? ", none of which failed" : ""))
+                .formatted(result.tally().seeds(), trial.plan().seeds().count(),
+                        result.passed() ? ", none of which failed" : ""))
                 : runs.coverage();
     }
 

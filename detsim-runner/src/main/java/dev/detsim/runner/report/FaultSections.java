@@ -73,9 +73,11 @@ final class FaultSections {
     }
 
     static Optional<String> recovery(List<Recovery.Finding> findings, int frames) {
-        return findings.stream().map(finding -> "Recovery: " + state(finding) + "\n  " + Plain.name(finding.event().place())
-                + (finding.read().isContent() ? " reads it" : " looks for it")
-                + in(finding.read().stack(), frames)).reduce((first, second) -> first + "\n" + second);
+        return findings.stream()
+                .map(finding -> "Recovery: " + state(finding) + "\n  " + Plain.name(finding.event().place())
+                        + (finding.read().isContent() ? " reads it" : " looks for it")
+                        + in(finding.read().stack(), frames))
+                .reduce((first, second) -> first + "\n" + second);
     }
 
     static String stall(Stall stall, int frames) {

@@ -113,7 +113,8 @@ final class Story {
     /** Returns the same for the JSON report. */
     Optional<MomentsReport> momentsReport() {
         return decisiveMoments(MomentsReport.MOST_FRAMES).map(text -> new MomentsReport(Plain.text(text),
-                Stream.of(stall.map(FaultSections::moment).stream(), chain.recovery().stream().map(FaultSections::moment),
+                Stream.of(stall.map(FaultSections::moment).stream(),
+                        chain.recovery().stream().map(FaultSections::moment),
                         cause().pair().stream()
                                 .flatMap(race -> DecisiveMoments.moments(race, chain.racingAccesses(), requests)),
                         cause().window().stream().flatMap(FaultSections::moments)).flatMap(part -> part).toList()));

@@ -88,8 +88,9 @@ public record CallSiteCoverage(Map<Long, String> seen, Set<Long> tried, Set<Long
     }
 
     private Optional<String> casesLeft(FaultResults results, boolean isOutOfTime, int limit) {
-        return left == 0 ? Optional.empty() : Optional.of(Figures.count(left, "case") + (left == 1 ? " is" : " are") + " left, because "
-                + whyLeft(results, isOutOfTime, limit));
+        return left == 0 ? Optional.empty()
+                : Optional.of(Figures.count(left, "case") + (left == 1 ? " is" : " are") + " left, because "
+                        + whyLeft(results, isOutOfTime, limit));
     }
 
     private Stream<String> gaps(FaultResults results) {
@@ -113,7 +114,8 @@ public record CallSiteCoverage(Map<Long, String> seen, Set<Long> tried, Set<Long
 
     /** Returns the result, followed by indented details. */
     List<String> lines(FaultResults results, boolean isOutOfTime, int limit) {
-        String end = casesLeft(results, isOutOfTime, limit).orElse("no case is left" + (sampled.isEmpty() ? "" : " in the sample"));
+        String end = casesLeft(results, isOutOfTime, limit)
+                .orElse("no case is left" + (sampled.isEmpty() ? "" : " in the sample"));
         var details = Stream.of(
                 "places: %s seen, %s tried; call stacks: %s seen, %s tried".formatted(
                         Figures.count(places(seen, seen.keySet())), Figures.count(places(seen, tried)),

@@ -120,10 +120,12 @@ public final class ScheduleSearch {
                     : runs.coverage(StopReason.NOT_RUN, "an assumption fails in each schedule of the first seed"));
         }
         var limits = Stream.concat(gaps.stream().map(ScheduleSearch::describe), NEVER_VARIED.stream()).toList();
-        var coverage = hasBound || runs.wasStopped() ? runs.coverage() : runs.coverage(StopReason.OUT_OF_TIME, NO_BOUND);
+        var coverage =
+                hasBound || runs.wasStopped() ? runs.coverage() : runs.coverage(StopReason.OUT_OF_TIME, NO_BOUND);
         return new Result(
                 Stream.of(Stream.of(line + " (within the limits below)"), details.stream().map("  "::concat),
-                        Stream.of("  this is no proof, because the search did not vary:"), limits.stream().map("    "::concat))
+                        Stream.of("  this is no proof, because the search did not vary:"),
+                        limits.stream().map("    "::concat))
                         .flatMap(lines -> lines).toList(),
                 Optional.empty(),
                 coverage.leavingOut(Stream.concat(Stream.of("the schedules beyond this result: " + line),

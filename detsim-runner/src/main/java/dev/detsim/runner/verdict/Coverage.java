@@ -21,7 +21,8 @@ public record Coverage(Check check, StopReason status, long runs, Optional<Strin
     /** Returns a copy with these lines of a summary as what it has left out. An indented line continues the one before it. */
     public Coverage leavingOut(Stream<String> lines) {
         var items = new ArrayList<String>();
-        lines.forEach(line -> items.add(line.startsWith(" ") && !items.isEmpty() ? items.removeLast() + "\n" + line : line));
+        lines.forEach(
+                line -> items.add(line.startsWith(" ") && !items.isEmpty() ? items.removeLast() + "\n" + line : line));
         return new Coverage(check, status, runs, reason, List.copyOf(items));
     }
 

@@ -73,7 +73,9 @@ class DocumentsTest {
 
     @Test
     void thePlanExamplesCanBeRead() {
-        List<String> examples = Pattern.compile("(?s)```\n(.*?)```").matcher(Repository.text("docs/reference/plans.md") + Repository.text("docs/contributing/plan-format.md"))
+        List<String> examples = Pattern.compile("(?s)```\n(.*?)```")
+                .matcher(Repository.text("docs/reference/plans.md")
+                        + Repository.text("docs/contributing/plan-format.md"))
                 .results().map(block -> block.group(1)).toList();
 
         assertThat(examples).hasSize(4);

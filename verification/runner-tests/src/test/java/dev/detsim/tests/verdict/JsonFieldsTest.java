@@ -89,7 +89,8 @@ class JsonFieldsTest {
             assertThat(bug.text("command")).contains("detsim.plan=");
         });
         assertThat(result.check("writeIsIgnored", "error handling").array("leftOut")).anySatisfy(
-                list -> assertThat(list).asString().startsWith("no case reached ").contains(" handlers of I/O errors:\n  "));
+                list -> assertThat(list).asString().startsWith("no case reached ")
+                        .contains(" handlers of I/O errors:\n  "));
     }
 
     @ParameterizedTest
