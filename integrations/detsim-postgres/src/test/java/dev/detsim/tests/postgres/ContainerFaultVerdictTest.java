@@ -22,7 +22,7 @@ class ContainerFaultVerdictTest {
 
     @Test
     void theSearchByCallSiteLosesTheReplyToEachRequest() throws Exception {
-        assertThat(run("-Ddetsim.enumerate=call-sites", "-Ddetsim.failures=1", "-Ddetsim.explain=0"))
+        assertThat(run("-Ddetsim.enumerate=call-sites", "-Ddetsim.failures=all", "-Ddetsim.explain=0"))
                 .contains("FAILED takesOneItem()", "single ECONNRESET in the reply to a request from");
     }
 
