@@ -61,11 +61,13 @@ public final class HandlingSummary {
 
     private static Stream<String> brief(Map.Entry<String, List<String>> list) {
         var items = list.getValue();
-        return Stream.concat(Stream.of(list.getKey() + (items.isEmpty() ? "" : ":")),
-                Stream.concat(items.stream().limit(SHOWN),
-                        Stream.of("and " + Figures.count(items.size() - SHOWN) + " more")
-                                .filter(_ -> items.size() > SHOWN))
-                        .map("  "::concat));
+        var lines = new ArrayList<String>();
+        lines.add(list.getKey() + (items.isEmpty() ? "" : ":"));
+        items.stream().limit(SHOWN).map("  "::concat).forEach(lines::add);
+        if (items.size() > SHOWN) {
+            lines.add("  and " + Figures.count(items.size() - SHOWN) + " more");
+        }
+        return lines.stream();
     }
 
     /**
