@@ -23,7 +23,8 @@ class ContainerFaultVerdictTest {
     @Test
     void theSearchByCallSiteLosesTheReplyToEachRequest() throws Exception {
         assertThat(run("-Ddetsim.enumerate=call-sites", "-Ddetsim.failures=all", "-Ddetsim.explain=0"))
-                .contains("FAILED takesOneItem()", "single ECONNRESET in the reply to a request from");
+                .contains("FAILED takesOneItem()", "single ECONNRESET in the reply to a request from")
+                .containsPattern("(?m)^ +\\d+ with single ECONNRESET in the reply to a request from");
     }
 
     @Test
