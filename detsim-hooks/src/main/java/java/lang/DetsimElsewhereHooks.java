@@ -4,12 +4,15 @@ import java.io.IOException;
 import java.nio.channels.AsynchronousChannelGroup;
 import java.nio.channels.AsynchronousServerSocketChannel;
 import java.nio.channels.AsynchronousSocketChannel;
+import java.nio.channels.spi.AbstractSelector;
 import java.nio.channels.spi.AsynchronousChannelProvider;
+import java.nio.channels.spi.SelectorProvider;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
 import sun.nio.ch.DetsimAsynchronousServerSocketChannel;
 import sun.nio.ch.DetsimAsynchronousSocketChannel;
 import sun.nio.ch.DetsimPort;
+import sun.nio.ch.DetsimSelector;
 import sun.nio.ch.ThreadPool;
 
 /** The hooks of questions that systems answer in different ways. */
@@ -25,6 +28,11 @@ public final class DetsimElsewhereHooks {
     /** What Linux affirms. */
     public static boolean yes() {
         return true;
+    }
+
+    /** {@code SelectorProvider.openSelector()}. */
+    public static AbstractSelector selector(Object provider) throws IOException {
+        return new DetsimSelector((SelectorProvider) provider);
     }
 
     // ---- asynchronous channels of sockets

@@ -9,12 +9,9 @@ import java.net.SocketOption;
 import java.net.StandardProtocolFamily;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channel;
-import java.nio.channels.spi.AbstractSelector;
-import java.nio.channels.spi.SelectorProvider;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import jdk.internal.misc.Unsafe;
-import sun.nio.ch.DetsimSelector;
 import sun.nio.ch.SelChImpl;
 
 /**
@@ -326,11 +323,6 @@ public final class DetsimSocketHooks {
     public static int drainByte(int fd) throws Throwable {
         return isNumber(fd) ? (int) calls().read(fd, new ByteBuffer[] {ByteBuffer.allocate(1)}, 0, 1)
                 : (int) DetsimRealSockets.DRAIN_BYTE.invokeExact(fd);
-    }
-
-    /** {@code SelectorProvider.openSelector()} on systems other than Linux. */
-    public static AbstractSelector selector(Object provider) throws IOException {
-        return new DetsimSelector((SelectorProvider) provider);
     }
 
     /** {@code SelectorProvider.inheritedChannel()}: a node inherits nothing. */

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The layout of the cache of the JDK, a {@link CacheFile}: the number of classes; for each its name, length and checksum of
+ * The layout of the cache of the JDK, a {@link CacheFile}: the number of classes; for each its name, length, checksum and code digest of
  * the original, and length of the rewritten class; the identities of the classes that stay as they are, and the hashes of
  * those in the JDK's archive, both after their number; then the rewritten classes one after another.
  */
@@ -18,9 +18,10 @@ final class CacheFormat {
     }
 
     /** A class that is rewritten. */
-    record Rewritten(int originalLength, int originalChecksum, byte[] classFile) {
-        static Rewritten of(byte[] original, byte[] classFile) {
-            return new Rewritten(original.length, JdkCache.checksum(original, 0, original.length), classFile);
+    record Rewritten(int originalLength, int originalChecksum, long originalCode, byte[] classFile) {
+        static Rewritten of(byte[] original, long code, byte[] classFile) {
+            return new Rewritten(original.length, JdkCache.checksum(original, 0, original.length),
+                    code, classFile);
         }
     }
 
@@ -41,6 +42,7 @@ final class CacheFormat {
             out.writeUTF(entry.getKey());
             out.writeInt(entry.getValue().originalLength());
             out.writeInt(entry.getValue().originalChecksum());
+            out.writeLong(entry.getValue().originalCode());
             out.writeInt(entry.getValue().classFile().length);
         }
     }
@@ -79,7 +81,7 @@ final class CacheFormat {
         int offset = 0;
         for (int i = 0; i < size; i++) {
             String name = in.readUTF();
-            JdkCache.Entry entry = new JdkCache.Entry(in.readInt(), in.readInt(), offset, in.readInt());
+            JdkCache.Entry entry = new JdkCache.Entry(in.readInt(), in.readInt(), in.readLong(), offset, in.readInt());
             entries.put(name, entry);
             offset += entry.length();
         }

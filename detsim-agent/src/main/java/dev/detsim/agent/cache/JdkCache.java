@@ -1,5 +1,6 @@
 package dev.detsim.agent.cache;
 
+import dev.detsim.agent.classfile.CodeDigest;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Map;
@@ -16,7 +17,7 @@ public final class JdkCache {
     private final long[] hashes;
 
     /** The position of a rewritten class after the beginning, and what identifies its original. */
-    record Entry(int originalLength, int originalChecksum, int offset, int length) {
+    record Entry(int originalLength, int originalChecksum, long originalCode, int offset, int length) {
     }
 
     /** With the identities of the classes that stay as they are, in ascending order, and the hashes of those in the archive. */
@@ -43,6 +44,12 @@ public final class JdkCache {
         Entry entry = entries.get(className);
         return entry != null && entry.originalLength() == classFile.length
                 && entry.originalChecksum() == checksum(classFile, 0, classFile.length);
+    }
+
+    /** Returns whether a class file that the JVM has rebuilt from a loaded class has the code from which the class was rewritten. */
+    public boolean hasOriginalCode(String className, byte[] classFile) {
+        Entry entry = entries.get(className);
+        return entry != null && entry.originalCode() == CodeDigest.of(classFile);
     }
 
     /** Whether these bytes were looked at when the cache was made, and nothing in them is to be rewritten. */

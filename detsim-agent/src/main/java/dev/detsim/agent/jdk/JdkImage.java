@@ -8,11 +8,13 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.spi.FileSystemProvider;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,9 +29,17 @@ public final class JdkImage {
         this.files = files;
     }
 
-    /** That of this JVM. */
+    /**
+     * Returns the image of this JVM. {@link FileSystems} would load the file system providers of the class path, before the agent can rewrite
+     * them, and only in a JVM that has no cache.
+     */
     public static JdkImage running() {
-        return new JdkImage(FileSystems.getFileSystem(ROOT));
+        for (var provider : ServiceLoader.load(FileSystemProvider.class, ClassLoader.getPlatformClassLoader())) {
+            if (provider.getScheme().equals(ROOT.getScheme())) {
+                return new JdkImage(provider.getFileSystem(ROOT));
+            }
+        }
+        throw new IllegalStateException("this JDK has no file system for [" + ROOT + "]");
     }
 
     /** That of another JDK, in its {@code java.home}. */

@@ -23,9 +23,14 @@ public final class ClassBytes {
 
     /** Returns the class file. The writer must have been created with {@code COMPUTE_MAXS} or {@code COMPUTE_FRAMES}. */
     public static byte[] of(ClassNode type, ClassWriter writer) {
+        writer.setComputeLimits(Integer.MAX_VALUE, Long.MAX_VALUE);
+        if (type.methods.stream().noneMatch(ClassBytes::hasSubroutines)) {
+            // After setFlags, ASM would ignore the stack map frames, and with them the unreachable code that the JVM verifies too.
+            type.accept(writer);
+            return writer.toByteArray();
+        }
         int computed = writer.hasFlags(ClassWriter.COMPUTE_FRAMES) ? ClassWriter.COMPUTE_FRAMES
                 : ClassWriter.COMPUTE_MAXS;
-        writer.setComputeLimits(Integer.MAX_VALUE, Long.MAX_VALUE);
         type.methods.stream().filter(ClassBytes::hasSubroutines).forEach(ClassBytes::setUpperBounds);
         type.accept(new ClassVisitor(Opcodes.ASM9, writer) {
             private int index;

@@ -19,10 +19,10 @@ public enum Gap {
             + " To find them, let the class loader return the class file as a resource"),
     /** A library class with mutable static state was loaded before the agent. */
     EARLY("no scheduling points in %s, loaded before the agent: races there cannot be found."
-            + " Start the JVM with -javaagent:<path of detsim-agent.jar>"),
+            + " Start the JVM with -javaagent:<path of detsim-agent.jar>, before any other agent"),
     /** The JVM allows neither new interfaces nor other modifiers in a class that was loaded before the agent. */
     EARLY_IN_PART("scheduling points may be missing at calls of synchronized or inherited methods of %s, loaded"
-            + " before the agent. Start the JVM with -javaagent:<path of detsim-agent.jar>"),
+            + " before the agent. Start the JVM with -javaagent:<path of detsim-agent.jar>, before any other agent"),
     /** Points at plain memory could make the method too long for the JIT compiler. */
     LONG("no scheduling points at plain fields and arrays in %s (long method): races on them cannot be found there."
             + " Split the method, or name its class in detsim.memory"),
@@ -43,6 +43,9 @@ public enum Gap {
             + " be found. Split the class"),
     /** The method cannot take the hooks for watched fields. */
     UNWATCHED("writes to watched fields are not recorded in %s, which would exceed 64 KB. Split the method"),
+    /** BlockHound watches the JDK's native methods, which simulated threads do not call. */
+    BLOCKHOUND("BlockHound sees no blocking call in %s. Keep a build without simulation for that check, and exclude the"
+            + " tests that expect its error with -Ddetsim.all=-CLASS"),
     /** The JVM rejects the retransformation, as it does for a Flight Recorder event. */
     UNTRACED("reports omit the reads and writes in %s, which the JVM does not let detsim change after loading");
 

@@ -1,9 +1,11 @@
 package dev.detsim.agent.start;
 
+import dev.detsim.agent.ClassFileReader;
 import java.io.File;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.util.jar.JarFile;
+import jdk.internal.misc.VM;
 import org.jspecify.annotations.Nullable;
 
 /** The class path of the application. */
@@ -40,6 +42,12 @@ final class ClassPath {
      */
     static boolean isForeign(Module module) {
         return foreign != null && module.getClassLoader() == foreign && module.getLayer() == null;
+    }
+
+    /** Returns whether a class is in a jar that an option or another agent has added to the boot class path. It keeps its static fields. */
+    static boolean isOfBootLoader(String className) {
+        String jars = VM.getSavedProperty("jdk.boot.class.path.append");
+        return jars != null && !jars.isEmpty() && ClassFileReader.locate(null, className) != null;
     }
 
     /** Whether there is such a resource, or a directory if the name ends with a slash. */

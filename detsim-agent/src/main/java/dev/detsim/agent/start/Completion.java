@@ -24,7 +24,7 @@ final class Completion implements Runnable {
     public void run() {
         List<Class<?>> slipped = missedClasses();
         if (!slipped.isEmpty()) {
-            rewriting.own(() -> retransformation.retransform(slipped));
+            retransformation.retransform(slipped);
         }
     }
 

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 
 /** Rewrites the classes that were loaded before the agent. */
-final class Retransformation implements Runnable {
+final class Retransformation {
     /**
      * Classes that are redefined even if unchanged: that drops code compiled with the old order of immutable
      * collections.
@@ -29,8 +29,7 @@ final class Retransformation implements Runnable {
         this.relevance = relevance;
     }
 
-    @Override
-    public void run() {
+    void run() {
         List<Class<?>> classes = new ArrayList<>();
         for (Class<?> loaded : instrumentation.getAllLoadedClasses()) {
             if (!loaded.isHidden() && instrumentation.isModifiableClass(loaded) && isConcerned(loaded)) {
@@ -45,7 +44,7 @@ final class Retransformation implements Runnable {
         if (Exclusions.contains(name) || ClassPath.isForeign(loaded.getModule())) {
             return false;
         }
-        return CachedModules.contains(loaded.getModule()) ? cache.knows(name) || name.startsWith(IMMUTABLE)
+        return CachedModules.contains(loaded.getModule()) ? cache.knows(name) || name.startsWith(IMMUTABLE) || name.startsWith(MutedTransformer.CHANGED_PACKAGE)
                 : DetsimClasses.on && loaded.getClassLoader() != null || isConcerned(name, loaded);
     }
 

@@ -39,7 +39,6 @@ final class Rewriting implements ClassFileTransformer {
     private final Set<String> grown = ConcurrentHashMap.newKeySet();
     /** The definitions of application classes that have passed this transformer, but not yet the {@link SecondAgent}. */
     private final Set<String> passed = ConcurrentHashMap.newKeySet();
-    private volatile @Nullable Thread redefining;
 
     Rewriting(JdkCache cache, Relevance relevance, ClassRewriter rewriter, ClassRewriter ownLoggers,
             InheritedMethods inherited, Log log) {
@@ -62,16 +61,6 @@ final class Rewriting implements ClassFileTransformer {
     /** From now on the application's classes tell of writes to these fields. */
     void tell(WatchedFields fields) {
         watched = fields;
-    }
-
-    /** Runs the agent's own redefinitions; those of others bring class files that are not the JDK's own. */
-    void own(Runnable redefinitions) {
-        redefining = Thread.currentThread();
-        try {
-            redefinitions.run();
-        } finally {
-            redefining = null;
-        }
     }
 
     @Override
@@ -122,7 +111,7 @@ final class Rewriting implements ClassFileTransformer {
             return null;
         }
         try {
-            return CachedModules.contains(module) ? ofJdk(name, loader == null, redefined != null, classFile)
+            return CachedModules.contains(module) ? ofJdk(name, redefined != null, classFile)
                     : withJnaBodies(redefined,
                             ofApplication(Origins.of(loader, domain, name), name, redefined != null, classFile),
                             classFile);
@@ -173,22 +162,15 @@ final class Rewriting implements ClassFileTransformer {
         }
     }
 
-    /**
-     * The class file of a class loaded earlier is put together by the JVM and not the one in the image, but means the
-     * same, as long as nobody else redefines classes. JaCoCo adds members to the classes of all loaders but the boot loader.
-     */
-    private byte @Nullable [] ofJdk(String name, boolean isOfBootLoader, boolean redefined, byte[] classFile) {
-        if (cache.knows(name)) {
-            seen.add(name);
+    /** The cache serves only a class that no other agent has changed. */
+    private byte @Nullable [] ofJdk(String name, boolean redefined, byte[] classFile) {
+        if (!cache.knows(name)) {
+            return !cache.isUnchanged(name, classFile) && relevance.concerns(name, classFile) ? rewrite(name, classFile)
+                    : null;
         }
-        boolean original = redefined ? isOfBootLoader && redefining == Thread.currentThread() && cache.knows(name)
-                : cache.isOriginal(name, classFile);
-        if (original) {
-            return log.changed(name, cache.rewritten(name));
-        }
-        boolean isConcerned = !cache.isUnchanged(name, classFile)
-                && (relevance.concerns(name, classFile) || redefined && cache.knows(name));
-        return isConcerned ? rewrite(name, classFile) : null;
+        seen.add(name);
+        return cache.isOriginal(name, classFile) || redefined && cache.hasOriginalCode(name, classFile)
+                ? log.changed(name, cache.rewritten(name)) : rewrite(name, classFile);
     }
 
     private byte @Nullable [] ofApplication(Origin from, String name, boolean redefined, byte[] classFile) {

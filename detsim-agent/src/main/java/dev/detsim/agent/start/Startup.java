@@ -132,6 +132,7 @@ public final class Startup {
         install(instrumentation, rewriting, new Retransformation(instrumentation, cache, relevance), log);
         SecondAgent.begin(jar.path(), rewriting);
         acceptLateTransformers(SecondAgent.load(jar.path()));
+        OtherAgents.detsimHasStarted();
         log.step("second agent");
         DetsimVirtualThreads.install(jar.hooks().get(HookClasses.KERNEL), jar.hooks().get(HookClasses.TRANSITIONS));
         JavaBase.closeToReflection(opened);
@@ -139,14 +140,15 @@ public final class Startup {
     }
 
     private static void install(Instrumentation instrumentation, Rewriting rewriting, Retransformation retransformation,
-            Log log) {
+            Log log) throws ClassNotFoundException {
         initializeWorlds();
         ClassHashes.settle(instrumentation);
         DetsimOldObjects.renewOptions();
         log.step("hashes of classes");
         ArchiveBypass.install(instrumentation);
-        instrumentation.addTransformer(rewriting, true);
-        instrumentation.setNativeMethodPrefix(rewriting, NativeBodies.PREFIX);
+        ClassFileTransformer transformer = OtherAgents.before(rewriting);
+        instrumentation.addTransformer(transformer, true);
+        instrumentation.setNativeMethodPrefix(transformer, NativeBodies.PREFIX);
         DetsimOldObjects.loadedClasses = instrumentation::getAllLoadedClasses;
         DetsimHiddenClassHooks.rewriter = rewriting::hidden;
         Completion completion = new Completion(instrumentation, rewriting, retransformation);
@@ -159,7 +161,8 @@ public final class Startup {
         DetsimWrites.watch = watched::watch;
         DetsimAccessTrace.instrument = watched::trace;
         JnaClasses.install(retransformation);
-        rewriting.own(retransformation);
+        retransformation.retransform(OtherAgents.callers());
+        retransformation.run();
         stopAfterFailure();
         log.step("loaded classes retransformed");
         ClassHashes.settle(instrumentation);
@@ -168,6 +171,11 @@ public final class Startup {
 
     /** These transformers need an agent of their own, because the JVM does not show an agent the classes that its transformers load. */
     private static void acceptLateTransformers(Instrumentation last) {
+        // The first transformer creates the agent's manager, which OtherAgents must not take for another agent's.
+        ClassFileTransformer idle = new ClassFileTransformer() {
+        };
+        last.addTransformer(idle, true);
+        last.removeTransformer(idle);
         DetsimMockHooks.lateTransformers = transformer -> last.addTransformer((ClassFileTransformer) transformer, true);
     }
 

@@ -13,8 +13,8 @@ class CacheFormatTest {
     private static final byte[] ORIGINAL = {1, 2, 3};
     private static final byte[] REWRITTEN = {4, 5, 6, 7};
     private static final byte[] FILE = CacheFormat.write("key", new TreeMap<>(Map.of(
-            "a/A", CacheFormat.Rewritten.of(new byte[] {9}, new byte[] {8, 8}),
-            "a/B", CacheFormat.Rewritten.of(ORIGINAL, REWRITTEN))),
+            "a/A", CacheFormat.Rewritten.of(new byte[] {9}, 1, new byte[] {8, 8}),
+            "a/B", CacheFormat.Rewritten.of(ORIGINAL, 2, REWRITTEN))),
             LongStream.of(JdkCache.identity("a/D", ORIGINAL), JdkCache.identity("a/C", ORIGINAL)).sorted().toArray(),
             new long[] {1, 2});
 

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** Links, and so verifies, each class of java.base: the JVM does so before it lists the methods of a class. */
+/** Links, and so verifies, each class of java.base and each hook: the JVM does so before it lists the methods of a class. */
 public final class LinkAll {
     private static int linked;
     private static int failed;
@@ -20,13 +20,18 @@ public final class LinkAll {
         Path base = FileSystems.getFileSystem(URI.create("jrt:/")).getPath("/modules/java.base");
         try (Stream<Path> files = Files.walk(base)) {
             files.filter(file -> file.toString().endsWith(".class") && !file.endsWith("module-info.class"))
-                    .forEach(LinkAll::link);
+                    .forEach(file -> link(file.subpath(2, file.getNameCount()).toString().replace('/', '.')));
+        }
+        try (var jar = FileSystems.newFileSystem(Path.of("target", "detsim-agent.jar"));
+                Stream<Path> hooks = Files.list(jar.getPath("/hooks/java/lang"))) {
+            // The classes for other systems use substitutes, which are not defined here.
+            hooks.map(file -> "java.lang." + file.getFileName())
+                    .filter(name -> !name.matches(".*(Nestmate|Windows|Elsewhere).*")).forEach(LinkAll::link);
         }
         System.out.println(linked > 7000 ? "linked all of java.base, " + failed + " failed" : "linked only " + linked);
     }
 
-    private static void link(Path file) {
-        String path = file.subpath(2, file.getNameCount()).toString().replace('/', '.');
+    private static void link(String path) {
         try {
             Class<?> type = Class.forName(path.substring(0, path.length() - ".class".length()), false, null);
             type.getDeclaredMethods();

@@ -35,7 +35,9 @@ public final class Settings {
             "org.gradle.", "idea.", "maven.repo.local",
             "maven.surefire.", "failsafe.", "dev.detsim.launch.", "it.failIfNoSpecifiedTests",
             "maven.test.failure.ignore", "dev.detsim.seesRaces", "dev.detsim.build", "dev.detsim.gradle.",
-            "dev.detsim.isolated", "session.topDirectory", "session.rootDirectory");
+            "dev.detsim.isolated", "session.topDirectory", "session.rootDirectory", "intellij.debug.agent",
+            "debugger.agent.", "debugger.async.", "kotlinx.coroutines.debug.enable.", "jboss.modules.system.pkgs",
+            "sun.stdout.encoding", "sun.stderr.encoding");
     /** What selects tests in Maven. A reproduce command sets it, and a program that lists its properties would run differently. */
     private static final Set<String> SELECTORS = Set.of("test", "it.test");
     /** What the JDK reads once and keeps for all processes of a JVM. */

@@ -3,6 +3,7 @@ package dev.detsim.core.run;
 import dev.detsim.Leftover;
 import dev.detsim.Node;
 import dev.detsim.RunResult;
+import dev.detsim.Sim;
 import dev.detsim.SimBody;
 import dev.detsim.StuckError;
 import dev.detsim.core.plan.PlanText;
@@ -65,7 +66,13 @@ final class WorldRun {
         }
         JvmSetup.prepare();
         WarmUpWorld.check();
-        return new WorldRun(options, HostedBody.hostOf(body), node -> HostedBody.prepare(body, node)).run(body);
+        return new WorldRun(options, HostedBody.hostOf(body), node -> HostedBody.prepare(body, node))
+                .run(DetsimAgentHooks.hasOpenTelemetry ? WorldRun::refuseOpenTelemetry : body);
+    }
+
+    private static void refuseOpenTelemetry(Sim sim) {
+        throw sim.integration().refuse("OpenTelemetry's Java agent",
+                "start the JVM without it, or with -Dotel.javaagent.enabled=false");
     }
 
     private RunResult run(SimBody body) {

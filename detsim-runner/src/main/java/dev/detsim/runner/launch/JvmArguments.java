@@ -15,8 +15,11 @@ public final class JvmArguments {
 
     /** Arguments that claim a port or a file, which only one JVM can have. One without a hyphen comes from {@code -XX:Flags}. */
     private static final Pattern ONLY_ONCE = Pattern.compile("-agentlib:jdwp.*|-agentpath:.*jdwp.*|-Xrunjdwp.*|-Xdebug"
-            + "|-Dcom\\.sun\\.management\\.jmxremote\\.port=.*|-javaagent:.*idea_rt\\.jar.*|-XX:StartFlightRecording.*"
+            + "|-Dcom\\.sun\\.management\\.jmxremote\\.port=.*|-XX:StartFlightRecording.*"
             + "|-XX:(AOTCacheOutput|ArchiveClassesAtExit)=.*|[^-].*|-Xloggc:.*|-Xlog:[^:]*:(?!std(out|err)\\b)[^:].*");
+    /** The agents with which IntelliJ IDEA observes the JVM that it has started. */
+    private static final Pattern OF_THE_IDE =
+            Pattern.compile("-javaagent:[^=]*(idea_rt|debugger-agent|kotlinx-coroutines-core[^=/\\\\]*)\\.jar(=.*)?");
     /** Properties that follow from how a JVM was started. */
     private static final Pattern OF_ONE_JVM = Pattern.compile("java\\.vm\\.(info|compressedOopsMode)"
             + "|sun\\.(java\\.(command|launcher)|management\\.compiler)|jdk\\.module\\.main.*|std(out|err)\\.encoding"
@@ -34,7 +37,7 @@ public final class JvmArguments {
 
     /** Returns whether a new JVM gets this argument too. */
     public static boolean isInherited(String argument) {
-        return !ONLY_ONCE.matcher(argument).matches();
+        return !ONLY_ONCE.matcher(argument).matches() && !OF_THE_IDE.matcher(argument).matches();
     }
 
     static boolean isDebugger(String argument) {

@@ -1,0 +1,92 @@
+package dev.detsim.agent.start;
+
+import dev.detsim.agent.rewrite.Gap;
+import java.lang.instrument.ClassFileTransformer;
+import java.lang.instrument.IllegalClassFormatException;
+import java.security.ProtectionDomain;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+import sun.instrument.InstrumentationImpl;
+import sun.instrument.TransformerManager;
+
+/**
+ * Runs the transformers of other agents before detsim's, whichever agent starts first.
+ *
+ * <p>The JVM calls the transformers that can retransform in the order of their agents. A later agent would add code that detsim never rewrites,
+ * and would meet references to holders, for which it finds no class files. The JVM's calls of such an agent are therefore skipped, and
+ * detsim's transformer makes them first. Transformers that cannot retransform, such as JaCoCo's, come first anyway.
+ */
+final class OtherAgents implements DetsimAgentHooks.Agents, ClassFileTransformer {
+    private static final String BLOCKHOUND = "reactor.blockhound.NativeWrappingClassFileTransformer";
+    private static final String BLOCKHOUND_GAP = Gap.BLOCKHOUND.in("a simulation");
+    /** The package of the class loader of OpenTelemetry's agent. That agent registers no transformer of Byte Buddy if it is turned off. */
+    private static final String OPEN_TELEMETRY = "io.opentelemetry.javaagent.";
+
+    private final ClassFileTransformer own;
+    private final List<TransformerManager> later = new CopyOnWriteArrayList<>();
+    private volatile boolean hasStarted;
+
+    private OtherAgents(ClassFileTransformer own) {
+        this.own = own;
+    }
+
+    /** Returns the transformer that runs those of later agents, and then {@code own}. */
+    static ClassFileTransformer before(ClassFileTransformer own) throws ClassNotFoundException {
+        // The hooks run whenever a class is loaded, so they must load none themselves.
+        Class.forName(MutedTransformer.class.getName());
+        var agents = new OtherAgents(own);
+        DetsimAgentHooks.agents = agents;
+        return agents;
+    }
+
+    /** Returns the JDK classes that call the hooks. They must be rewritten first, because they decide which transformers see the rest. */
+    static List<Class<?>> callers() {
+        return List.of(TransformerManager.class, InstrumentationImpl.class);
+    }
+
+    /** Call when detsim has registered its own transformers. All later ones belong to other agents. */
+    static void detsimHasStarted() {
+        ((OtherAgents) DetsimAgentHooks.agents).hasStarted = true;
+    }
+
+    @Override
+    public void created(Object manager, boolean canRetransform) {
+        if (hasStarted && canRetransform) {
+            later.add((TransformerManager) manager);
+        }
+    }
+
+    @Override
+    public byte @Nullable [] transform(Object manager, Module module, ClassLoader loader, String name,
+            Class<?> redefined, ProtectionDomain domain, byte[] classFile) {
+        return later.contains(manager) ? null
+                : ((TransformerManager) manager).transform(module, loader, name, redefined, domain, classFile);
+    }
+
+    @Override
+    public Object transformer(Object registered) {
+        String name = registered.getClass().getName();
+        ClassLoader loader = registered.getClass().getClassLoader();
+        if (name.equals(BLOCKHOUND)) {
+            DetsimClasses.gaps.add(BLOCKHOUND_GAP);
+        } else if (name.startsWith("net.bytebuddy.") && loader != null
+                && loader.getClass().getName().startsWith(OPEN_TELEMETRY)) {
+            DetsimAgentHooks.hasOpenTelemetry = true;
+        }
+        return MutedTransformer.mutes(name) ? new MutedTransformer((ClassFileTransformer) registered) : registered;
+    }
+
+    @Override
+    public byte @Nullable [] transform(@Nullable Module module, @Nullable ClassLoader loader, @Nullable String name,
+            @Nullable Class<?> redefined, @Nullable ProtectionDomain domain, byte[] classFile)
+            throws IllegalClassFormatException {
+        byte[] input = classFile;
+        for (int i = 0; i < later.size(); i++) {
+            byte[] changed = later.get(i).transform(module, loader, name, redefined, domain, input);
+            input = changed == null ? input : changed;
+        }
+        byte[] rewritten = own.transform(module, loader, name, redefined, domain, input);
+        return rewritten != null || input == classFile ? rewritten : input;
+    }
+}
