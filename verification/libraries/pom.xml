@@ -21,6 +21,7 @@
     <kotlin.compiler.daemon>false</kotlin.compiler.daemon>
     <!-- Used here only. -->
     <awaitility.version>4.2.2</awaitility.version>
+    <blockhound.version>1.0.15.RELEASE</blockhound.version>
     <caffeine.version>3.3.1</caffeine.version>
     <commons-lang.version>3.22.0</commons-lang.version>
     <derby.version>10.17.1.0</derby.version>
@@ -33,6 +34,7 @@
     <kotlin.coroutines.version>1.11.0</kotlin.coroutines.version>
     <mockito.version>5.24.0</mockito.version>
     <netty.version>4.2.18.Final</netty.version>
+    <opentelemetry.version>2.34.0</opentelemetry.version>
     <scala.version>3.3.7</scala.version>
     <snakeyaml.version>2.7</snakeyaml.version>
   </properties>
@@ -119,6 +121,20 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution><goals><goal>properties</goal></goals></execution>
+          <execution>
+            <!-- For RealAgentsTest. They must not be on the class path. -->
+            <id>agents</id>
+            <phase>process-test-classes</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem><groupId>io.projectreactor.tools</groupId><artifactId>blockhound</artifactId><version>${blockhound.version}</version></artifactItem>
+                <artifactItem><groupId>io.opentelemetry.javaagent</groupId><artifactId>opentelemetry-javaagent</artifactId><version>${opentelemetry.version}</version></artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.build.directory}/agents</outputDirectory>
+              <stripVersion>true</stripVersion>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>

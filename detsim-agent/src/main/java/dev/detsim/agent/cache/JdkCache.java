@@ -49,7 +49,7 @@ public final class JdkCache {
     /** Returns whether a class file that the JVM has rebuilt from a loaded class has the code from which the class was rewritten. */
     public boolean hasOriginalCode(String className, byte[] classFile) {
         Entry entry = entries.get(className);
-        return entry != null && entry.originalCode() == CodeDigest.of(classFile);
+        return entry != null && CodeDigest.matches(entry.originalCode(), classFile);
     }
 
     /** Whether these bytes were looked at when the cache was made, and nothing in them is to be rewritten. */

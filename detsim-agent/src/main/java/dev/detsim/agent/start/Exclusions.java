@@ -11,7 +11,8 @@ final class Exclusions {
             new TreeSet<>(List.of("java/lang/Detsim", "dev/detsim/api/", "dev/detsim/core/", "dev/detsim/net/",
                     "dev/detsim/fs/", "dev/detsim/natives/", "dev/detsim/runner/", "dev/detsim/junit/",
                     "dev/detsim/agent/", "dev/detsim/postgres/", "dev/detsim/workload/", "net/bytebuddy/",
-                    "dev/detsim/servers/", "org/jacoco/", "reactor/blockhound/BlockHoundRuntime", "reactor/blockhound/shaded/", "io/opentelemetry/javaagent/",
+                    "dev/detsim/servers/", "org/jacoco/", "reactor/blockhound/BlockHoundRuntime",
+                    "reactor/blockhound/shaded/", "io/opentelemetry/javaagent/",
                     "org/apache/maven/surefire/",
                     "worker/org/gradle/",
                     "org/gradle/", "com/intellij/", "org/jetbrains/capture/", "org/openjdk/jmh/"));

@@ -20,7 +20,10 @@ import sun.instrument.TransformerManager;
 final class OtherAgents implements DetsimAgentHooks.Agents, ClassFileTransformer {
     private static final String BLOCKHOUND = "reactor.blockhound.NativeWrappingClassFileTransformer";
     private static final String BLOCKHOUND_GAP = Gap.BLOCKHOUND.in("a simulation");
-    /** The package of the class loader of OpenTelemetry's agent. That agent registers no transformer of Byte Buddy if it is turned off. */
+    /**
+     * The package of the class loader of OpenTelemetry's agent. Unless that agent is turned off, it registers a generated subclass of a
+     * transformer of Byte Buddy.
+     */
     private static final String OPEN_TELEMETRY = "io.opentelemetry.javaagent.";
 
     private final ClassFileTransformer own;
@@ -67,10 +70,10 @@ final class OtherAgents implements DetsimAgentHooks.Agents, ClassFileTransformer
     @Override
     public Object transformer(Object registered) {
         String name = registered.getClass().getName();
-        ClassLoader loader = registered.getClass().getClassLoader();
         if (name.equals(BLOCKHOUND)) {
             DetsimClasses.gaps.add(BLOCKHOUND_GAP);
-        } else if (name.startsWith("net.bytebuddy.") && loader != null
+        } else if (name.startsWith("net.bytebuddy.")
+                && registered.getClass().getSuperclass().getClassLoader() instanceof ClassLoader loader
                 && loader.getClass().getName().startsWith(OPEN_TELEMETRY)) {
             DetsimAgentHooks.hasOpenTelemetry = true;
         }

@@ -44,7 +44,8 @@ final class Retransformation {
         if (Exclusions.contains(name) || ClassPath.isForeign(loaded.getModule())) {
             return false;
         }
-        return CachedModules.contains(loaded.getModule()) ? cache.knows(name) || name.startsWith(IMMUTABLE) || name.startsWith(MutedTransformer.CHANGED_PACKAGE)
+        return CachedModules.contains(loaded.getModule())
+                ? cache.knows(name) || name.startsWith(IMMUTABLE) || name.startsWith(MutedTransformer.CHANGED_PACKAGE)
                 : DetsimClasses.on && loaded.getClassLoader() != null || isConcerned(name, loaded);
     }
 

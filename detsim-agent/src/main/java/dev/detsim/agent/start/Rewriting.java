@@ -169,8 +169,11 @@ final class Rewriting implements ClassFileTransformer {
                     : null;
         }
         seen.add(name);
-        return cache.isOriginal(name, classFile) || redefined && cache.hasOriginalCode(name, classFile)
-                ? log.changed(name, cache.rewritten(name)) : rewrite(name, classFile);
+        if (cache.isOriginal(name, classFile) || redefined && cache.hasOriginalCode(name, classFile)) {
+            return log.changed(name, cache.rewritten(name));
+        }
+        log.step("the cache has other code for ".concat(name));
+        return rewrite(name, classFile);
     }
 
     private byte @Nullable [] ofApplication(Origin from, String name, boolean redefined, byte[] classFile) {

@@ -20,15 +20,16 @@ import org.objectweb.asm.tree.MethodNode;
 class CodeDigestTest {
     private static final byte[] ORIGINAL = requireNonNull(ClassFileReader.read(FutureTask.class));
 
-    /** The result has the constants of the original, so only the change itself can show. */
-    private static long digestAfter(Consumer<ClassNode> change) {
+    /** The result begins with the constants of the original, as a class file does that the JVM has rebuilt. */
+    private static boolean matchesAfter(Consumer<ClassNode> change) {
         var reader = new ClassReader(ORIGINAL);
         var type = new ClassNode();
         reader.accept(type, 0);
         change.accept(type);
         var writer = new ClassWriter(reader, 0);
         type.accept(writer);
-        return CodeDigest.of(writer.toByteArray());
+        writer.newUTF8("a further constant");
+        return CodeDigest.matches(CodeDigest.of(ORIGINAL), writer.toByteArray());
     }
 
     private static MethodNode run(ClassNode type) {
@@ -36,16 +37,16 @@ class CodeDigestTest {
     }
 
     @Test
-    void ignoresTheOrderOfMethodsAndTheirDebugInformation() {
-        assertThat(digestAfter(type -> {
+    void ignoresTheOrderOfMethodsAndFurtherConstants() {
+        assertThat(matchesAfter(type -> {
             Collections.reverse(type.methods);
             run(type).localVariables = List.of();
-        })).isEqualTo(CodeDigest.of(ORIGINAL));
+        })).isTrue();
     }
 
     @Test
     void seesEveryKindOfChange() {
-        var digests = Stream.<Consumer<ClassNode>>of(_ -> {},
+        var matches = Stream.<Consumer<ClassNode>>of(
                 type -> run(type).instructions.insert(new InsnNode(Opcodes.NOP)),
                 type -> run(type).tryCatchBlocks.removeLast(),
                 type -> run(type).access |= Opcodes.ACC_SYNCHRONIZED,
@@ -53,8 +54,8 @@ class CodeDigestTest {
                 type -> type.methods.remove(run(type)),
                 type -> type.fields.removeLast(),
                 type -> type.interfaces.add("java/util/concurrent/Callable"),
-                type -> run(type).visitAnnotation("Ljava/lang/Deprecated;", true)).map(CodeDigestTest::digestAfter);
+                type -> run(type).visitAnnotation("Ljava/lang/Deprecated;", true)).map(CodeDigestTest::matchesAfter);
 
-        assertThat(digests).doesNotHaveDuplicates();
+        assertThat(matches).containsOnly(false);
     }
 }

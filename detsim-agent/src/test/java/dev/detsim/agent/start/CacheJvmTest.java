@@ -52,7 +52,7 @@ class CacheJvmTest {
         withCache();
         byte[] made = Files.readAllBytes(onlyCache(temporary));
         assertThat(hello("cache=" + temporary + ",debug").output()).contains("classes in " + temporary)
-                .doesNotContain("cache created");
+                .doesNotContain("cache created", "the cache has other code");
         assertThat(onlyCache(temporary)).hasBinaryContent(made);
     }
 

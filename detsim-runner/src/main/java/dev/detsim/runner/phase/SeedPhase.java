@@ -139,7 +139,8 @@ public final class SeedPhase implements Phase {
         if (!early.isEmpty()) {
             trial.print("detsim: " + early.size()
                     + " classes were loaded before the agent started, so all seeds and nodes share their static fields: "
-                    + String.join(", ", early) + ". Start the JVM with -javaagent:<path of detsim-agent.jar>, before any other agent");
+                    + String.join(", ", early)
+                    + ". Start the JVM with -javaagent:<path of detsim-agent.jar>, before any other agent");
         }
     }
 
