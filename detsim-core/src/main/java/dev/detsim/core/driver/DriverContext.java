@@ -11,6 +11,7 @@ import dev.detsim.core.trace.Point;
 import dev.detsim.core.trace.SystemCall;
 import dev.detsim.core.trace.ThreadStack;
 import java.net.InetAddress;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -52,6 +53,18 @@ public interface DriverContext {
 
     /** Folds bytes into the hash of the run. */
     void fold(Kind kind, byte[] bytes, int from, int length);
+
+    /** Folds a range of a buffer as if it were in an array. */
+    default void fold(Kind kind, ByteBuffer bytes, int from, int length) {
+        byte[] copy = new byte[length];
+        bytes.get(from, copy);
+        fold(kind, copy, 0, length);
+    }
+
+    /** Fails the run, even if the program catches the error. */
+    default void fail(Error error) {
+        // only a world has a verdict
+    }
 
     /** The process of the calling simulated thread. */
     Owner process();

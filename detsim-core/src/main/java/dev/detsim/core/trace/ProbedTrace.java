@@ -4,6 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import jdk.internal.misc.Unsafe;
+import org.jspecify.annotations.Nullable;
 
 /** A trace with the same hash that keeps what a probe asks for: how to find where two runs of a seed part. */
 public final class ProbedTrace extends Trace {
@@ -50,11 +52,13 @@ public final class ProbedTrace extends Trace {
     }
 
     @Override
-    public long fold(Kind kind, byte[] bytes, int from, int length) {
+    public long fold(Kind kind, @Nullable Object base, long offset, int length) {
         if (isLookedAt(count + 1)) {
-            shown = "%d bytes %s".formatted(length, text(bytes, from, Math.min(length, SHOWN)));
+            byte[] first = new byte[Math.min(length, SHOWN)];
+            Unsafe.getUnsafe().copyMemory(base, offset, first, Unsafe.ARRAY_BYTE_BASE_OFFSET, first.length);
+            shown = "%d bytes %s".formatted(length, text(first, 0, first.length));
         }
-        return super.fold(kind, bytes, from, length);
+        return super.fold(kind, base, offset, length);
     }
 
     private boolean isLookedAt(long fold) {

@@ -2,6 +2,7 @@ package dev.detsim.core.trace;
 
 import dev.detsim.core.random.Draws;
 import jdk.internal.misc.Unsafe;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The trace of a run: a running hash of everything that happens, which is the identity of the run. It covers thread and
@@ -33,15 +34,20 @@ public class Trace {
     }
 
     /** Folds bytes, and returns their checksum. */
-    public long fold(Kind kind, byte[] bytes, int from, int length) {
+    public final long fold(Kind kind, byte[] bytes, int from, int length) {
+        return fold(kind, (Object) bytes, Unsafe.ARRAY_BYTE_BASE_OFFSET + from, length);
+    }
+
+    /** Does the same for memory that is addressed as by {@code Unsafe}. */
+    public long fold(Kind kind, @Nullable Object base, long offset, int length) {
         long h = length;
-        int i = from;
-        for (int end = from + length - Long.BYTES; i <= end; i += Long.BYTES) {
-            h = (h + UNSAFE.getLongUnaligned(bytes, Unsafe.ARRAY_BYTE_BASE_OFFSET + i, false)) * GAMMA;
+        int i = 0;
+        for (int end = length - Long.BYTES; i <= end; i += Long.BYTES) {
+            h = (h + UNSAFE.getLongUnaligned(base, offset + i, false)) * GAMMA;
             h ^= h >>> 32;
         }
-        for (; i < from + length; i++) {
-            h = h * 0x100000001b3L + bytes[i];
+        for (; i < length; i++) {
+            h = h * 0x100000001b3L + UNSAFE.getByte(base, offset + i);
         }
         fold(kind, h);
         return h;

@@ -35,17 +35,22 @@ import dev.detsim.core.world.diagnostics.SentValues;
 import dev.detsim.core.world.injection.Effects;
 import dev.detsim.core.world.lifecycle.Nodes;
 import dev.detsim.core.world.lifecycle.Processes;
+import java.lang.ref.Reference;
 import java.net.InetAddress;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import jdk.internal.access.JavaNioAccess;
+import jdk.internal.access.SharedSecrets;
 import org.jspecify.annotations.Nullable;
 
 /** The implementation of {@link DriverContext}. */
 final class WorldContext implements DriverContext {
     private static final Reason WORKS = new Reason("simulated disk or network latency", false);
+    private static final JavaNioAccess BUFFERS = SharedSecrets.getJavaNioAccess();
     private final PublishedPorts publishedPorts = new PublishedPorts();
     private final RunOptions options;
     private final Threads threads;
@@ -126,6 +131,17 @@ final class WorldContext implements DriverContext {
     @Override
     public void fold(Kind kind, byte[] bytes, int from, int length) {
         log.fold(kind, bytes, from, length);
+    }
+
+    @Override
+    public void fold(Kind kind, ByteBuffer bytes, int from, int length) {
+        log.fold(kind, BUFFERS.getBufferBase(bytes), BUFFERS.getBufferAddress(bytes) + from, length);
+        Reference.reachabilityFence(bytes);
+    }
+
+    @Override
+    public void fail(Error error) {
+        outcome.fail(error);
     }
 
     @Override

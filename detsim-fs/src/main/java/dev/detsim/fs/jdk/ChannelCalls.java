@@ -3,9 +3,11 @@ package dev.detsim.fs.jdk;
 import static dev.detsim.fs.jdk.Failures.check;
 
 import dev.detsim.core.driver.Owner;
+import dev.detsim.core.process.RealMode;
 import dev.detsim.fs.model.Errno;
 import dev.detsim.fs.model.OpenFile;
 import java.io.IOException;
+import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.util.IdentityHashMap;
 import java.util.Map;
@@ -19,6 +21,8 @@ final class ChannelCalls implements DetsimChannelCalls {
     private static final int EOF = -1;
     private static final int TYPE = 0170000;
     private static final int CHARACTER_DEVICE = 020000;
+    /** Maximum number of bytes that a gathering write copies to the heap. */
+    private static final int MOST_ON_HEAP = 1 << 23;
     private final HostDisks disks;
     private final DiskEffects effects;
     private final OpenFiles open;
@@ -83,7 +87,19 @@ final class ChannelCalls implements DetsimChannelCalls {
         for (int i = offset; i < offset + length; i++) {
             total += from[i].remaining();
         }
-        ByteBuffer all = ByteBuffer.allocate(Math.toIntExact(Math.min(total, Integer.MAX_VALUE - 8)));
+        int size = (int) Math.min(total, Integer.MAX_VALUE - 8);
+        if (size <= MOST_ON_HEAP) {
+            return writeThrough(ByteBuffer.allocate(size), fd, from, offset, length);
+        }
+        Arena memory = RealMode.get(Arena::ofShared);
+        try {
+            return writeThrough(RealMode.get(() -> memory.allocate(size).asByteBuffer()), fd, from, offset, length);
+        } finally {
+            RealMode.run(memory::close);
+        }
+    }
+
+    private int writeThrough(ByteBuffer all, int fd, ByteBuffer[] from, int offset, int length) throws IOException {
         for (int i = offset; i < offset + length; i++) {
             int n = Math.min(from[i].remaining(), all.remaining());
             all.put(all.position(), from[i], from[i].position(), n).position(all.position() + n);

@@ -219,23 +219,13 @@ final class DiskEffects {
     /** Marks the {@code n} bytes that were written from {@code start} on. */
     void written(OpenFile file, ByteBuffer from, int start, int n) {
         watches.changed();
-        fold(from, start, n);
+        world.fold(Kind.DISK, from, start, n);
         world.count("disk writes", 1);
         world.count("disk bytes", n);
         long size = file.inode().size();
         world.emit(Kind.DISK, () -> new DiskCall(Effect.FILE,
                 "write " + n + (n == 1 ? " byte to " : " bytes to ") + file.name() + " (size now " + size + ")",
                 pathOf(file)));
-    }
-
-    private void fold(ByteBuffer from, int start, int n) {
-        if (from.hasArray()) {
-            world.fold(Kind.DISK, from.array(), from.arrayOffset() + start, n);
-        } else {
-            byte[] copy = new byte[n];
-            from.get(start, copy, 0, n);
-            world.fold(Kind.DISK, copy, 0, n);
-        }
     }
 
     /** Marks an fsync. */

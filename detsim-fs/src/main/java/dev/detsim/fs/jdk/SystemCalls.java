@@ -92,6 +92,7 @@ public final class SystemCalls {
     /** The world is over, with all of its threads. */
     public void worldEnded() {
         open.mapped().worldEnded();
+        disks.worldEnded();
     }
 
     /** Closes what {@code process} has open, and gives back its locks. */

@@ -11,12 +11,13 @@ import org.jspecify.annotations.Nullable;
 final class Content {
     /** A file may be longer than this, but not written beyond it: 64 GiB. */
     static final long WRITABLE = 1L << 36;
-    static final int PAGE = 4096;
+    static final int PAGE = Page.SIZE;
     /** Former bytes that were all zeros. */
     static final UnsyncedBytes.Former NOTHING = (_, _) -> {};
     /** How many pages of a host's file are read at once. */
     private static final int READ_AHEAD = 64;
-    private byte[] @Nullable [] pages = new byte[0][];
+    private final PageStore store;
+    private @Nullable Page[] pages = new Page[0];
     private long size;
     private final @Nullable Origin origin;
     /** How much of the host's file still counts: what was cut off does not come back. */
@@ -27,11 +28,12 @@ final class Content {
     private record Tail(long position, byte[] bytes) {
     }
 
-    Content() {
-        origin = null;
+    Content(PageStore store) {
+        this(store, null, 0);
     }
 
-    Content(Origin origin, long size) {
+    Content(PageStore store, @Nullable Origin origin, long size) {
+        this.store = store;
         this.origin = origin;
         this.size = size;
         originSize = size;
@@ -72,14 +74,14 @@ final class Content {
 
     private int give(int page, int from, int n, ByteBuffer to) {
         int error = load(page);
-        byte[] bytes = page < pages.length ? pages[page] : null;
+        Page bytes = page < pages.length ? pages[page] : null;
         if (error == 0) {
-            to.put(bytes == null ? ZEROS : bytes, from, n);
+            (bytes == null ? HOLE : bytes).read(from, n, to);
         }
         return error;
     }
 
-    private static final byte[] ZEROS = new byte[PAGE];
+    private static final Page HOLE = Page.onHeap(PAGE);
 
     /** Takes all bytes of {@code from} to {@code position}; the count. */
     int write(long position, ByteBuffer from) {
@@ -104,18 +106,18 @@ final class Content {
     private int take(int page, int at, int n, ByteBuffer from) {
         int error = load(page);
         if (error == 0) {
-            from.get(page(page), at, n);
+            page(page).write(at, n, from);
         }
         return error;
     }
 
-    private byte[] page(int page) {
+    private Page page(int page) {
         if (page >= pages.length) {
             pages = Arrays.copyOf(pages, Math.max(page + 1, pages.length * 2));
         }
-        byte[] bytes = pages[page];
+        Page bytes = pages[page];
         if (bytes == null) {
-            bytes = new byte[PAGE];
+            bytes = store.allocate(PAGE);
             pages[page] = bytes;
         }
         return bytes;
@@ -128,15 +130,21 @@ final class Content {
         if (tail == null && (position >= size || (position % PAGE + length <= PAGE && isHole(position)))) {
             return NOTHING;
         }
-        ByteBuffer bytes = ByteBuffer.allocate(Math.clamp(size - position, 0, length));
-        read(position, bytes);
+        var saved = new SavedBytes(this, position, Math.clamp(size - position, 0, length));
         Tail behind = tail;
-        return (at, to) -> {
-            take(bytes.array(), position, at, to);
-            if (behind != null) {
-                take(behind.bytes, behind.position, at + to.position(), to);
-            }
+        return behind == null ? saved : (at, to) -> {
+            saved.read(at, to);
+            take(behind.bytes, behind.position, at + to.position(), to);
         };
+    }
+
+    /** Returns a new page with {@code length} bytes from {@code position} on, and zeros for those behind the end. */
+    Page copy(long position, int length) {
+        ByteBuffer bytes = ByteBuffer.allocate(length);
+        read(position, bytes);
+        Page copy = store.allocate(length);
+        copy.write(0, length, bytes.clear());
+        return copy;
     }
 
     /** Puts the part of {@code bytes} from {@code at} on, if they begin at {@code position}. */
@@ -151,19 +159,25 @@ final class Content {
     UnsyncedBytes.Former beyond(long newSize) {
         int boundary = (int) Math.min(newSize / PAGE, pages.length);
         load(boundary);
-        Content cut = origin == null ? new Content() : new Content(origin, originSize);
-        cut.size = size;
-        cut.pages = pages.clone();
-        if (boundary < pages.length && cut.pages[boundary] != null) {
-            cut.pages[boundary] = cut.pages[boundary].clone();
+        long start = (long) boundary * PAGE;
+        Origin host = origin;
+        Content cut = new Content(store, host == null ? null : (at, to, length) -> host.read(start + at, to, length),
+                originSize - start);
+        cut.size = size - start;
+        cut.pages = Arrays.copyOfRange(pages, boundary, (int) Math.min(Math.ceilDiv(size, PAGE), pages.length));
+        if (cut.pages.length > 0 && cut.pages[0] != null) {
+            cut.pages[0] = copy(start, PAGE);
         }
-        return cut::read;
+        return (at, to) -> cut.read(at - start, to);
     }
 
     /** Changes one bit of a byte that is there. */
     void flip(long position, int bit) {
         if (load((int) (position / PAGE)) == 0) {
-            page((int) (position / PAGE))[(int) (position % PAGE)] ^= (byte) (1 << bit);
+            Page page = page((int) (position / PAGE));
+            ByteBuffer one = ByteBuffer.allocate(1);
+            page.read((int) (position % PAGE), 1, one);
+            page.write((int) (position % PAGE), 1, one.put(0, (byte) (one.get(0) ^ 1 << bit)).clear());
         }
     }
 
@@ -176,8 +190,12 @@ final class Content {
     void end(long newSize, boolean keepsTail) {
         int from = (int) (newSize % PAGE);
         int page = (int) Math.min(newSize / PAGE, pages.length);
-        byte[] last = from > 0 && page < pages.length ? pages[page] : null;
-        Tail behind = last == null || !keepsTail ? null : new Tail(newSize, Arrays.copyOfRange(last, from, PAGE));
+        Page last = from > 0 && page < pages.length ? pages[page] : null;
+        Tail behind = null;
+        if (last != null && keepsTail) {
+            behind = new Tail(newSize, new byte[PAGE - from]);
+            last.read(from, PAGE - from, ByteBuffer.wrap(behind.bytes));
+        }
         size = Math.max(size, newSize);
         truncate(newSize);
         tail = behind;
@@ -205,9 +223,9 @@ final class Content {
     }
 
     private void cut(int boundary, int kept) {
-        byte[] bytes = pages[boundary];
-        if (bytes != null) {
-            Arrays.fill(bytes, kept, PAGE, (byte) 0);
+        Page bytes = pages[boundary];
+        if (bytes != null && kept > 0) {
+            bytes.write(kept, PAGE - kept, ByteBuffer.allocate(PAGE - kept));
         }
         int end = kept == 0 ? boundary : boundary + 1;
         pages = Arrays.copyOf(pages, end);
@@ -231,7 +249,8 @@ final class Content {
 
     private void keep(int page, byte[] chunk, int from) {
         if (page >= pages.length || pages[page] == null) {
-            System.arraycopy(chunk, from, page(page), 0, Math.min(PAGE, chunk.length - from));
+            int length = Math.min(PAGE, chunk.length - from);
+            page(page).write(0, length, ByteBuffer.wrap(chunk, from, length));
         }
     }
 }

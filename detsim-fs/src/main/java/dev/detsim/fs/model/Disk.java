@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class Disk {
     private static final long SECOND = 1_000_000_000L;
     private static final long FIRST_NUMBER = 16;
+    final PageStore store;
     private final HostTree host;
     private final Directory root;
     private final long hashSeed;
@@ -34,10 +35,11 @@ public final class Disk {
     private @Nullable IntSupplier veto;
 
     /** A disk over {@code host}; {@code random} is what the random devices read, and the order of names follows from a seed. */
-    public Disk(HostTree host, Stream random, long hashSeed) {
+    public Disk(HostTree host, PageStore store, Stream random, long hashSeed) {
+        this.store = store;
         this.host = host;
         this.hashSeed = hashSeed;
-        root = new Overlay(host).root();
+        root = new Overlay(host, store).root();
         root.hide("proc");
         root.hide("sys");
         root.enter("dev", Device.directory(this::number, memory, random));
@@ -58,7 +60,7 @@ public final class Disk {
     public int graft(String hostPath, String path) {
         Place place = walk(path, false);
         int refused = vacancy(place);
-        Inode inode = refused != 0 ? null : new Overlay(host).inode(hostPath);
+        Inode inode = refused != 0 ? null : new Overlay(host, store).inode(hostPath);
         if (inode != null) {
             place.parent().enter(place.name(), inode);
         }

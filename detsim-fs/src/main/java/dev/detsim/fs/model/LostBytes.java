@@ -19,6 +19,8 @@ import java.util.stream.LongStream;
 final class LostBytes {
     private static final int SECTOR = 512;
     private static final int PAGE = Content.PAGE;
+    /** Maximum number of bytes that a signature holds in memory at once. */
+    private static final int WINDOW = 1 << 22;
     private final List<Step> steps;
     private final long durableSize;
     private final int recorded;
@@ -79,26 +81,46 @@ final class LostBytes {
 
     /** Returns a hash of the length and the bytes that {@link #undo} would leave, without changing the file. */
     long signature(Content content) {
+        long[] freed = freedBefore();
+        long hash = Draws.mix(size);
+        for (long start = firstChangeFrom(0); start < size; start = firstChangeFrom(start + WINDOW)) {
+            for (var sector : sectors(content, start, Math.min(start + WINDOW, size), freed).entrySet()) {
+                byte[] bytes = sector.getValue();
+                Arrays.fill(bytes, (int) Math.min(SECTOR, size - sector.getKey() * SECTOR), SECTOR, (byte) 0);
+                for (LongBuffer words = ByteBuffer.wrap(bytes).asLongBuffer(); words.hasRemaining();) {
+                    hash = Draws.mix(hash + words.get()) + 1;
+                }
+            }
+        }
+        return hash;
+    }
+
+    /** Returns the start of the first sector from {@code position} on that a step has changed, or {@code Long.MAX_VALUE}. */
+    private long firstChangeFrom(long position) {
+        long first = Long.MAX_VALUE;
+        for (Step step : steps) {
+            if (Math.max(step.from(), position) < step.to()) {
+                first = Math.min(first, Math.max(step.from(), position) / SECTOR * SECTOR);
+            }
+        }
+        return first;
+    }
+
+    /** Returns the changed sectors in a range by their numbers, as {@link #undo} would leave them. */
+    private TreeMap<Long, byte[]> sectors(Content content, long start, long end, long[] freed) {
         TreeMap<Long, byte[]> sectors = new TreeMap<>();
         for (int i = steps.size() - 1; i >= 0; i--) {
             Step step = steps.get(i);
-            long freed = freedBefore(i);
-            for (long at = step.from(); at < Math.min(step.to(), size); at = (at / SECTOR + 1) * SECTOR) {
+            long last = Math.min(step.to(), end);
+            for (long at = Math.max(step.from(), start); at < last; at = (at / SECTOR + 1) * SECTOR) {
                 byte[] bytes = sectors.computeIfAbsent(at / SECTOR, sector -> read(content, sector));
-                if (at >= freed || i >= version(at)) {
+                if (at >= freed[i] || i >= version(at)) {
                     int length = (int) (Math.min(step.to(), (at / SECTOR + 1) * SECTOR) - at);
                     former(step.former(), at, length).get(bytes, (int) (at % SECTOR), length);
                 }
             }
         }
-        long hash = Draws.mix(size);
-        for (var sector : sectors.entrySet()) {
-            Arrays.fill(sector.getValue(), (int) Math.min(SECTOR, size - sector.getKey() * SECTOR), SECTOR, (byte) 0);
-            for (LongBuffer words = ByteBuffer.wrap(sector.getValue()).asLongBuffer(); words.hasRemaining();) {
-                hash = Draws.mix(hash + words.get()) + 1;
-            }
-        }
-        return hash;
+        return sectors;
     }
 
     /** Returns whether a write survives only in part, although the file is long enough for the rest. */
@@ -142,16 +164,16 @@ final class LostBytes {
     /** Takes back what is lost, the latest step first: a part for each step that was undone. */
     List<Range> undo(Content content) {
         List<Range> undone = new ArrayList<>();
+        long[] freed = freedBefore();
         for (int i = steps.size() - 1; i >= 0; i--) {
-            undo(i, content, undone);
+            undo(i, freed[i], content, undone);
         }
         content.end(size, rules.lengthFirst());
         return undone;
     }
 
-    private void undo(int i, Content content, List<Range> undone) {
+    private void undo(int i, long freed, Content content, List<Range> undone) {
         Step step = steps.get(i);
-        long freed = freedBefore(i);
         long first = -1;
         long end = -1;
         for (long at = step.from(); at < step.to(); at = (at / SECTOR + 1) * SECTOR) {
@@ -172,13 +194,19 @@ final class LostBytes {
         return Math.min(from <= unit && unit < to ? older : newest, pages.getOrDefault(at / PAGE, newest));
     }
 
-    /** From here on the file is as it was before a cut that was lost; the page that the cut goes through may have its zeros. */
-    private long freedBefore(int step) {
-        long freed = Long.MAX_VALUE;
-        for (Step cut : steps.subList(Math.min(recorded, step + 1), step + 1)) {
-            if (cut.cuts()) {
-                freed = Math.min(freed, rules.tears() ? pagesFor(cut.from()) : cut.from());
+    /**
+     * Returns, for each step, the position from which the file is as it was before a cut that was lost; the page that the cut goes
+     * through may have its zeros.
+     */
+    private long[] freedBefore() {
+        long[] freed = new long[steps.size()];
+        long least = Long.MAX_VALUE;
+        for (int i = 0; i < freed.length; i++) {
+            Step cut = steps.get(i);
+            if (i >= recorded && cut.cuts()) {
+                least = Math.min(least, rules.tears() ? pagesFor(cut.from()) : cut.from());
             }
+            freed[i] = least;
         }
         return freed;
     }

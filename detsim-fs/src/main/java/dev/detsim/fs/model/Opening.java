@@ -31,7 +31,7 @@ record Opening(Disk disk, int flags, int mode, long now) {
     }
 
     private Opened create(Place place) {
-        RegularFile file = new RegularFile(disk.number(), Credentials.masked(mode), now);
+        RegularFile file = new RegularFile(disk.number(), Credentials.masked(mode), now, disk.store);
         disk.apply(new Change.Enter(place, file), now);
         return new Opened(0, new OpenFile(disk, file, flags, place.name()), true);
     }

@@ -15,8 +15,10 @@ final class Overlay {
     /** Inodes of the host have numbers from here on. */
     private static final long FIRST_NUMBER = 1L << 40;
     private final HostTree host;
+    private final PageStore store;
 
-    Overlay(HostTree host) {
+    Overlay(HostTree host, PageStore store) {
+        this.store = store;
         this.host = host;
     }
 
@@ -82,7 +84,7 @@ final class Overlay {
     }
 
     private RegularFile file(String path, HostEntry.HostFile file) {
-        Content content = new Content((position, to, length) -> host.read(path, position, to, length), file.size());
+        Content content = new Content(store, (position, to, length) -> host.read(path, position, to, length), file.size());
         return new RegularFile(number(path), file.executable() ? 0755 : 0644, content, path);
     }
 

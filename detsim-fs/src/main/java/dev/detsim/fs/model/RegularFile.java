@@ -16,9 +16,9 @@ public final class RegularFile extends Inode {
     private @Nullable Runnable rest;
 
     /** A new, empty file. */
-    RegularFile(long number, int permissions, long now) {
+    RegularFile(long number, int permissions, long now, PageStore store) {
         super(number, permissions, now);
-        content = new Content();
+        content = new Content(store);
         unsynced = new UnsyncedBytes(content);
     }
 

@@ -4,6 +4,7 @@ import dev.detsim.fs.model.Losses.Range;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
 
@@ -15,7 +16,7 @@ final class UnsyncedBytes {
     private final Content content;
     private final List<Step> steps = new ArrayList<>(0);
     /** What the disk has of pages that could not be written, by their number: the kernel takes them for written. */
-    private final TreeMap<Long, byte[]> unwritten = new TreeMap<>();
+    private final TreeMap<Long, Page> unwritten = new TreeMap<>();
     private long durableSize;
 
     UnsyncedBytes(Content content) {
@@ -138,11 +139,8 @@ final class UnsyncedBytes {
 
     /** The pages with these bytes could not be written; the kernel tells that once, and will not try again. */
     void lose(long from, long to) {
-        for (Step step : steps) {
-            if (step.changes(from, to)) {
-                unwritten.computeIfAbsent(step.from / Content.PAGE, this::pageOnDisk);
-            }
-        }
+        unwritten.putAll(pagesOnDisk(steps.stream().filter(step -> step.changes(from, to))
+                .map(step -> step.from / Content.PAGE).filter(page -> !unwritten.containsKey(page)).toList()));
         steps.removeIf(step -> step.changes(from, to));
         if (steps.stream().allMatch(Step::journaled)) {
             steps.clear();
@@ -157,26 +155,26 @@ final class UnsyncedBytes {
         if (!written.isEmpty()) {
             long page = written.get(below.applyAsInt(written.size()));
             long place = pages < 2 ? page : (page + 1 + below.applyAsInt(pages - 1)) % pages;
-            byte[] before = pageOnDisk(page);
+            Map<Long, Page> before = pagesOnDisk(List.of(page));
             sync(from, to);
-            ByteBuffer bytes = ByteBuffer.allocate(Content.PAGE);
-            content.read(page * Content.PAGE, bytes);
-            unwritten.put(place, bytes.array());
-            unwritten.put(page, before);
+            unwritten.put(place, content.copy(page * Content.PAGE, Content.PAGE));
+            unwritten.putAll(before);
         }
     }
 
-    private byte[] pageOnDisk(long page) {
-        ByteBuffer bytes = ByteBuffer.allocate(Content.PAGE);
-        content.read(page * Content.PAGE, bytes);
+    /** Returns the durable form of the pages with these numbers. */
+    private Map<Long, Page> pagesOnDisk(List<Long> numbers) {
+        Map<Long, Page> pages = new TreeMap<>();
+        numbers.forEach(number -> pages.computeIfAbsent(number, _ -> content.copy(number * Content.PAGE, Content.PAGE)));
         for (Step step : steps.reversed()) {
-            if (!step.cuts() && step.from < step.to && step.from / Content.PAGE == page) {
+            Page page = !step.cuts() && step.from < step.to ? pages.get(step.from / Content.PAGE) : null;
+            if (page != null) {
                 ByteBuffer former = ByteBuffer.allocate((int) (step.to - step.from));
                 step.former.read(step.from, former);
-                bytes.put((int) (step.from % Content.PAGE), former.array());
+                page.write((int) (step.from % Content.PAGE), former.capacity(), former.clear());
             }
         }
-        return bytes.array();
+        return pages;
     }
 
     /** What happened before {@code order} is durable. */
@@ -218,9 +216,11 @@ final class UnsyncedBytes {
         return undone;
     }
 
-    private Range losePage(long page, byte[] onDisk) {
+    private Range losePage(long page, Page onDisk) {
         int n = Math.clamp(content.size() - page * Content.PAGE, 0, Content.PAGE);
-        content.restore(page * Content.PAGE, ByteBuffer.wrap(onDisk, 0, n));
+        ByteBuffer bytes = ByteBuffer.allocate(n);
+        onDisk.read(0, n, bytes);
+        content.restore(page * Content.PAGE, bytes.flip());
         return new Range(page * Content.PAGE, page * Content.PAGE + n);
     }
 }

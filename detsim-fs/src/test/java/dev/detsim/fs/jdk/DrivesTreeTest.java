@@ -7,6 +7,7 @@ import dev.detsim.fs.model.Errno;
 import dev.detsim.fs.model.HostEntry;
 import dev.detsim.fs.model.HostTree;
 import dev.detsim.fs.model.OpenFlags;
+import dev.detsim.fs.model.Page;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -48,7 +49,7 @@ class DrivesTreeTest {
             return n;
         }
     };
-    private final Disk disk = new Disk(new DrivesTree(MACHINE, List.of("C:")), _ -> {}, 0);
+    private final Disk disk = new Disk(new DrivesTree(MACHINE, List.of("C:")), Page::onHeap, _ -> {}, 0);
 
     @Test
     void drivesAreDirectoriesBesideThoseOfLinux() {

@@ -55,7 +55,7 @@ public final class HeapWatch {
     /** Returns the size of the heap, and what to do about it. */
     public static String advice() {
         long megabytes = Math.ceilDiv(Runtime.getRuntime().maxMemory(), 64L << 20) * 64;
-        return "the JVM's heap of about " + megabytes + " MB is full. It holds all nodes and disks of each seed that is"
+        return "the JVM's heap of about " + megabytes + " MB is full. It holds all nodes of each seed that is"
                 + " running. Give the test JVM more with -Xmx" + 4 * megabytes + "m (argLine in Maven, maxHeapSize in"
                 + " Gradle), or run fewer seeds at once with -Ddetsim.parallel=1";
     }

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import jdk.internal.misc.Unsafe;
 import org.jspecify.annotations.Nullable;
 
 /** The record of a run: its trace hash, its counters, and its events, including printed lines. It closes when the test body ends. */
@@ -89,9 +90,14 @@ public final class RunLog {
 
     /** Folds bytes of the calling thread into the trace hash. */
     public void fold(Kind kind, byte[] bytes, int from, int length) {
+        fold(kind, (Object) bytes, Unsafe.ARRAY_BYTE_BASE_OFFSET + from, length);
+    }
+
+    /** Does the same for memory that is addressed as by {@code Unsafe}. */
+    public void fold(Kind kind, @Nullable Object base, long offset, int length) {
         SimThread running = threads.running();
         if (isTraced(running)) {
-            long checksum = trace.fold(kind, bytes, from, length);
+            long checksum = trace.fold(kind, base, offset, length);
             if (kind == Kind.DISK && running != null) {
                 running.process.diskChanges().add(checksum);
             }
