@@ -14,6 +14,9 @@ public interface DetsimBeans {
     /** Begins a new peak with the threads that live now. */
     void resetPeak();
 
+    /** Returns the number of its open file descriptors. */
+    int descriptors();
+
     /** What these threads are doing; null for one that has ended. */
     DetsimThreadStatus[] statuses(Thread[] threads);
 

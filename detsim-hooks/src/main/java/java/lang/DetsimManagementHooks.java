@@ -7,7 +7,6 @@ package java.lang;
 public final class DetsimManagementHooks {
     private static final int CLASSES = 10_000;
     private static final long MACHINE = 4L << 30;
-    private static final int DESCRIPTORS = 64;
     private static final int MOST_DESCRIPTORS = 1 << 20;
     /** The limit of {@code ForkJoinPool.setParallelism}. */
     private static final int MAX_PARALLELISM = 0x7fff;
@@ -82,7 +81,7 @@ public final class DetsimManagementHooks {
 
     /** {@code getOpenFileDescriptorCount}. */
     public static long descriptors(Object bean) {
-        return DESCRIPTORS;
+        return beans().descriptors();
     }
 
     /** {@code getMaxFileDescriptorCount}. */

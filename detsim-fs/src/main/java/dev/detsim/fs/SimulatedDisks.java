@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>What is the same on any machine: files of the host were last changed on 2000-01-01 and belong to the process; users are
  * {@code root} (0) and {@code user} (1000, all processes), the mode mask is 022; disks have 1 TiB, half of it free;
- * {@code /proc} and {@code /sys} do not exist; {@code /dev} has {@code null}, {@code zero}, {@code random},
+ * {@code /sys} does not exist, and {@code /proc} has only {@code self/fd}; {@code /dev} has {@code fd}, {@code null}, {@code zero}, {@code random},
  * {@code urandom}, the last two drawn from the seed, and {@code shm}: a file system in memory, which a loss of power empties, and
  * to which nothing can be renamed. {@code /tmp} and {@code /run} are on the disk, as they are in containers. {@code /etc/hosts}
  * names the hosts of the world, {@code /etc/hostname} the disk's own, and {@code /etc/resolv.conf} a name server there. Disks are

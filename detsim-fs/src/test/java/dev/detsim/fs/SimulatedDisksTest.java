@@ -255,7 +255,7 @@ class SimulatedDisksTest {
         assertThat(disks.files().attributes(new File("/f"))).isEqualTo(3);
         assertThat(disks.files().attributes(new File("/lib"))).isEqualTo(5);
         assertThat(disks.files().attributes(new File("/.none"))).isEqualTo(8);
-        assertThat(disks.files().list(new File("/"))).containsExactlyInAnyOrder("conf", "dev", "f",
+        assertThat(disks.files().list(new File("/"))).containsExactlyInAnyOrder("conf", "dev", "f", "proc", "tmp",
                 "home", "lib");
         assertThat(disks.files().canonicalize("/lib/../none/./x/..")).isEqualTo("/none");
         assertThat(disks.files().delete(new File("/f"))).isTrue();

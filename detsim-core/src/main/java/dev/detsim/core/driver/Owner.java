@@ -18,6 +18,11 @@ public interface Owner {
     default void whenGone(Runnable action) {
     }
 
+    /** Returns the process ID that the program sees. */
+    default long pid() {
+        return 1;
+    }
+
     /** What it has open. */
     default FileTable files() {
         return new FileTable();

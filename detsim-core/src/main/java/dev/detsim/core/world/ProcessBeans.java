@@ -44,6 +44,11 @@ final class ProcessBeans implements DetsimBeans {
     }
 
     @Override
+    public int descriptors() {
+        return process.files().count();
+    }
+
+    @Override
     public Object memoryManagers() {
         return MemoryBeans.managers();
     }

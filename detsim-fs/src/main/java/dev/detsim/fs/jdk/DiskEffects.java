@@ -1,6 +1,7 @@
 package dev.detsim.fs.jdk;
 
 import dev.detsim.core.driver.DriverContext;
+import dev.detsim.core.driver.Owner;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Operation;
 import dev.detsim.core.trace.Payload.DiskCall;
@@ -243,10 +244,10 @@ final class DiskEffects {
     }
 
     /** Notes that it has given back locks. */
-    void unlocked(OpenBy<OpenFile> open, Unlock cause) {
-        world.emit(Kind.DISK, open.process().host().number(),
+    void unlocked(OpenFile file, Owner process, Unlock cause) {
+        world.emit(Kind.DISK, process.host().number(),
                 () -> new DiskCall(cause == Unlock.PROCESS_ENDED ? Effect.CLEANUP : Effect.OTHER,
-                        "unlock " + open.what().name() + cause.reason, pathOf(open.what())));
+                        "unlock " + file.name() + cause.reason, pathOf(file)));
     }
 
     /** Counts a restarted process that reads what an earlier run of it wrote. */

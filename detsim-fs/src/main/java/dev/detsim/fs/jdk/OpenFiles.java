@@ -7,6 +7,7 @@ import dev.detsim.core.trace.SystemCall;
 import dev.detsim.fs.jdk.DiskEffects.Unlock;
 import dev.detsim.fs.model.Descriptors;
 import dev.detsim.fs.model.Errno;
+import dev.detsim.fs.model.Inode;
 import dev.detsim.fs.model.OpenFile;
 import dev.detsim.fs.model.OpenFlags;
 import dev.detsim.fs.model.Opened;
@@ -77,8 +78,8 @@ final class OpenFiles {
     }
 
     private int add(OpenFile file) {
-        disks.process().files().opened();
-        int fd = files.add(new OpenBy<>(file, disks.process()));
+        Inode inode = file.inode();
+        int fd = files.add(OpenBy.open(file, disks.process(), _ -> inode.path() + (inode.links() > 0 ? "" : " (deleted)")));
         disks.faults().opened(fd, file);
         return fd;
     }
@@ -93,7 +94,7 @@ final class OpenFiles {
     void close(int fd) {
         OpenBy<OpenFile> open = files.remove(fd);
         if (open != null) {
-            open.process().files().closed();
+            open.close();
             disks.faults().closed(fd);
             closed(open, Unlock.CLOSED);
         }
@@ -102,7 +103,7 @@ final class OpenFiles {
     /** The JDK gives back the locks of a channel before it closes that: what is left was taken through another one. */
     private void closed(OpenBy<OpenFile> open, Unlock cause) {
         if (open.what().inode() instanceof RegularFile file && file.locks().releaseAll(open.process())) {
-            effects.unlocked(open, cause);
+            effects.unlocked(open.what(), open.process(), cause);
             lockers.released();
         }
     }
@@ -250,7 +251,7 @@ final class OpenFiles {
     void unlock(OpenFile file, long start, long length) {
         if (file.inode() instanceof RegularFile regular) {
             regular.locks().release(disks.process(), start, length);
-            effects.unlocked(new OpenBy<>(file, disks.process()), Unlock.REQUESTED);
+            effects.unlocked(file, disks.process(), Unlock.REQUESTED);
             lockers.released();
         }
     }

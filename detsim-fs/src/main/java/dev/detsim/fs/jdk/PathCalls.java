@@ -205,16 +205,15 @@ final class PathCalls implements DetsimPathCalls {
             return error;
         }
         Disk disk = effects.opening(disks.current(), path);
-        return disks.process().files().hasRoom() ? stream(disk.list(path)) : -Errno.EMFILE;
+        return disks.process().files().hasRoom() ? stream(disk.list(path), path) : -Errno.EMFILE;
     }
 
-    private int stream(Found<List<String>> found) {
+    private int stream(Found<List<String>> found, String path) {
         List<String> names = found.value();
         if (names == null) {
             return found.error();
         }
-        disks.process().files().opened();
-        int handle = streams.add(new OpenBy<>(names.iterator(), disks.process()));
+        int handle = streams.add(OpenBy.open(names.iterator(), disks.process(), _ -> path));
         disks.faults().opened(List.of(handle), null);
         return handle;
     }
@@ -222,11 +221,14 @@ final class PathCalls implements DetsimPathCalls {
     @Override
     public int fdopendir(int fd) {
         OpenFile file = files.get(fd);
-        int handle = file == null ? -Errno.EBADF : stream(disk().list(file.inode()));
-        if (handle >= 0) {
-            files.close(fd);
+        if (file == null) {
+            return -Errno.EBADF;
         }
-        return handle;
+        Found<List<String>> found = disk().list(file.inode());
+        if (found.value() != null) {
+            files.close(fd); // First, so that the stream takes over the descriptor.
+        }
+        return stream(found, file.inode().path());
     }
 
     @Override
@@ -239,7 +241,7 @@ final class PathCalls implements DetsimPathCalls {
     public void closedir(int handle) {
         OpenBy<Iterator<String>> closed = streams.remove(handle);
         if (closed != null) {
-            closed.process().files().closed();
+            closed.close();
             disks.faults().closed(List.of(handle));
         }
     }

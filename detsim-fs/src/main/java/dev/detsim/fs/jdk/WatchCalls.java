@@ -1,5 +1,6 @@
 package dev.detsim.fs.jdk;
 
+import dev.detsim.core.driver.FileTable;
 import dev.detsim.core.driver.Owner;
 import dev.detsim.core.driver.WaitQueue;
 import dev.detsim.fs.model.Descriptors;
@@ -53,13 +54,18 @@ final class WatchCalls implements DetsimWatchCalls {
     }
 
     private static void closed(@Nullable OpenBy<Readable> closed) {
-        if (closed != null && closed.what().inotify != null) {
+        if (closed == null) {
+            return;
+        }
+        closed.close();
+        if (closed.what().inotify != null) {
             closed.what().inotify.close();
         }
     }
 
     private int add(Readable readable) {
-        return open.add(new OpenBy<>(readable, disks.process()));
+        return open.add(OpenBy.open(readable, disks.process(),
+                readable.inotify == null ? FileTable.SOCKET : _ -> "anon_inode:inotify"));
     }
 
     private @Nullable Readable get(int fd) {

@@ -33,6 +33,11 @@ final class Directory extends Inode {
 
         /** The names in the host's directory. */
         Set<String> names();
+
+        /** Returns whether the entries can change at any time, so that the directory must not keep them. */
+        default boolean isLive() {
+            return false;
+        }
     }
 
     Directory parent() {
@@ -51,7 +56,9 @@ final class Directory extends Inode {
         Inode inode = entries.get(entry);
         if (inode == null && underlay != null && !whiteouts.contains(entry)) {
             inode = underlay.look(entry);
-            if (inode != null) {
+            if (inode != null && underlay.isLive()) {
+                inode.entered(this, entry);
+            } else if (inode != null) {
                 enter(entry, inode);
             }
         }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * a system call of Linux, with its checks and errors in its order; {@code now} is the time in nanoseconds since the epoch.
  * Results are 0 or negated errno values unless said otherwise. Paths are absolute.
  *
- * <p>Processes are one ordinary user, who owns everything that the host has. {@code /proc} and {@code /sys} do not exist, and
+ * <p>Processes are one ordinary user, who owns everything that the host has. Its {@code /proc} and {@code /sys} are hidden, and
  * {@code /dev} has {@code null}, {@code zero}, {@code random}, {@code urandom} and {@code shm} only: what else is there depends on the
  * machine.
  */
@@ -53,6 +53,15 @@ public final class Disk {
             nextNumber = next;
         }
         unsynced.syncAll();
+        return this;
+    }
+
+    /** Adds {@code /proc} from a tree of its own, and the link {@code /dev/fd}. */
+    public Disk withProc(HostTree proc) {
+        root.enter("proc", new Overlay(proc, store).live("/proc"));
+        if (root.get("dev") instanceof Directory devices) {
+            devices.enter("fd", new SymbolicLink(Overlay.number("/dev/fd"), "/proc/self/fd", Overlay.HOST_TIME));
+        }
         return this;
     }
 

@@ -70,6 +70,28 @@ final class Overlay {
         }
     }
 
+    /** Returns a read-only directory that asks the host again at each access. */
+    Directory live(String path) {
+        return new Directory(number(path), 0555, HOST_TIME, new Directory.Underlay() {
+            @Override
+            public @Nullable Inode look(String name) {
+                Inode inode = inode(path + "/" + name);
+                return inode instanceof Directory ? live(path + "/" + name) : inode;
+            }
+
+            @Override
+            public Set<String> names() {
+                String[] names = host.list(path);
+                return names == null ? Set.of() : new TreeSet<>(Arrays.asList(names));
+            }
+
+            @Override
+            public boolean isLive() {
+                return true;
+            }
+        });
+    }
+
     /** A new inode for what the host has at a path, or null. */
     @Nullable
     Inode inode(String path) {
@@ -89,7 +111,7 @@ final class Overlay {
     }
 
     /** FNV-1a of the path. */
-    private static long number(String path) {
+    static long number(String path) {
         long h = 0xcbf29ce484222325L;
         for (int i = 0; i < path.length(); i++) {
             h = (h ^ path.charAt(i)) * 0x100000001b3L;

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The open descriptors of all processes of a world, by number. */
@@ -33,13 +34,13 @@ final class Descriptors {
     }
 
     /** The same for one that is no socket, which a process has open. */
-    Descriptor openCounted(Owner process, OpenFile file) throws IOException {
+    Descriptor openCounted(Owner process, OpenFile file, IntFunction<String> target) throws IOException {
         if (!process.files().hasRoom()) {
             throw new IOException(Errno.EMFILE.text());
         }
-        process.files().opened();
+        int number = process.files().opened(target);
         Descriptor opened = open(file);
-        opened.onForget(process.files()::closed);
+        opened.onForget(() -> process.files().closed(number));
         return opened;
     }
 

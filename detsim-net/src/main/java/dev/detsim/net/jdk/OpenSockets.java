@@ -2,6 +2,7 @@ package dev.detsim.net.jdk;
 
 import dev.detsim.core.driver.Calls;
 import dev.detsim.core.driver.DriverContext;
+import dev.detsim.core.driver.FileTable;
 import dev.detsim.core.driver.Host;
 import dev.detsim.core.driver.Owner;
 import dev.detsim.core.driver.Reason;
@@ -20,7 +21,7 @@ import java.net.InetSocketAddress;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,7 +52,8 @@ public final class OpenSockets {
 
     private final Network network;
     private final KernelTimers timers;
-    private final Map<Owner, Set<OpenSocket>> open = new IdentityHashMap<>();
+    /** The sockets of each process, with the numbers of their descriptors. */
+    private final Map<Owner, Map<OpenSocket, Integer>> open = new IdentityHashMap<>();
     private final CalledServers servers = new CalledServers(this);
     /** Made when it is needed first, then moved. */
     private @Nullable TimerEntry timer;
@@ -71,9 +73,9 @@ public final class OpenSockets {
 
     /** Closes everything that {@code process} has open. */
     public void processEnded(Owner process) {
-        Set<OpenSocket> sockets = open.remove(process);
+        Map<OpenSocket, Integer> sockets = open.remove(process);
         if (sockets != null) {
-            sockets.forEach(socket -> socket.processEnded(now()));
+            sockets.keySet().forEach(socket -> socket.processEnded(now()));
             arm();
         }
     }
@@ -202,17 +204,16 @@ public final class OpenSockets {
     }
 
     void opened(Owner process, OpenSocket socket) {
-        process.files().opened();
         context.calls().opened(socket, "socket");
-        open.computeIfAbsent(process, _ -> new LinkedHashSet<>()).add(socket);
+        open.computeIfAbsent(process, _ -> new LinkedHashMap<>()).put(socket, process.files().opened(FileTable.SOCKET));
     }
 
     void closed(Owner process, OpenSocket socket) {
-        process.files().closed();
         context.calls().closed(socket);
-        Set<OpenSocket> sockets = open.get(process);
-        if (sockets != null) {
-            sockets.remove(socket);
+        Map<OpenSocket, Integer> sockets = open.get(process);
+        Integer number = sockets == null ? null : sockets.remove(socket);
+        if (number != null) {
+            process.files().closed(number);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.detsim.net.jdk;
 
+import dev.detsim.core.driver.FileTable;
 import dev.detsim.core.trace.SystemCall;
 import dev.detsim.net.model.Errno;
 import dev.detsim.net.model.ErrnoException;
@@ -14,6 +15,7 @@ import java.net.SocketException;
 import java.net.SocketOption;
 import java.nio.ByteBuffer;
 import java.util.Objects;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import sun.net.ConnectionResetException;
 
@@ -305,19 +307,19 @@ public final class SocketCalls implements DetsimSocketCalls {
     // ---- pipes and selectors
 
     /** Sockets count themselves. */
-    private int openCounted(OpenFile file) throws IOException {
-        return descriptors.openCounted(sockets.process(), file).number();
+    private int openCounted(OpenFile file, IntFunction<String> target) throws IOException {
+        return descriptors.openCounted(sockets.process(), file, target).number();
     }
 
     @Override
     public long pipe() throws IOException {
         Pipe pipe = new Pipe(Pipe.PAGES);
-        return (long) openCounted(pipe.source()) << 32 | openCounted(pipe.sink());
+        return (long) openCounted(pipe.source(), FileTable.PIPE) << 32 | openCounted(pipe.sink(), FileTable.PIPE);
     }
 
     @Override
     public int counter() throws IOException {
-        return openCounted(new Counter());
+        return openCounted(new Counter(), _ -> "anon_inode:[eventfd]");
     }
 
     @Override
@@ -333,7 +335,7 @@ public final class SocketCalls implements DetsimSocketCalls {
 
     @Override
     public int epoll() throws IOException {
-        return openCounted(new Epoll(sockets));
+        return openCounted(new Epoll(sockets), _ -> "anon_inode:[eventpoll]");
     }
 
     @Override
