@@ -149,16 +149,6 @@ public final class DetsimWindowsFileHooks {
         return new File(path.toString());
     }
 
-    /** {@code TempFileHelper.tmpdir}. */
-    public static Path temporaryPath(Path real) {
-        return DetsimFileHooks.hasDisk() ? Path.of("/tmp") : real;
-    }
-
-    /** {@code File.TempDirectory.TMPDIR}. */
-    public static File temporaryFile(File real) {
-        return DetsimFileHooks.hasDisk() ? new File("/tmp") : real;
-    }
-
     /** {@code TempFileHelper.isPosix}. */
     public static boolean isPosix(boolean real) {
         return real || DetsimFileHooks.hasDisk();

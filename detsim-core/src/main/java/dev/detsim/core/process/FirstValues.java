@@ -1,6 +1,8 @@
 package dev.detsim.core.process;
 
+import java.io.File;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.security.NoSuchAlgorithmException;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -41,6 +43,8 @@ final class FirstValues {
             // The JVM sets these two to null when it begins to shut down, and simulations may still run then.
             case "java/lang/ApplicationShutdownHooks.hooks" -> new IdentityHashMap<>();
             case "java/io/DeleteOnExitHook.files" -> new LinkedHashSet<>();
+            case "java/io/File$TempDirectory.TMPDIR" -> new File(settings.temporaryDirectory());
+            case "java/nio/file/TempFileHelper.tmpdir" -> Path.of(settings.temporaryDirectory());
             case "java/lang/ProcessHandleImpl.current" -> SimProcess.handleOf(process.pid());
             case "java/util/Locale.defaultLocale", "java/util/Locale.defaultDisplayLocale",
                     "java/util/Locale.defaultFormatLocale" ->

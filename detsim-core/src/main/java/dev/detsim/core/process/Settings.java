@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * are read from there. All other properties are those of the JVM around.
  */
 public final class Settings {
+    private static final String TMP = "/tmp";
     private static final Map<String, String> FIXED = Map.ofEntries(Map.entry("user.name", "user"),
             Map.entry("user.home", "/home/user"), Map.entry("os.version", "6.1.0"),
             Map.entry("java.vm.info", "mixed mode, sharing"), Map.entry("java.vm.compressedOopsMode", "Zero based"),
@@ -26,7 +27,7 @@ public final class Settings {
             Map.entry("stdin.encoding", "UTF-8"), Map.entry("stdout.encoding", "UTF-8"),
             Map.entry("stderr.encoding", "UTF-8"), Map.entry("sun.jnu.encoding", "UTF-8"),
             Map.entry("java.library.path", "/usr/java/packages/lib:/usr/lib64:/lib64:/lib:/usr/lib"),
-            Map.entry("line.separator", "\n"), Map.entry("file.separator", "/"), Map.entry("java.io.tmpdir", "/tmp"),
+            Map.entry("line.separator", "\n"), Map.entry("file.separator", "/"), Map.entry("java.io.tmpdir", TMP),
             Map.entry("sun.management.compiler", "HotSpot 64-Bit Tiered Compilers"));
     /** Properties that depend on the launcher, or on the tool that started the JVM. */
     private static final List<String> LEFT_OUT = List.of("surefire.", "sun.java.launcher", "jdk.launcher.",
@@ -121,6 +122,11 @@ public final class Settings {
         Map<String, String> all = new TreeMap<>(environment);
         all.putIfAbsent("LANG", region().lang());
         return Collections.unmodifiableMap(all);
+    }
+
+    /** Returns {@code java.io.tmpdir} as a process starts with it. The JDK ignores later changes. */
+    String temporaryDirectory() {
+        return properties.getOrDefault("java.io.tmpdir", TMP);
     }
 
     Properties properties() {

@@ -25,7 +25,9 @@ record NamesInFiles(HostTree tree, DriverContext world, Host host) implements Ho
     /** Where Windows has it, below a directory that programs ask the environment for, with letters of any size. */
     private static final String ON_WINDOWS = "/system32/drivers/etc/hosts";
     /** Nodes see these as directories, so that their paths are the same as on Linux. */
-    private static final List<String> LINKS_ON_MACOS = List.of(DIRECTORY, "/tmp", "/var");
+    private static final List<String> LINKS_ON_MACOS = List.of(DIRECTORY, "/var");
+    /** The default of {@code java.io.tmpdir}, which nodes have even if the machine has not. */
+    private static final String TMP = "tmp";
     private static final List<String> NAMES = List.of("hostname", "hosts", "resolv.conf");
 
     /** What such a file says, else null. New hosts come last: bytes that were read before stay where they were. */
@@ -48,14 +50,16 @@ record NamesInFiles(HostTree tree, DriverContext world, Host host) implements Ho
     public @Nullable HostEntry look(String path) {
         byte[] own = bytes(path);
         HostEntry entry = own == null ? tree.look(path) : new HostEntry.HostFile(own.length, false);
-        return entry instanceof HostEntry.HostLink && LINKS_ON_MACOS.contains(path) ? HostEntry.DIRECTORY : entry;
+        boolean isLinkOnMacos = entry instanceof HostEntry.HostLink && LINKS_ON_MACOS.contains(path);
+        return isLinkOnMacos || path.equals("/" + TMP) ? HostEntry.DIRECTORY : entry;
     }
 
     @Override
     public String @Nullable [] list(String path) {
         String[] names = tree.list(path);
-        return names == null || !path.equals(DIRECTORY)
-                ? names : Stream.concat(Arrays.stream(names), NAMES.stream()).distinct().toArray(String[]::new);
+        List<String> added = path.equals(DIRECTORY) ? NAMES : path.equals("/") ? List.of(TMP) : List.of();
+        return names == null || added.isEmpty()
+                ? names : Stream.concat(Arrays.stream(names), added.stream()).distinct().toArray(String[]::new);
     }
 
     @Override
