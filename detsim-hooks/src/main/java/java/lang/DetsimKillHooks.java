@@ -59,6 +59,19 @@ public final class DetsimKillHooks {
         endIfDying();
     }
 
+    /**
+     * The constructor of {@code IllegalMonitorStateException}. A kill ends {@code Condition.await} without the lock, so the {@code finally}
+     * block around it fails. That exception must not replace the kill: the JDK and shared classes, such as JUnit's, would handle it.
+     */
+    public static void lacksLock(Object exception) {
+        endIfDying();
+    }
+
+    /** The same with a message, as for a read lock. */
+    public static void lacksReadLock(Object exception, String message) {
+        endIfDying();
+    }
+
     /** {@code CompletableFuture.postComplete}: what depends on the future is not run. */
     public static boolean tellsNobody(Object future) {
         return isDying();
