@@ -1,5 +1,6 @@
 package java.lang;
 
+import java.lang.invoke.MethodType;
 import java.util.List;
 import jdk.internal.misc.Unsafe;
 import jdk.internal.vm.annotation.DontInline;
@@ -88,6 +89,7 @@ public final class DetsimHashes {
     public static void findMonitors() {
         if (monitors == null) {
             monitors = new Monitors();
+            overrides(String.class);
         }
     }
 
@@ -125,11 +127,9 @@ public final class DetsimHashes {
     private static boolean overrides(Class<?> c) {
         DetsimMode.enterReal();
         try {
-            boolean overrides = c.getMethod("hashCode").getDeclaringClass() != Object.class;
+            boolean overrides = DetsimOverrides.overrides(c, Object.class, "hashCode", MethodType.methodType(int.class));
             (overrides ? OVERRIDING : PLAIN).add(c);
             return overrides;
-        } catch (NoSuchMethodException e) {
-            throw new InternalError(e);
         } finally {
             DetsimMode.exitReal();
         }

@@ -150,6 +150,8 @@ public final class DetsimOldObjects {
                 }
             }
             return c.getSuperclass() == Object.class;
+        } catch (LinkageError fieldTypeIsMissing) {
+            return false;
         } finally {
             DetsimMode.exitReal();
         }

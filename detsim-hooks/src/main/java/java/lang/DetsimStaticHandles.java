@@ -7,7 +7,6 @@ import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.VarHandle;
-import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Modifier;
 
@@ -62,13 +61,19 @@ public final class DetsimStaticHandles {
         return Access.TRUSTED.findStatic(holder, "get", MethodType.methodType(holder));
     }
 
-    private static boolean isOfProcess(DetsimHolder holder, String name, Class<?> type) {
-        for (Field own : holder.getClass().getDeclaredFields()) {
-            if (own.getName().equals(name) && own.getType() == type && !Modifier.isStatic(own.getModifiers())) {
-                return true;
-            }
+    /** Returns whether a holder has a static field of its class. Reflection would load the types of all other fields too. */
+    static boolean isOfProcess(DetsimHolder holder, String name, Class<?> type) {
+        if (DetsimMembers.offsetIfPresent(holder.getClass(), name) == 0) {
+            return false;
         }
-        return false;
+        DetsimMode.enterReal();
+        try {
+            return Access.TRUSTED.findGetter(holder.getClass(), name, type) != null;
+        } catch (ReflectiveOperationException hasOtherTypeOrIsStatic) {
+            return false;
+        } finally {
+            DetsimMode.exitReal();
+        }
     }
 
     /**

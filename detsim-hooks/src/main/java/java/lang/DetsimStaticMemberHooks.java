@@ -62,29 +62,16 @@ public final class DetsimStaticMemberHooks {
         return name.startsWith(METHOD_REFERENCE) && name.indexOf('$', METHOD_REFERENCE.length()) < 0;
     }
 
-    /** The field of the holder that stands for a static field, or null if that is shared. */
-    static Field fieldOf(Field field) {
-        DetsimHolder holder = Modifier.isStatic(field.getModifiers()) ? DetsimHolders.of(field.getDeclaringClass())
-                : null;
-        if (holder != null) {
-            for (Field own : holder.getClass().getDeclaredFields()) {
-                if (own.getName().equals(field.getName()) && own.getType() == field.getType()
-                        && !Modifier.isStatic(own.getModifiers())) {
-                    return own;
-                }
-            }
-        }
-        return null;
-    }
-
-    /** Guard of {@link #offset}. */
+    /** Guard of {@link #offset}: whether each process has its own value of a field. */
     public static boolean isOfProcess(Field field) {
-        return DetsimClasses.on && fieldOf(field) != null;
+        DetsimHolder holder = DetsimClasses.on && Modifier.isStatic(field.getModifiers())
+                ? DetsimHolders.of(field.getDeclaringClass()) : null;
+        return holder != null && DetsimStaticHandles.isOfProcess(holder, field.getName(), field.getType());
     }
 
     /** {@code sun.misc.Unsafe.staticFieldOffset}. */
     public static long offset(Object unsafe, Field field) {
-        return U.objectFieldOffset(fieldOf(field));
+        return U.objectFieldOffset(DetsimHolders.of(field.getDeclaringClass()).getClass(), field.getName());
     }
 
     /** {@code sun.misc.Unsafe.staticFieldBase}; null for the real one. */

@@ -7,6 +7,7 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodType;
 
 /** The hooks of {@code FileInputStream}, {@code FileOutputStream} and {@code RandomAccessFile}. */
 public final class DetsimStreamHooks {
@@ -187,10 +188,10 @@ public final class DetsimStreamHooks {
                 : file.getFilePointer();
     }
 
-    private static boolean inheritsPosition(Class<?> type) throws NoSuchMethodException {
+    private static boolean inheritsPosition(Class<?> type) {
         DetsimMode.enterReal();
         try {
-            return type.getMethod("getFilePointer").getDeclaringClass() == RandomAccessFile.class;
+            return !DetsimOverrides.overrides(type, RandomAccessFile.class, "getFilePointer", MethodType.methodType(long.class));
         } finally {
             DetsimMode.exitReal();
         }

@@ -62,6 +62,9 @@ final class DetsimValueClasses {
             boolean isValue = isValue(type, DEPTH);
             (isValue ? VALUES : OTHERS).add(type);
             return isValue;
+        } catch (LinkageError fieldTypeIsMissing) {
+            OTHERS.add(type);
+            return false;
         } finally {
             DetsimMode.exitReal();
         }

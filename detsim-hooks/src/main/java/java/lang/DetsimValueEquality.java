@@ -1,6 +1,7 @@
 package java.lang;
 
 import dev.detsim.hooks.Nullable;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -54,7 +55,7 @@ final class DetsimValueEquality {
     private static boolean haveEqualFields(Object one, Object other, int depth) throws ReflectiveOperationException {
         Class<?> type = one.getClass();
         boolean definesEquality =
-                !type.isRecord() && type.getMethod("equals", Object.class).getDeclaringClass() != Object.class;
+                !type.isRecord() && DetsimOverrides.overrides(type, Object.class, "equals", MethodType.methodType(boolean.class, Object.class));
         boolean hasFields = false;
         for (Class<?> declaring = type; declaring != null; declaring = declaring.getSuperclass()) {
             for (Field field : declaring.getDeclaredFields()) {

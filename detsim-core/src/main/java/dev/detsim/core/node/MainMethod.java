@@ -13,8 +13,9 @@ record MainMethod(Method method) {
     /** That of a class; an error that names the class if it has none. */
     static MainMethod of(Class<?> mainClass) {
         try {
-            Method m = mainClass.getDeclaredMethod("main", String[].class);
-            if (Modifier.isStatic(m.getModifiers()) && Modifier.isPublic(m.getModifiers())) {
+            // Like the launcher, this loads no class that only private methods name.
+            Method m = mainClass.getMethod("main", String[].class);
+            if (Modifier.isStatic(m.getModifiers())) {
                 m.setAccessible(true);
                 return new MainMethod(m);
             }

@@ -49,11 +49,11 @@ public final class FieldHandles {
         return found;
     }
 
-    /** Another JDK may have other members: then such writes are not seen. */
+    /** Another JDK may have other members, and the type of a field may be missing: then such writes are not seen. */
     private static Optional<Field> find(Object handle) {
         try {
             return handle instanceof VarHandle var ? ofVarHandle(var) : ofUpdater(handle);
-        } catch (InternalError unknown) {
+        } catch (InternalError | LinkageError unknown) {
             return Optional.empty();
         }
     }

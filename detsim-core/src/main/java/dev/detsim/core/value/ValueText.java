@@ -1,5 +1,6 @@
 package dev.detsim.core.value;
 
+import java.lang.reflect.RecordComponent;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -107,7 +108,13 @@ public final class ValueText {
 
     private String components(Object value, int depth) {
         Class<?> type = value.getClass();
-        return Stream.of(type.getRecordComponents())
+        RecordComponent[] parts;
+        try {
+            parts = type.getRecordComponents();
+        } catch (LinkageError typeIsMissing) {
+            return name(value);
+        }
+        return Stream.of(parts)
                 .map(part -> part.getName() + "="
                         + text(FieldReader.read(value, type, part.getName(), part.getType()), depth))
                 .collect(Collectors.joining(", ", ObjectNames.of(type) + "[", "]"));

@@ -2,9 +2,7 @@ package dev.detsim.core.world;
 
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.world.diagnostics.RunLog;
-import java.lang.invoke.MethodHandles.Lookup;
 import java.lang.invoke.MethodType;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A run's warnings about the class loaders that its processes have created.
@@ -19,8 +17,6 @@ final class LoaderWarnings {
     private static final String LOAD_CLASS = "loadClass";
 
     private final RunLog log;
-    /** The class of the latest loader that does not override {@code loadClass(String)}. The lookup is slow. */
-    private @Nullable Class<?> plainLoader;
 
     LoaderWarnings(RunLog log) {
         this.log = log;
@@ -61,18 +57,8 @@ final class LoaderWarnings {
                 .walk(frames -> frames.anyMatch(frame -> frame.getMethodName().equals(LOAD_CLASS)));
     }
 
-    /** {@code Class.getMethod} would load the classes in the signatures of all public methods, perhaps with another loader of the process. */
-    private boolean overridesLoadClass(Class<?> loader) {
-        if (loader.getClassLoader() == null || loader == plainLoader) {
-            return false;
-        }
-        try {
-            var jdk = (Lookup) DetsimModules.open(Lookup.class.getDeclaredField("IMPL_LOOKUP")).get(null);
-            var method = jdk.findVirtual(loader, LOAD_CLASS, MethodType.methodType(Class.class, String.class));
-            plainLoader = jdk.revealDirect(method).getDeclaringClass() == ClassLoader.class ? loader : null;
-            return plainLoader == null;
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("cannot find loadClass(String) in [" + loader.getName() + "]", e);
-        }
+    private static boolean overridesLoadClass(Class<?> loader) {
+        return loader.getClassLoader() != null && DetsimOverrides.overrides(loader, ClassLoader.class, LOAD_CLASS,
+                MethodType.methodType(Class.class, String.class));
     }
 }

@@ -93,9 +93,13 @@ public final class ProjectCode {
 
     /** Returns the top-level or static class that an inner class belongs to. */
     private static Class<?> outerOf(Class<?> type) {
-        Class<?> enclosing = type.getEnclosingClass();
-        return enclosing == null || (type.isMemberClass() && Modifier.isStatic(type.getModifiers())) ? type
-                : outerOf(enclosing);
+        try {
+            Class<?> enclosing = type.getEnclosingClass();
+            return enclosing == null || (type.isMemberClass() && Modifier.isStatic(type.getModifiers())) ? type
+                    : outerOf(enclosing);
+        } catch (LinkageError enclosingClassIsUnusable) {
+            return type;
+        }
     }
 
     private static boolean hasOnlyTests(String urlPath) {
