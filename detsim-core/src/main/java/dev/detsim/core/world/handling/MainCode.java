@@ -163,7 +163,7 @@ final class MainCode {
             }
             boolean isOwn = OwnClasses.contain(type.getProtectionDomain());
             if (isOwn || names.include(name, ProjectCode.outputOf(type))) {
-                return project.isTest(type) || ProjectCode.isInJarOfTests(type) ? Role.TEST : Role.MAIN;
+                return ProjectCode.isCompiledAsTest(type) || project.isTest(type) ? Role.TEST : Role.MAIN;
             } else if (ProjectCode.isInJarOfTests(type)) {
                 return Role.TEST;
             }

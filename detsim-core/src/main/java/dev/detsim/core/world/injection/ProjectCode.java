@@ -73,7 +73,12 @@ public final class ProjectCode {
 
     /** Returns whether such a class comes from a jar of tests. */
     public static boolean isInJarOfTests(Class<?> type) {
-        return outputOf(type).endsWith(".jar") && isNamedForTests(new File(outputOf(type)));
+        return outputOf(type).endsWith(".jar") && isCompiledAsTest(type);
+    }
+
+    /** Returns whether such a class comes from a directory or a jar that is named for tests, such as {@code test-classes}. */
+    public static boolean isCompiledAsTest(Class<?> type) {
+        return isNamedForTests(new File(outputOf(type)));
     }
 
     /** Returns whether one of the project's classes is test code. */
