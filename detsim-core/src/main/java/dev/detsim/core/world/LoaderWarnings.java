@@ -47,7 +47,7 @@ final class LoaderWarnings {
     }
 
     private void mayDiverge(String loader, String reason) {
-        log.count(CounterNames.compilerWarning("a replay may diverge, because the optimizing JIT compiler can call"
+        log.count(CounterNames.compilerWarning("A replay may diverge, because the optimizing JIT compiler can call"
                 + " the class loader %s at any moment, and that loader " + reason
                 + ". Run the test with -XX:TieredStopAtLevel=1", loader), 1);
     }

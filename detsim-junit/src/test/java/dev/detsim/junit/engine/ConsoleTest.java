@@ -46,8 +46,8 @@ class ConsoleTest {
                 Map.of("escapes: reads a key", 1L, "wake-ups from outside", 2L));
         run();
         assertThat(bench.err()).contains(
-                "\ndetsim: warning: some calls ran outside the simulation, so a replay may diverge: [reads a key]\n",
-                "\ndetsim: warning: real threads woke simulated threads 40 times, so a replay may diverge\n");
+                "\ndetsim: warning: some calls ran outside the simulation: [reads a key]\n",
+                "\ndetsim: warning: real threads woke simulated threads 40 times\n");
     }
 
     @Test

@@ -59,7 +59,7 @@ public final class CheckReport {
         var text = new StringJoiner("\n");
         text.add(TITLE.formatted(seed, ReplayStatus.outcome(mismatch.first()), mismatch.where(),
                 ReplayStatus.outcome(mismatch.other())));
-        OverflowNotice.of(mismatch.first()).or(() -> OverflowNotice.of(mismatch.other())).ifPresent(text::add);
+        ReplayRisks.of(mismatch.first()).or(() -> ReplayRisks.of(mismatch.other())).ifPresent(text::add);
         text.add(Parting.of(mismatch.divergence(), mismatch.first(), mismatch.other()));
         text.add(again(mismatch));
         text.add("Environment fingerprint: " + fingerprint);

@@ -20,13 +20,18 @@ final class GapNotice {
     }
 
     static List<String> lines(List<String> notes) {
+        return sentences(notes).stream().map(SweepWarnings.PREFIX::concat).toList();
+    }
+
+    /** Returns each sentence of these notes once, with all its subjects. */
+    static List<String> sentences(List<String> notes) {
         Map<String, List<String>> places = new TreeMap<>();
         for (var note : notes) {
             var end = note.indexOf('\n');
             places.computeIfAbsent(note.substring(0, end), _ -> new ArrayList<>()).add(note.substring(end + 1));
         }
         return places.entrySet().stream()
-                .map(cause -> SweepWarnings.PREFIX + cause.getKey().replace("%s", named(cause.getValue())))
+                .map(cause -> cause.getKey().replace("%s", named(cause.getValue())))
                 .toList();
     }
 

@@ -15,13 +15,13 @@ final class OverflowNotice {
     static Optional<String> of(RunResult run) {
         return run.counters().keySet().stream().filter(name -> name.startsWith(CounterNames.STACK_OVERFLOW))
                 .map(name -> name.substring(CounterNames.STACK_OVERFLOW.length())).findFirst()
-                .or(() -> run.failure().flatMap(OverflowNotice::amongCauses)).map(OverflowNotice::line);
+                .or(() -> run.failure().flatMap(OverflowNotice::amongCauses))
+                .map(method -> fact(method) + ", so a replay may diverge");
     }
 
-    /** Returns the line for an overflow in this method. */
-    static String line(String method) {
-        return "StackOverflowError in " + Plain.line(method)
-                + ": its depth depends on the JIT compiler, so a replay may diverge";
+    /** Returns the line for an overflow in this method, for a summary. */
+    static String fact(String method) {
+        return "StackOverflowError in " + Plain.line(method) + ": its depth depends on the JIT compiler";
     }
 
     private static Optional<String> amongCauses(Throwable failure) {

@@ -136,7 +136,7 @@ final class ReportText {
         return Stream
                 .of(input, Optional.of("reproduce: " + command),
                         story.symptoms(items > MOST_ITEMS ? items : SymptomSection.MOST_SHOWN), requests(),
-                        OverflowNotice.of(explanation.first()), classification(),
+                        ReplayRisks.of(explanation.first()), classification(),
                         ReplayStatus.divergence(explanation, frames),
                         MissingServers.of(explanation), OldTools.of(explanation.shown().failure()),
                         story.decisiveMoments(Math.clamp(frames, RACING_FRAMES, MOST_RACING_FRAMES)),

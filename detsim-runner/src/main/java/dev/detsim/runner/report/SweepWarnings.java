@@ -23,17 +23,16 @@ final class SweepWarnings {
         var others = Stream.of(IneffectiveFaults.forgiven(tally), neverFired(tally),
                 NeverHeld.line(tally), noEffects(tally), onlyExceptions(tally),
                 escapes(tally), outsideWakeups(tally)).flatMap(Optional::stream);
-        var overflows = suffixes(tally, CounterNames.STACK_OVERFLOW, _ -> true).stream().map(OverflowNotice::line);
+        var overflows = suffixes(tally, CounterNames.STACK_OVERFLOW, _ -> true).stream()
+                .map(OverflowNotice::fact);
         return Stream.of(Stream.concat(impossible, others).map(PREFIX::concat), ofRuns(tally),
                 overflows.map(PREFIX::concat), GapNotice.lines().stream()).flatMap(lines -> lines);
     }
 
     /** Returns the warnings that the runs have given themselves, including those of a fault search. Even a single seed prints them. */
     static Stream<String> ofRuns(Tally tally) {
-        var notes = Stream.concat(everCounted(tally, CounterNames.WARNING),
-                everCounted(tally, CounterNames.COMPILER_WARNING).filter(_ -> JitCompiler.optimizes()));
         return Stream.concat(everCounted(tally, CounterNames.CONTAINER_NOTICE).map(PREFIX::concat),
-                GapNotice.lines(notes.toList()).stream());
+                GapNotice.lines(everCounted(tally, CounterNames.WARNING).toList()).stream());
     }
 
     private static Stream<String> everCounted(Tally tally, String prefix) {
@@ -60,14 +59,14 @@ final class SweepWarnings {
     }
 
     private static Optional<String> escapes(Tally tally) {
-        return listed("some calls ran outside the simulation, so a replay may diverge: ", "; ",
+        return listed("some calls ran outside the simulation: ", "; ",
                 suffixes(tally, CounterNames.ESCAPES, spread -> spread.total() > 0).stream()
                         .map(reason -> "[" + Plain.line(reason) + "]").toList());
     }
 
     private static Optional<String> outsideWakeups(Tally tally) {
         return Optional.ofNullable(tally.counters().get(CounterNames.OUTSIDE_WAKEUPS))
-                .map(wakeups -> "real threads woke simulated threads %s, so a replay may diverge"
+                .map(wakeups -> "real threads woke simulated threads %s"
                         .formatted(Figures.count(wakeups.total(), "time")));
     }
 
