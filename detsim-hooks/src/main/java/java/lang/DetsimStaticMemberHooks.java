@@ -71,7 +71,7 @@ public final class DetsimStaticMemberHooks {
 
     /** {@code sun.misc.Unsafe.staticFieldOffset}. */
     public static long offset(Object unsafe, Field field) {
-        return U.objectFieldOffset(DetsimHolders.of(field.getDeclaringClass()).getClass(), field.getName());
+        return DetsimMembers.offsetIfPresent(DetsimHolders.of(field.getDeclaringClass()).getClass(), field.getName());
     }
 
     /** {@code sun.misc.Unsafe.staticFieldBase}; null for the real one. */

@@ -49,7 +49,7 @@ final class ScratchFile {
 
     /** Returns room for more pages. Call in real mode. */
     Extent newExtent() {
-        if (!quota.hasRoom() || (free.isEmpty() && claims.size() >= nextCollection)) {
+        if (!quota.hasRoom() || (free.isEmpty() && (claims.size() >= nextCollection || size() >= quota.limit()))) {
             collect();
         }
         if (!quota.hasRoom()) {

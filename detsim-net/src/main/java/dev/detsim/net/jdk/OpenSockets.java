@@ -290,12 +290,13 @@ public final class OpenSockets {
     }
 
     private Stream<Map.Entry<Owner, Set<OpenSocket>>> inOrder() {
-        return open.entrySet().stream().sorted(Comparator.comparing(each -> each.getKey().host().number()));
+        return open.entrySet().stream().map(each -> Map.entry(each.getKey(), each.getValue().keySet()))
+                .sorted(Comparator.comparing(each -> each.getKey().host().number()));
     }
 
     /** Returns the TCP ports on which a process listens. */
     public Set<Integer> listeningPorts(Owner process) {
-        return open.getOrDefault(process, Set.of()).stream()
+        return open.getOrDefault(process, Map.of()).keySet().stream()
                 .flatMap(socket -> socket instanceof TcpSocket tcp ? tcp.listeningPort().stream() : Stream.empty())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
