@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
@@ -30,8 +31,8 @@ final class LostBytes {
     private int older;
     private long from;
     private long to;
-    /** The number of steps that have reached a page, for the pages that were chosen one by one. */
-    private final TreeMap<Long, Integer> pages = new TreeMap<>();
+    /** The number of steps that have reached a page, for the pages that were chosen one by one, as sorted {@linkplain #key keys}. */
+    private long[] pages = {};
 
     /** Of these steps the file system has recorded so many. */
     LostBytes(List<Step> steps, long durableSize, int recorded, CrashRules rules) {
@@ -63,20 +64,37 @@ final class LostBytes {
 
     /** Lets each page before {@code limit} be written back on its own, after any step from {@code first} on. */
     private void drawPages(int first, long limit, Chance chance) {
-        TreeMap<Long, List<Integer>> versions = new TreeMap<>();
-        for (int i = first; i < newest; i++) {
-            Step step = steps.get(i);
-            if (!step.journaled() && step.from() < limit) {
-                versions.computeIfAbsent(step.from() / PAGE, _ -> new ArrayList<>()).add(i);
-            }
-        }
+        long[] writes = IntStream.range(first, newest).filter(i -> !steps.get(i).journaled() && steps.get(i).from() < limit)
+                .mapToLong(i -> key(steps.get(i).from() / PAGE, i)).toArray();
+        Arrays.sort(writes);
         // The middle value is the rarest one for a seed.
-        if (versions.size() > 1 && chance.between(0, 2) == 1) {
-            versions.forEach((page, before) -> {
-                int kept = chance.between(0, before.size());
-                pages.put(page, kept == before.size() ? newest : before.get(kept));
-            });
+        if (writes.length > 0 && pageOf(writes[0]) != pageOf(writes[writes.length - 1]) && chance.between(0, 2) == 1) {
+            int count = 0;
+            for (int start = 0, end = 0; start < writes.length; start = end) {
+                while (end < writes.length && pageOf(writes[end]) == pageOf(writes[start])) {
+                    end++;
+                }
+                int kept = start + chance.between(0, end - start);
+                writes[count++] = kept == end ? key(pageOf(writes[start]), newest) : writes[kept];
+            }
+            pages = Arrays.copyOf(writes, count);
         }
+    }
+
+    /** Packs a page and a step into a number that sorts by page. A map would not fit in the heap for a large file. */
+    private static long key(long page, int step) {
+        return page << Integer.SIZE | step;
+    }
+
+    private static long pageOf(long key) {
+        return key >>> Integer.SIZE;
+    }
+
+    /** Returns the number of steps that have reached a page. */
+    private int stepsOf(long page) {
+        int found = Arrays.binarySearch(pages, key(page, 0));
+        int index = found < 0 ? -found - 1 : found;
+        return index < pages.length && pageOf(pages[index]) == page ? (int) pages[index] : newest;
     }
 
     /** Returns a hash of the length and the bytes that {@link #undo} would leave, without changing the file. */
@@ -191,7 +209,7 @@ final class LostBytes {
     /** New blocks are written whole or not at all. */
     private int version(long at) {
         long unit = at < pagesFor(durableSize) ? at : at / PAGE * PAGE;
-        return Math.min(from <= unit && unit < to ? older : newest, pages.getOrDefault(at / PAGE, newest));
+        return Math.min(from <= unit && unit < to ? older : newest, stepsOf(at / PAGE));
     }
 
     /**

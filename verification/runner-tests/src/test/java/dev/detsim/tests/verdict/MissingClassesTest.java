@@ -74,7 +74,7 @@ class MissingClassesTest {
             class Simulated {
                 Object shared;
                 int count;
-                @Simulation(races = "fail") void cachesAValue(Sim sim) throws Exception {
+                @Simulation void cachesAValue(Sim sim) throws Exception {
                     Runnable fill = () -> { if (shared == null) shared = new Fixed(); };
                     var other = Thread.ofPlatform().start(fill);
                     fill.run();
@@ -106,12 +106,14 @@ class MissingClassesTest {
         Files.delete(home.resolve("classes/sample/Absent.class"));
         var correct = Build.of(home, List.of("sample.Correct"));
         var results = Build.runInChildJvm(classPath, List.of(correct.with("all=true", "seeds=3", "races="), correct,
-                Build.of(home, List.of("sample.Simulated#startsAMainClass")).with("seeds=1"),
-                Build.of(home, List.of("sample.Simulated#cachesAValue", "sample.Simulated#losesAnUpdate"))
-                        .with("seeds=200", "explain=", "races=", "parallel=1")));
-        assertThat(results.getFirst().expectStatus(0).console()).contains("4 tests simulated");
+                Build.of(home, List.of("sample.Simulated#startsAMainClass", "sample.Simulated#cachesAValue"))
+                        .with("seeds=3", "races="),
+                Build.of(home, List.of("sample.Simulated#losesAnUpdate"))
+                        .with("seeds=200", "explain=", "parallel=1")));
+        assertThat(results.getFirst().expectStatus(0).console()).contains("Correct: ran 3 of 3 seeds")
+                .doesNotContain("without simulation");
         results.get(1).expectStatus(0);
-        results.get(2).expectStatus(0);
+        assertThat(results.get(2).expectStatus(0).output()).doesNotContain("Absent");
         assertThat(results.getLast().expectStatus(1).output()).contains("an update is lost", "Simulated.count")
                 .doesNotContain("Absent");
     }
