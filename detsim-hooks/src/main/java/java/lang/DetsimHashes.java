@@ -127,7 +127,8 @@ public final class DetsimHashes {
     private static boolean overrides(Class<?> c) {
         DetsimMode.enterReal();
         try {
-            boolean overrides = DetsimOverrides.overrides(c, Object.class, "hashCode", MethodType.methodType(int.class));
+            boolean overrides =
+                    DetsimOverrides.overrides(c, Object.class, "hashCode", MethodType.methodType(int.class));
             (overrides ? OVERRIDING : PLAIN).add(c);
             return overrides;
         } finally {

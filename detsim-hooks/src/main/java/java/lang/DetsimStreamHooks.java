@@ -191,7 +191,8 @@ public final class DetsimStreamHooks {
     private static boolean inheritsPosition(Class<?> type) {
         DetsimMode.enterReal();
         try {
-            return !DetsimOverrides.overrides(type, RandomAccessFile.class, "getFilePointer", MethodType.methodType(long.class));
+            return !DetsimOverrides.overrides(type, RandomAccessFile.class, "getFilePointer",
+                    MethodType.methodType(long.class));
         } finally {
             DetsimMode.exitReal();
         }

@@ -55,7 +55,8 @@ final class DetsimValueEquality {
     private static boolean haveEqualFields(Object one, Object other, int depth) throws ReflectiveOperationException {
         Class<?> type = one.getClass();
         boolean definesEquality =
-                !type.isRecord() && DetsimOverrides.overrides(type, Object.class, "equals", MethodType.methodType(boolean.class, Object.class));
+                !type.isRecord() && DetsimOverrides.overrides(type, Object.class, "equals",
+                        MethodType.methodType(boolean.class, Object.class));
         boolean hasFields = false;
         for (Class<?> declaring = type; declaring != null; declaring = declaring.getSuperclass()) {
             for (Field field : declaring.getDeclaredFields()) {

@@ -79,7 +79,8 @@ final class OpenFiles {
 
     private int add(OpenFile file) {
         Inode inode = file.inode();
-        int fd = files.add(OpenBy.open(file, disks.process(), _ -> inode.path() + (inode.links() > 0 ? "" : " (deleted)")));
+        int fd = files
+                .add(OpenBy.open(file, disks.process(), _ -> inode.path() + (inode.links() > 0 ? "" : " (deleted)")));
         disks.faults().opened(fd, file);
         return fd;
     }

@@ -64,11 +64,10 @@ final class LostBytes {
 
     /** Lets each page before {@code limit} be written back on its own, after any step from {@code first} on. */
     private void drawPages(int first, long limit, Chance chance) {
-        long[] writes = IntStream.range(first, newest).filter(i -> !steps.get(i).journaled() && steps.get(i).from() < limit)
-                .mapToLong(i -> key(steps.get(i).from() / PAGE, i)).toArray();
-        Arrays.sort(writes);
+        boolean hasSeveral = writes(first, limit).map(LostBytes::pageOf).distinct().limit(2).count() > 1;
         // The middle value is the rarest one for a seed.
-        if (writes.length > 0 && pageOf(writes[0]) != pageOf(writes[writes.length - 1]) && chance.between(0, 2) == 1) {
+        if (hasSeveral && chance.between(0, 2) == 1) {
+            long[] writes = writes(first, limit).sorted().toArray();
             int count = 0;
             for (int start = 0, end = 0; start < writes.length; start = end) {
                 while (end < writes.length && pageOf(writes[end]) == pageOf(writes[start])) {
@@ -79,6 +78,12 @@ final class LostBytes {
             }
             pages = Arrays.copyOf(writes, count);
         }
+    }
+
+    /** Returns the keys of the steps from {@code first} on that have written before {@code limit}. */
+    private LongStream writes(int first, long limit) {
+        return IntStream.range(first, newest).filter(i -> !steps.get(i).journaled() && steps.get(i).from() < limit)
+                .mapToLong(i -> key(steps.get(i).from() / PAGE, i));
     }
 
     /** Packs a page and a step into a number that sorts by page. A map would not fit in the heap for a large file. */

@@ -106,7 +106,8 @@ final class Overlay {
     }
 
     private RegularFile file(String path, HostEntry.HostFile file) {
-        Content content = new Content(store, (position, to, length) -> host.read(path, position, to, length), file.size());
+        Content content =
+                new Content(store, (position, to, length) -> host.read(path, position, to, length), file.size());
         return new RegularFile(number(path), file.executable() ? 0755 : 0644, content, path);
     }
 

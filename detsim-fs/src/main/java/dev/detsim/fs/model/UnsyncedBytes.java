@@ -165,7 +165,8 @@ final class UnsyncedBytes {
     /** Returns the durable form of the pages with these numbers. */
     private Map<Long, Page> pagesOnDisk(List<Long> numbers) {
         Map<Long, Page> pages = new TreeMap<>();
-        numbers.forEach(number -> pages.computeIfAbsent(number, _ -> content.copy(number * Content.PAGE, Content.PAGE)));
+        numbers.forEach(
+                number -> pages.computeIfAbsent(number, _ -> content.copy(number * Content.PAGE, Content.PAGE)));
         for (Step step : steps.reversed()) {
             Page page = !step.cuts() && step.from < step.to ? pages.get(step.from / Content.PAGE) : null;
             if (page != null) {

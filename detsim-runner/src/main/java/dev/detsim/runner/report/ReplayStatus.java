@@ -29,7 +29,7 @@ final class ReplayStatus {
     private static String cause(RunResult run) {
         return OverflowNotice.of(run).isPresent() ? "The likely cause is the depth of the stack overflow."
                 : ReplayRisks.of(run).isPresent() ? "The likely cause is named above."
-                : "Something that detsim does not control affected the run. That is a bug in detsim, unless your code leaves the simulation.";
+                        : "Something that detsim does not control affected the run. That is a bug in detsim, unless your code leaves the simulation.";
     }
 
     /** Returns the line with the result of the replay and the identity of the run. */

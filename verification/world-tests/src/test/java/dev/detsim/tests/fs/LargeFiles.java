@@ -51,9 +51,11 @@ final class LargeFiles {
         Path file = write(directory.resolve("file"), MEGABYTES * 8, 1);
         var sums = new ArrayList<>(List.of(checksum(file), checksum(write(file, MEGABYTES * 8, 2))));
         Path copy = directory.resolve("copy");
-        try (var from = FileChannel.open(file, READ, WRITE); var to = FileChannel.open(copy, CREATE, WRITE);
+        try (var from = FileChannel.open(file, READ, WRITE);
+                var to = FileChannel.open(copy, CREATE, WRITE);
                 var arena = Arena.ofConfined()) {
-            ByteBuffer mapped = from.map(FileChannel.MapMode.READ_WRITE, 0, from.size(), arena).asByteBuffer().put(77 * MB, (byte) 7);
+            ByteBuffer mapped = from.map(FileChannel.MapMode.READ_WRITE, 0, from.size(), arena).asByteBuffer()
+                    .put(77 * MB, (byte) 7);
             to.write(new ByteBuffer[] {mapped.slice(MB, mapped.capacity() - MB), mapped.slice(0, MB)});
             to.force(true);
         }

@@ -19,7 +19,8 @@ class LargeFilesTest {
                 .run().succeeded();
         String use = LargeFiles.simulatedUse();
         assertThat(use).startsWith(LargeFiles.use(home).toString());
-        assertThat(lines).contains("use: " + use).filteredOn(("power: " + LargeFiles.powerFailure())::equals).hasSize(2);
+        assertThat(lines).contains("use: " + use).filteredOn(("power: " + LargeFiles.powerFailure())::equals)
+                .hasSize(2);
         assertThat(lines).filteredOn(line -> line.startsWith("limit: ")).singleElement().asString()
                 .contains("EscapeError", "MB in the files of all running seeds", "raise -Xmx");
         assertThat(temporary).isEmptyDirectory();
