@@ -3,6 +3,7 @@ package dev.detsim.fs.jdk;
 import dev.detsim.fs.model.Page;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.function.Consumer;
 
 /** A page in a {@link ScratchFile}. */
 final class FilePage implements Page {
@@ -31,5 +32,12 @@ final class FilePage implements Page {
         Arrays.fill(extent.bytes(), first, offset, (byte) 0);
         extent.transfer(index, first, offset + length, true);
         filled = Math.max(filled, offset + length);
+    }
+
+    @Override
+    public void fill(Consumer<ByteBuffer> source) {
+        ByteBuffer bytes = ByteBuffer.allocate(SIZE);
+        source.accept(bytes);
+        write(0, SIZE, bytes.clear());
     }
 }

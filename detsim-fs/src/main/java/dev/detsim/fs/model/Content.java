@@ -140,10 +140,8 @@ final class Content {
 
     /** Returns a new page with {@code length} bytes from {@code position} on, and zeros for those behind the end. */
     Page copy(long position, int length) {
-        ByteBuffer bytes = ByteBuffer.allocate(length);
-        read(position, bytes);
         Page copy = store.allocate(length);
-        copy.write(0, length, bytes.clear());
+        copy.fill(bytes -> read(position, bytes));
         return copy;
     }
 

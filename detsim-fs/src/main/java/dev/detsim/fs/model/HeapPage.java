@@ -1,6 +1,7 @@
 package dev.detsim.fs.model;
 
 import java.nio.ByteBuffer;
+import java.util.function.Consumer;
 
 /** A page in a byte array. */
 final class HeapPage implements Page {
@@ -18,5 +19,10 @@ final class HeapPage implements Page {
     @Override
     public void write(int offset, int length, ByteBuffer from) {
         from.get(bytes, offset, length);
+    }
+
+    @Override
+    public void fill(Consumer<ByteBuffer> source) {
+        source.accept(ByteBuffer.wrap(bytes));
     }
 }

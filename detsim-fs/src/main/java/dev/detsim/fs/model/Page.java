@@ -1,6 +1,7 @@
 package dev.detsim.fs.model;
 
 import java.nio.ByteBuffer;
+import java.util.function.Consumer;
 
 /** A block of at most {@link #SIZE} bytes of a file, which start as zeros. */
 public interface Page {
@@ -12,6 +13,9 @@ public interface Page {
 
     /** Replaces {@code length} bytes, starting at {@code offset}, with the next bytes of a buffer. */
     void write(int offset, int length, ByteBuffer from);
+
+    /** Gives a new page the bytes that {@code source} puts into a buffer of the page's size. */
+    void fill(Consumer<ByteBuffer> source);
 
     /** Returns a new page on the heap. */
     static Page onHeap(int size) {
