@@ -15,6 +15,7 @@ import dev.detsim.core.plan.SavedPlan;
 import dev.detsim.core.run.CapturedState;
 import dev.detsim.core.run.JvmOptions;
 import dev.detsim.core.run.Worlds;
+import dev.detsim.core.trace.ShownThrowable;
 import dev.detsim.core.trace.Survey;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -231,7 +232,7 @@ public final class Simulator {
     }
 
     private AssertionError error(RunResult r, String detail) {
-        Throwable cause = r.failure().orElseThrow();
+        Throwable cause = ShownThrowable.of(r.failure().orElseThrow());
         return new AssertionError("seed " + r.seed() + " failed after " + r.steps() + " steps and "
                 + Duration.ofNanos(r.nanos()) + " of virtual time, trace hash " + Long.toHexString(r.hash()) + detail
                 + (source == null || source.saved().hash().orElse(r.hash()) == r.hash() ? ""

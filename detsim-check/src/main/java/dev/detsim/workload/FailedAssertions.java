@@ -11,6 +11,11 @@ final class FailedAssertions {
     /** Maximum number of chained exceptions that are taken from one exception. A chain can be circular. */
     private static final int LONGEST_CHAIN = 20;
 
+    /** Maximum number of exceptions that are examined. */
+    private static final int MOST = 100_000;
+    /** Hash codes would change the run, so an exception is compared with this many of the first ones, and as many of the latest. */
+    private static final int COMPARED = 128;
+
     private final Runnable onFirst;
     private @Nullable AssertionError first;
 
@@ -21,7 +26,7 @@ final class FailedAssertions {
     /** Throws a failed assertion that is among the causes, suppressed and chained exceptions, at any depth. */
     static void throwFrom(Throwable thrown) {
         var reached = new ArrayList<>(List.of(thrown));
-        for (int i = 0; i < reached.size(); i++) {
+        for (int i = 0; i < Math.min(reached.size(), MOST); i++) {
             var next = reached.get(i);
             if (next instanceof AssertionError assertion) {
                 throw assertion;
@@ -32,8 +37,11 @@ final class FailedAssertions {
                 StreamSupport.stream(chain.spliterator(), false).limit(LONGEST_CHAIN)
                         .filter(Throwable.class::isInstance).map(Throwable.class::cast).forEach(inner::add);
             }
-            inner.removeAll(reached);
-            reached.addAll(inner);
+            if (reached.size() < MOST) {
+                inner.removeAll(reached.subList(0, Math.min(reached.size(), COMPARED)));
+                inner.removeAll(reached.subList(Math.max(0, reached.size() - COMPARED), reached.size()));
+                reached.addAll(inner);
+            }
         }
     }
 

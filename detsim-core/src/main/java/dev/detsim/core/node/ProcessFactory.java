@@ -17,12 +17,15 @@ import dev.detsim.core.trace.Kind;
 import dev.detsim.core.vm.Threads;
 import dev.detsim.core.world.diagnostics.EventLog;
 import dev.detsim.core.world.lifecycle.Processes;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The factory for the processes of a world. It chooses each process's id and limit of open files from the seed. */
 public final class ProcessFactory {
     private final long key;
     private final Region region;
+    private final List<Settings> settings = new ArrayList<>();
     private final StartDate date;
     private final Clock clock;
     private final Threads threads;
@@ -46,7 +49,13 @@ public final class ProcessFactory {
 
     /** Creates a machine whose locale and time zone are chosen from the seed. */
     Machine newMachine(Host host) {
-        return new Machine(host, new Settings(host.name(), region), new NodeClock());
+        settings.add(new Settings(host.name(), region));
+        return new Machine(host, settings.getLast(), new NodeClock());
+    }
+
+    /** Notes the secrets among the system properties that the processes have set. Call it in real mode or after the run. */
+    public void learnSecrets() {
+        List.copyOf(settings).forEach(Settings::learnSecrets);
     }
 
     /** Creates the process of the test body. It has no limit of open files, because it may run the clients of all nodes. */

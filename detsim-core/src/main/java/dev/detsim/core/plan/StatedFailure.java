@@ -6,6 +6,7 @@ import dev.detsim.RunResult;
 import dev.detsim.StuckError;
 import dev.detsim.TimeLimitError;
 import dev.detsim.UncaughtError;
+import dev.detsim.core.secret.Secrets;
 import dev.detsim.core.trace.Location;
 import dev.detsim.core.trace.ProgramFrames;
 import java.util.List;
@@ -58,9 +59,9 @@ public record StatedFailure(String type, String method, String message) {
         return failuresOf(run).findFirst().map(StatedFailure::of);
     }
 
-    /** Returns the statement of an exception. */
+    /** Returns the statement of an exception, without secrets. */
     public static StatedFailure of(Throwable thrown) {
-        return shortened(statedTypeOf(thrown), methodOf(thrown), textOf(thrown));
+        return shortened(statedTypeOf(thrown), methodOf(thrown), Secrets.mask(textOf(thrown)));
     }
 
     /** Returns the failures of a run and of each of its tests, without failed assumptions and missed positions. */
@@ -107,10 +108,14 @@ public record StatedFailure(String type, String method, String message) {
                 : new StatedFailure(type, method, MessagePattern.beginning(UNCAUGHT.matcher(text).replaceFirst("")));
     }
 
-    /** Returns whether an exception is this failure. */
+    /** Returns whether an exception is this failure, whether the statement has its secrets masked or not. */
     public boolean matches(Throwable thrown) {
         return type.equals(statedTypeOf(thrown)) && (method.isEmpty() || method.equals(methodOf(thrown)))
-                && MessagePattern.matches(message, UNCAUGHT.matcher(textOf(thrown)).replaceFirst(""));
+                && (states(textOf(thrown)) || (message.contains(Secrets.MASK) && states(Secrets.mask(textOf(thrown)))));
+    }
+
+    private boolean states(String text) {
+        return MessagePattern.matches(message, UNCAUGHT.matcher(text).replaceFirst(""));
     }
 
     /** Returns the first words of an exception's message without its values; empty if the message only describes the run. */

@@ -3,6 +3,7 @@ package dev.detsim.core.process;
 import static java.util.Objects.requireNonNull;
 
 import dev.detsim.core.command.Answers;
+import dev.detsim.core.secret.Secrets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -48,6 +49,8 @@ public final class Settings {
             "jdk.charset.GB18030", "jdk.nio.maxCachedBufferSize");
     private final Region region;
     private final Answers commands;
+    /** The properties of the node's latest process, if it has used them. All copies share the list. */
+    private final List<Properties> latest;
     private final Map<String, String> properties = new LinkedHashMap<>();
     private final Map<String, String> environment = new TreeMap<>();
 
@@ -55,6 +58,7 @@ public final class Settings {
     public Settings(String host, Region region) {
         this.region = region;
         commands = new Answers();
+        latest = new ArrayList<>();
         environment.put("HOME", "/home/user");
         environment.put("HOSTNAME", host);
         environment.put("LOGNAME", "user");
@@ -65,6 +69,7 @@ public final class Settings {
     private Settings(Settings other) {
         region = other.region;
         commands = other.commands;
+        latest = other.latest;
         properties.putAll(other.properties);
         environment.putAll(other.environment);
     }
@@ -96,6 +101,7 @@ public final class Settings {
                             + " reads it only once. Start the JVM with -D" + key + "=" + text);
         }
         properties.put(key, text);
+        learn(key, text);
     }
 
     /** Sets an environment variable. */
@@ -104,6 +110,21 @@ public final class Settings {
             throw new IllegalArgumentException("environment variable [" + name + "]: expected a name without =");
         }
         environment.put(checked("environment variable", name), given("environment variable", name, value));
+        learn(name, value);
+    }
+
+    private static void learn(String name, String value) {
+        DetsimMode.enterReal();
+        try {
+            Secrets.learnAll(Map.of(name, value));
+        } finally {
+            DetsimMode.exitReal();
+        }
+    }
+
+    /** Tells {@link Secrets} about the properties that the node's latest process has set. Call it in real mode or after the run. */
+    public void learnSecrets() {
+        List.copyOf(latest).forEach(Secrets::learnAll);
     }
 
     private static String checked(String what, @Nullable String name) {
@@ -138,6 +159,8 @@ public final class Settings {
         made.putAll(FIXED);
         made.putAll(region().properties());
         made.putAll(properties);
+        latest.clear();
+        latest.add(made);
         return made;
     }
 

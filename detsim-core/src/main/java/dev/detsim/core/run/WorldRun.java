@@ -9,6 +9,7 @@ import dev.detsim.StuckError;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
+import dev.detsim.core.secret.Secrets;
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.vm.Unblocker;
 import dev.detsim.core.world.World;
@@ -64,6 +65,7 @@ final class WorldRun {
                     a simulation was started inside another simulation: start it from a plain JUnit test or \
                     another thread that is not simulated""");
         }
+        Secrets.learnAll(System.getProperties());
         JvmSetup.prepare();
         WarmUpWorld.check();
         return new WorldRun(options, HostedBody.hostOf(body), node -> HostedBody.prepare(body, node))
@@ -118,6 +120,7 @@ final class WorldRun {
         world.start(Devices.FACTORIES, new BodyThread(world, body), over::countDown);
         Stuck stuck = awaitEnd();
         boolean ended = stuck == null || stop(stuck.error);
+        world.finishOutput();
         Outcome.End end = world.outcome.state();
         Optional<RunPlan> asRun = options.planFile().map(_ -> world.choices.asRun());
         if (world.drivers.disks() != null && !cutOff.hasExpired()) {

@@ -1,5 +1,6 @@
 package dev.detsim.core.trace;
 
+import dev.detsim.core.secret.Secrets;
 import java.io.IOException;
 
 /**
@@ -33,6 +34,6 @@ final class EventTable implements EventFormat {
     }
 
     private static String escaped(String text) {
-        return text.replace("\\", "\\\\").replace("\t", "\\t").replace("\n", "\\n").replace("\r", "\\r");
+        return Secrets.mask(text).replace("\\", "\\\\").replace("\t", "\\t").replace("\n", "\\n").replace("\r", "\\r");
     }
 }

@@ -49,7 +49,7 @@ public final class ProgramFrames {
 
     /** Returns the program's frames in an exception, followed by those in its causes. */
     public static Stream<StackTraceElement> withCauses(Throwable thrown) {
-        return CauseChain.of(thrown).limit(1 + MOST_CAUSES).flatMap(ProgramFrames::of);
+        return CauseChain.first(thrown, 1 + MOST_CAUSES).flatMap(ProgramFrames::of);
     }
 
     /** Returns whether a workload has thrown an exception because too few of its operations have succeeded. */

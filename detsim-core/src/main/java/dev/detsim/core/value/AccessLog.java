@@ -146,6 +146,7 @@ public final class AccessLog {
         List<RawAccess> kept = latest();
         windows.forEach(window -> kept.addAll(window.kept));
         kept.addAll(beforeFailure);
+        kept.forEach(access -> access.showValues(texts, handles));
         kept.stream().filter(access -> access.site().kind != Kind.FINAL_FIELD)
                 .forEach(access -> all.merge(access.serial(), access,
                         (one, other) -> one.operands().result() == DetsimAccessTrace.PENDING ? other : one));

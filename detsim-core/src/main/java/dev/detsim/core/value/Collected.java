@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -32,8 +33,11 @@ final class Collected {
     private Collected() {
     }
 
-    /** Empty if it is none, if it could not be looked at, or if a thread is in the middle of changing it. */
-    static Optional<String> text(Object value, Function<@Nullable Object, String> element) {
+    /**
+     * Empty if it is none, if it could not be looked at, or if a thread is in the middle of changing it. The function gets each element with its
+     * key, if it has one.
+     */
+    static Optional<String> text(Object value, BiFunction<@Nullable Object, @Nullable Object, String> element) {
         String type = value.getClass().getName();
         boolean isUnordered = UNORDERED.contains(type);
         if (!isUnordered && !ORDERED.contains(type)) {
@@ -42,8 +46,9 @@ final class Collected {
         try {
             return value instanceof Map<?, ?> map
                     ? text(map.entrySet(), "{", "}", isUnordered,
-                            entry -> element.apply(entry.getKey()) + "=" + element.apply(entry.getValue()))
-                    : text((Collection<?>) value, "[", "]", isUnordered, element::apply);
+                            entry -> element.apply(entry.getKey(), null) + "="
+                                    + element.apply(entry.getValue(), entry.getKey()))
+                    : text((Collection<?>) value, "[", "]", isUnordered, each -> element.apply(each, null));
         } catch (RuntimeException halfChanged) {
             return Optional.empty();
         }

@@ -2,15 +2,16 @@ package dev.detsim.core.value;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.detsim.core.secret.Secrets;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.Payload.Access.Call;
 import dev.detsim.core.trace.TraceEvent;
 import java.lang.DetsimAccessTrace.Site;
 import java.lang.reflect.Modifier;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,8 +37,9 @@ public record RawAccess(long position, long serial, Write.At at, Site site, Oper
 
     /** Returns the event for a report. */
     TraceEvent event(ValueText texts, FieldHandles handles) {
-        var values = new ArrayList<>(operands.arguments.stream().map(value -> text(value, texts)).toList());
-        String result = text(operands.result, texts);
+        var values = IntStream.range(0, operands.arguments.size())
+                .mapToObj(index -> text(operands.arguments.get(index), label(index, handles), texts)).toList();
+        String result = text(operands.result, label(operands.arguments.size(), handles), texts);
         String variable = variable(texts, handles);
         var call = switch (site.kind) {
             case FIELD, FINAL_FIELD, ELEMENT -> Optional.<Call>empty();
@@ -48,7 +50,8 @@ public record RawAccess(long position, long serial, Write.At at, Site site, Oper
         String action = switch (site.kind) {
             case FIELD, FINAL_FIELD -> assignment(variable, site.isWrite ? values.getFirst() : result);
             case ELEMENT -> assignment(targetName(texts) + "[" + values.getFirst() + "]",
-                    element(site.isWrite ? values.getLast() : result));
+                    texts.isSecretArray(operands.target, holder()) ? Secrets.MASK
+                            : element(site.isWrite ? values.getLast() : result));
             case CALL, HANDLE -> describe(name, call.orElseThrow());
         };
         var source = Optional.ofNullable(origin).map(from -> from.variable(texts, handles));
@@ -58,6 +61,35 @@ public record RawAccess(long position, long serial, Write.At at, Site site, Oper
                         site.frame, name,
                         objects(texts), isOpaque(handles), call),
                 TraceEvent.Reach.NONE);
+    }
+
+    /** Shows the values to the texts before any access is put into words, so that a secret is masked in earlier accesses too. */
+    void showValues(ValueText texts, FieldHandles handles) {
+        IntStream.range(0, operands.arguments.size())
+                .forEach(index -> texts.see(operands.arguments.get(index), label(index, handles)));
+        texts.see(operands.result, label(operands.arguments.size(), handles));
+        texts.see(operands.target, holder());
+    }
+
+    /**
+     * Returns the name for the argument at an index, or for the result after the last one. For a call, that is a key as in
+     * {@code put("password", x)}, the method, or the field that holds the receiver. That field names no size or index.
+     */
+    private String label(int index, FieldHandles handles) {
+        if (isField()) {
+            return site.member;
+        } else if (site.kind == DetsimAccessTrace.Kind.HANDLE) {
+            return Optional.ofNullable(operands.target).flatMap(handles::fieldName).orElseGet(this::holder);
+        }
+        Object value = index < operands.arguments.size() ? operands.arguments.get(index) : operands.result;
+        String receiver = value instanceof Number ? "" : holder();
+        return SecretValues.label(value, index == 0 ? null : operands.arguments.getFirst(),
+                SecretValues.label(value, site.member, receiver));
+    }
+
+    /** Returns the field from which the thread got the target, if that is known. */
+    private String holder() {
+        return origin != null && origin.isField() ? origin.site.member : "";
     }
 
     /** A class of the program can implement an interface of the JDK in any way. It is known only if it extends a concrete JDK class. */
@@ -134,9 +166,9 @@ public record RawAccess(long position, long serial, Write.At at, Site site, Oper
     }
 
     /** The content of a collection or an array may have changed since the access, so only its name is shown. */
-    private static String text(@Nullable Object value, ValueText texts) {
+    private static String text(@Nullable Object value, String label, ValueText texts) {
         return value != null && (ValueText.isHeld(value) || value.getClass().isArray()) ? texts.name(value)
-                : texts.of(value);
+                : texts.of(value, label);
     }
 
     private static String name(@Nullable Object object, ValueText texts) {

@@ -32,20 +32,31 @@ public final class ValueText {
 
     private static final Set<String> VALUES = Set.of("java.time", "java.math");
     private final ObjectNames names = new ObjectNames();
+    private final SecretValues secrets = new SecretValues();
 
     /** Which object it is, such as {@code Lease#2}. */
     public String name(Object object) {
         return names.of(object);
     }
 
-    /** The value as it is now. */
-    public String of(@Nullable Object value) {
-        return text(value, DEPTH);
+    /** Returns the value as it is now. It is masked if {@code label}, the name of its field, key or getter, makes it a secret. */
+    public String of(@Nullable Object value, String label) {
+        return text(value, label, DEPTH);
+    }
+
+    /** Notes that a value has this label, so that a secret is also masked where it has none. */
+    void see(@Nullable Object value, String label) {
+        secrets.see(value, label);
+    }
+
+    /** Returns whether an array holds the characters or bytes of a secret. */
+    boolean isSecretArray(@Nullable Object array, String label) {
+        return (array instanceof char[] || array instanceof byte[]) && secrets.isSecret(array, label);
     }
 
     /** What stands for a value that may be another one later: its text as it is now. */
-    public Frozen frozen(Object value) {
-        String text = of(value);
+    public Frozen frozen(Object value, String label) {
+        String text = of(value, label);
         boolean isCollection = value instanceof Collection || value instanceof Map;
         return new Frozen(text, !isCollection || Collected.isAll(text));
     }
@@ -57,17 +68,23 @@ public final class ValueText {
                 && (value instanceof Collection || value instanceof Map || type.getName().contains(".atomic."));
     }
 
-    private String text(@Nullable Object value, int depth) {
+    private String text(@Nullable Object value, String label, int depth) {
+        if (value != null && secrets.isSecret(value, label)) {
+            return secrets.mask(value);
+        }
         return switch (value) {
             case null -> "null";
             case Frozen earlier -> earlier.text;
-            case String text -> "\"" + cut(text.replace("\\", "\\\\").replace("\n", "\\n").replace("\r", "\\r")) + "\"";
+            case String text ->
+                "\"" + cut(secrets.maskInside(text).replace("\\", "\\\\").replace("\n", "\\n").replace("\r", "\\r"))
+                        + "\"";
             case Character letter -> "'" + letter + "'";
             case Enum<?> constant -> constant.name();
             case Class<?> type -> ObjectNames.of(type) + ".class";
             case Thread thread -> "thread " + thread.getName();
-            case Optional<?> some -> some.map(one -> "Optional[" + text(one, depth) + "]").orElse("Optional.empty");
-            default -> isOfJdk(value.getClass()) ? ofJdk(value, depth) : parts(value, depth);
+            case Optional<?> some ->
+                some.map(one -> "Optional[" + text(one, label, depth) + "]").orElse("Optional.empty");
+            default -> isOfJdk(value.getClass()) ? ofJdk(value, label, depth) : parts(value, label, depth);
         };
     }
 
@@ -79,13 +96,13 @@ public final class ValueText {
         return type.getClassLoader() == null && !type.isArray();
     }
 
-    private String ofJdk(Object value, int depth) {
+    private String ofJdk(Object value, String label, int depth) {
         return switch (value) {
             case AtomicInteger number -> Integer.toString(number.get());
             case AtomicLong number -> Long.toString(number.get());
             case AtomicBoolean flag -> Boolean.toString(flag.get());
-            case AtomicReference<?> held -> text(held.get(), depth);
-            default -> isValue(value.getClass()) ? cut(value.toString()) : parts(value, depth);
+            case AtomicReference<?> held -> text(held.get(), label, depth);
+            default -> isValue(value.getClass()) ? cut(value.toString()) : parts(value, label, depth);
         };
     }
 
@@ -95,18 +112,21 @@ public final class ValueText {
                 || Number.class.isAssignableFrom(type) && type.getPackageName().equals("java.lang");
     }
 
-    private String parts(Object value, int depth) {
+    private String parts(Object value, String label, int depth) {
         if (depth == 0) {
             return name(value);
         }
         if (value.getClass().isArray()) {
-            return Collected.ofArray(value, element -> text(element, depth - 1));
+            return Collected.ofArray(value, element -> text(element, label, depth - 1));
         }
-        return value instanceof Record ? components(value, depth - 1)
-                : Collected.text(value, element -> text(element, depth - 1)).orElseGet(() -> name(value));
+        return value instanceof Record ? components(value, label, depth - 1)
+                : Collected
+                        .text(value,
+                                (element, key) -> text(element, SecretValues.label(element, key, label), depth - 1))
+                        .orElseGet(() -> name(value));
     }
 
-    private String components(Object value, int depth) {
+    private String components(Object value, String label, int depth) {
         Class<?> type = value.getClass();
         RecordComponent[] parts;
         try {
@@ -115,8 +135,11 @@ public final class ValueText {
             return name(value);
         }
         return Stream.of(parts)
-                .map(part -> part.getName() + "="
-                        + text(FieldReader.read(value, type, part.getName(), part.getType()), depth))
+                .map(part -> {
+                    Object component = FieldReader.read(value, type, part.getName(), part.getType());
+                    return part.getName() + "="
+                            + text(component, SecretValues.label(component, part.getName(), label), depth);
+                })
                 .collect(Collectors.joining(", ", ObjectNames.of(type) + "[", "]"));
     }
 }

@@ -27,7 +27,8 @@ public record Write(@Nullable Object object, String field, @Nullable Object valu
 
     /** In words. */
     public FieldWrite told(ValueText texts) {
-        return new FieldWrite(name(object, field, texts), texts.of(value), at.node + "/" + at.thread, at.step, at.nanos,
+        return new FieldWrite(name(object, field, texts), texts.of(value, field), at.node + "/" + at.thread, at.step,
+                at.nanos,
                 place.replace(".$clinit(", ".<clinit>(").replaceFirst("\\.lambda\\$(\\w+)\\$\\d+\\(", ".$1("),
                 Optional.empty());
     }

@@ -85,9 +85,11 @@ final class RecoveryReads {
     }
 
     private static String bytes(RegularFile file, long position, int length) {
-        byte[] bytes = new byte[length];
-        file.read(position, ByteBuffer.wrap(bytes));
+        int offset = (int) Math.min(position, ByteText.CONTEXT);
+        byte[] around = new byte[offset + (int) Math.min(file.size() - position, length + ByteText.CONTEXT)];
+        file.read(position - offset, ByteBuffer.wrap(around));
+        byte[] bytes = Arrays.copyOfRange(around, offset, offset + length);
         return Arrays.equals(bytes, new byte[length]) ? "zeros"
-                : ByteText.quoted(bytes, 0, length).orElseGet(() -> "0x" + HexFormat.of().formatHex(bytes));
+                : ByteText.quoted(around, offset, length).orElseGet(() -> "0x" + HexFormat.of().formatHex(bytes));
     }
 }

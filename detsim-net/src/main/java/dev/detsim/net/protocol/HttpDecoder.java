@@ -1,5 +1,6 @@
 package dev.detsim.net.protocol;
 
+import dev.detsim.core.secret.Secrets;
 import dev.detsim.net.protocol.HttpReader.Body;
 import dev.detsim.net.protocol.Protocol.Side;
 import java.nio.ByteBuffer;
@@ -91,7 +92,8 @@ final class HttpDecoder implements Protocol.Decoder {
         return status < 200 || status == 204 || status == 304 || method.equals("HEAD") ? Body.NONE : Body.UNTIL_CLOSE;
     }
 
-    private static String shown(String text) {
+    private static String shown(String whole) {
+        String text = Secrets.mask(whole);
         String cut = text.length() > MAX_SHOWN ? text.substring(0, MAX_SHOWN) + "..." : text;
         return UNPRINTABLE.matcher(cut).replaceAll("?");
     }

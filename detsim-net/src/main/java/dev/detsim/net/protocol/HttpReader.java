@@ -86,7 +86,7 @@ final class HttpReader {
             contents.accept(ISO_8859_1.decode(bytes.slice(bytes.position(), length)).toString(), false);
         }
         if (isBeforeBody && bodies != null) {
-            byte[] first = new byte[Math.min(length, ByteText.SHOWN + 1)];
+            byte[] first = new byte[Math.min(length, ByteText.SHOWN + ByteText.CONTEXT)];
             bytes.get(bytes.position(), first);
             ByteText.quoted(first, 0, first.length).ifPresent(bodies);
         }

@@ -160,9 +160,17 @@ class ConversationTest {
     }
 
     @Example
-    void textEndsBeforeACredential() {
-        assertThat(text("AUTH example\r\n", "{\"password\":\"example\"}")).containsExactly("\"AUTH\"...",
-                "\"{\"password\"...");
+    void textHasNoCredentials() {
+        assertThat(text("AUTH example\r\n", "{\"password\":\"example\"}\n", "*2\r\n$4\r\nAUTH\r\n$7\r\nexample\r\n"))
+                .containsExactly("\"AUTH ***\\r\\n\"", "\"{\"password\":\"***\"}\\n\"", "\"*2\\r\\n$4\\r\\nAUTH***\"");
+        assertThat(text("GET /a?api_key=" + "x".repeat(99) + "&n=1 HTTP/1.1\r\n\r\n"))
+                .containsExactly("GET /a?api_key=***&n=1 HTTP/1.1");
+    }
+
+    @Example
+    void aCredentialThatIsSplitOverWritesIsMasked() {
+        assertThat(text("set pass", "word=ex", "ample n=1\n", "next\n")).containsExactly("\"set pass\"", "\"word=***\"",
+                "\"*** n=1\\n\"", "\"next\\n\"");
     }
 
     @Example

@@ -1,5 +1,6 @@
 package dev.detsim.runner.command;
 
+import dev.detsim.core.secret.Secrets;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -53,7 +54,7 @@ public record UserProperties(List<String> arguments) {
     }
 
     private static String assignment(String name, String value) {
-        return Secrets.looksSecret(name, value) ? name
+        return Secrets.mayHoldSecret(name, value) ? name
                 : name + "=" + (name.equals("argLine") ? OPTION_IN_VALUE.matcher(value).replaceAll("") : value);
     }
 

@@ -10,9 +10,10 @@ import dev.detsim.runner.jvm.SeedProcess;
 import dev.detsim.runner.report.Figures;
 import dev.detsim.runner.report.Plain;
 import dev.detsim.runner.report.Progress;
-import dev.detsim.runner.shard.MergedUnits;
 import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.sweep.OrderedPool;
+import dev.detsim.runner.sweep.RealClocks;
+import dev.detsim.runner.sweep.SeedRunner;
 import dev.detsim.runner.sweep.StopReason;
 import dev.detsim.runner.sweep.Sweep;
 import dev.detsim.runner.sweep.SweepResult;
@@ -129,8 +130,8 @@ public final class Runs implements AutoCloseable {
     }
 
     /** Takes the runs of the trial's seeds from the files of shards. */
-    public SweepResult sweep(SeedRules rules, MergedUnits shards) {
-        return ended(new SweepDriver(this, rules).run(trial.plan().inOrder(), shards, shards));
+    public SweepResult sweep(SeedRules rules, SeedRunner shards, RealClocks clocks) {
+        return ended(new SweepDriver(this, rules).run(trial.plan().inOrder(), shards, clocks));
     }
 
     private SweepResult ended(SweepResult sweep) {
@@ -150,7 +151,12 @@ public final class Runs implements AutoCloseable {
 
     /** Makes a run without recording it: one that repeats a recorded failure, or one that the caller will {@link #add}. */
     public RunOutcome tryOut(RunOptions options) {
-        return classify(options, timed(options, target::run));
+        return classify(options, unclassified(options));
+    }
+
+    /** Does the same, and returns the result as the world has left it. */
+    public RunResult unclassified(RunOptions options) {
+        return timed(options, target::run);
     }
 
     /** Returns options with which a run that starts now ends soon after the deadline of a budget. Pass its outcome to {@link #reportCutOff}. */

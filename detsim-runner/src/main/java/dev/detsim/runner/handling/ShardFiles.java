@@ -30,7 +30,7 @@ public record ShardFiles(Mode.Sharding sharding, String search, String name) {
     public void write(int shard, HandlingResults results) {
         try {
             Path part = Files.createDirectories(sharding.directory()).resolve(UUID.randomUUID() + ".part");
-            Files.move(Files.write(part, Codec.encoded(new Stored(name, results))), fileOf(shard),
+            Files.move(Files.write(part, Codec.masked(new Stored(name, results))), fileOf(shard),
                     StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw new UncheckedIOException(

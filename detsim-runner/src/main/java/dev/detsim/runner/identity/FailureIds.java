@@ -12,6 +12,7 @@ import dev.detsim.runner.sweep.FileNames;
 import dev.detsim.runner.sweep.LeakedThreadsError;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -35,9 +36,10 @@ final class FailureIds {
     /** Returns an exception, followed by the others that {@code inner} finds in it and its causes, at any depth. */
     static List<Throwable> withInner(Throwable thrown, Function<Throwable, Stream<Throwable>> inner) {
         var parts = new ArrayList<>(List.of(thrown));
+        var known = new HashSet<>(parts);
         for (int index = 0; index < parts.size(); index++) {
             FailureKeys.chain(parts.get(index)).flatMap(inner)
-                    .filter(each -> !StatedFailure.isAssumption(each) && !parts.contains(each)).forEach(parts::add);
+                    .filter(each -> !StatedFailure.isAssumption(each) && known.add(each)).forEach(parts::add);
         }
         return parts;
     }

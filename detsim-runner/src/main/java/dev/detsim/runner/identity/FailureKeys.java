@@ -31,7 +31,7 @@ record FailureKeys(Predicate<String> isTestCode) {
 
     /** Returns an exception, followed by its causes. */
     static Stream<Throwable> chain(Throwable thrown) {
-        return CauseChain.of(thrown).limit(MOST_CAUSES);
+        return CauseChain.first(thrown, MOST_CAUSES);
     }
 
     FailureKey of(Throwable thrown) {

@@ -1,6 +1,7 @@
 package dev.detsim.runner.identity;
 
 import dev.detsim.core.plan.StatedFailure;
+import dev.detsim.core.secret.Secrets;
 import dev.detsim.core.symptom.Symptoms;
 import dev.detsim.core.trace.Location;
 import dev.detsim.core.trace.ProgramFrames;
@@ -102,7 +103,7 @@ record FailureParts(FailureIds ids, String test, String testId, Symptoms symptom
         FailureKeys.chain(thrown).takeWhile(each -> !ProgramFrames.isTooFewOperations(each)
                 && !StatedFailure.typeOf(each).equals(MultipleFailuresError.class.getName()))
                 .filter(each -> !StatedFailure.typeOf(each).matches("dev\\.detsim\\.(runner\\.sweep\\.)?\\w+Error"))
-                .map(each -> Remedy.shortened(StatedFailure.textOf(each), LONGEST_MESSAGE, _ -> " …")
+                .map(each -> Remedy.shortened(Secrets.mask(StatedFailure.textOf(each)), LONGEST_MESSAGE, _ -> " …")
                         .replaceAll("\\s+", " ").strip())
                 .filter(message -> text.indexOf(message) < 0)
                 .forEach(message -> text.append(text.isEmpty() ? "" : "; caused by: ").append(message));

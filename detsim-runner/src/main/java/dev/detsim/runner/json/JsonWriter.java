@@ -1,5 +1,6 @@
 package dev.detsim.runner.json;
 
+import dev.detsim.core.secret.Secrets;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.time.temporal.Temporal;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * Writes values as JSON, in lines that people can read, too. Records are objects with their components as members, and an empty
- * {@link Optional} is a member that is not there.
+ * {@link Optional} is a member that is not there. Secrets in strings are masked.
  */
 public final class JsonWriter {
     /** An object or list that holds neither is on one line up to this length. */
@@ -84,7 +85,7 @@ public final class JsonWriter {
             case List<?> list -> "[" + parts(list, list, indent, element -> text(element, indent + INDENT)) + "]";
             case BigDecimal number -> number.toPlainString();
             case Number _, Boolean _ -> value.toString();
-            default -> quoted(value.toString());
+            default -> quoted(Secrets.mask(value.toString()));
         };
     }
 

@@ -2,6 +2,7 @@ package dev.detsim.runner.jvm;
 
 import dev.detsim.EscapeError;
 import dev.detsim.RunResult;
+import dev.detsim.core.secret.Secrets;
 import dev.detsim.runner.compare.Outlines;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -46,8 +47,17 @@ public final class Codec {
 
     /** The bytes of a value. A result outside a message is meant for a file, which keeps less of its outline. */
     public static byte[] encoded(Object value) throws IOException {
+        return encoded(value, false);
+    }
+
+    /** Returns the bytes of a value for a file that outlasts the test run. Secrets in its strings are masked. */
+    public static byte[] masked(Object value) throws IOException {
+        return encoded(value, true);
+    }
+
+    private static byte[] encoded(Object value, boolean masks) throws IOException {
         var bytes = new ByteArrayOutputStream();
-        try (var out = new Writer(bytes)) {
+        try (var out = new Writer(bytes, masks)) {
             out.writeObject(value instanceof RunResult run ? Outlines.thinned(run, run.passed() ? 0 : STORED_EVENTS)
                     : value);
         }
@@ -86,14 +96,18 @@ public final class Codec {
     }
 
     private static final class Writer extends ObjectOutputStream {
-        Writer(OutputStream out) throws IOException {
+        private final boolean masks;
+
+        Writer(OutputStream out, boolean masks) throws IOException {
             super(out);
+            this.masks = masks;
             enableReplaceObject(true);
         }
 
         @Override
         protected Object replaceObject(Object value) {
             return switch (value) {
+                case String text when masks -> Secrets.mask(text);
                 case Part part -> part;
                 case Record record -> RecordForm.of(record);
                 case Optional<?> optional -> new OptionalForm(optional.orElse(null));

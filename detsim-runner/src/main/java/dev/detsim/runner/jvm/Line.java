@@ -1,5 +1,6 @@
 package dev.detsim.runner.jvm;
 
+import dev.detsim.core.secret.Secrets;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -7,6 +8,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -20,9 +22,13 @@ final class Line implements AutoCloseable {
         this.out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(channel)));
     }
 
+    /** A message, with the secrets that its sender knows. The receiver must mask them too, and may not have run the code that has set them. */
+    private record Envelope(Message message, List<String> secrets) {
+    }
+
     /** May be called by several threads. */
     void send(Message message) throws IOException {
-        var bytes = Codec.encoded(message);
+        var bytes = Codec.encoded(new Envelope(message, Secrets.knownValues()));
         synchronized (out) {
             out.writeInt(bytes.length);
             out.write(bytes);
@@ -51,7 +57,9 @@ final class Line implements AutoCloseable {
         } catch (EOFException over) {
             return null;
         }
-        return (Message) Codec.decoded(bytes);
+        var envelope = (Envelope) Codec.decoded(bytes);
+        Secrets.learnValues(envelope.secrets);
+        return envelope.message;
     }
 
     @Override

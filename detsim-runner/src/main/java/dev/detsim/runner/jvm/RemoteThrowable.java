@@ -2,8 +2,8 @@ package dev.detsim.runner.jvm;
 
 import dev.detsim.core.plan.StatedFailure;
 import dev.detsim.runner.sweep.FailureKind;
+import java.util.HashSet;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opentest4j.MultipleFailuresError;
 
@@ -33,14 +33,14 @@ public final class RemoteThrowable extends Throwable implements FailureKind.Stan
     /** Returns the failures that a {@link MultipleFailuresError} from this JVM or another holds, but does not suppress. */
     public static List<Throwable> collectedBy(Throwable thrown) {
         if (thrown instanceof MultipleFailuresError several) {
-            var suppressed = List.of(thrown.getSuppressed());
+            var suppressed = new HashSet<>(List.of(thrown.getSuppressed()));
             return several.getFailures().stream().filter(failure -> !suppressed.contains(failure)).toList();
         }
         return thrown instanceof RemoteThrowable remote ? List.of(remote.collected) : List.of();
     }
 
     void setCollected(Throwable[] failures) {
-        collected = Stream.of(failures).flatMap(Stream::ofNullable).toArray(Throwable[]::new);
+        collected = failures.clone();
     }
 
     @Override

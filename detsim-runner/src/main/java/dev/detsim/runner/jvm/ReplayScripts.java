@@ -1,5 +1,7 @@
 package dev.detsim.runner.jvm;
 
+import dev.detsim.core.secret.Secrets;
+import dev.detsim.runner.command.Shell;
 import dev.detsim.runner.launch.JvmArguments;
 import dev.detsim.runner.launch.NativeEncoding;
 import dev.detsim.runner.sweep.FileNames;
@@ -23,9 +25,9 @@ import org.jspecify.annotations.Nullable;
  * Writes shell scripts that start a JVM like this one for a single test and seed: below the folder where the build keeps what it makes, so
  * that the next clean build removes them.
  *
- * <p>A script has two files of arguments beside it, since class paths can be longer than a command. System properties are in one of them, as
- * they are in the reports of Surefire, so that only the owner may read it. Of the environment a script has what detsim itself
- * reads and what decides about texts: the rest may hold credentials, and is there again in the shell that calls the script.
+ * <p>A script has two files of arguments beside it, since class paths can be longer than a command. Neither holds a secret: the script names
+ * the options that the user has to supply. Of the environment a script has what detsim itself reads and what decides about texts: the rest may
+ * hold credentials, and is there again in the shell that calls the script.
  */
 public final class ReplayScripts implements Replays {
     private static final Set<String> OUTPUT = Set.of("target", "build", "out", "bin");
@@ -42,8 +44,19 @@ public final class ReplayScripts implements Replays {
                         shift
                         set -- -agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=localhost:5005 "$@"
                     fi
-                    exec %s %s "$@" %s
+                    %s
                     """;
+    private static final String CHECK = """
+            case " $*" in *%s*) ;; *) missing="$missing "%s ;; esac
+            """;
+    /** Without a secret, the replay may be another run. Its failure is still worth reading, but its success must not look like a fix. */
+    private static final String WITH_SECRETS = """
+            missing=
+            %s[ -z "$missing" ] && exec %s
+            printf 'detsim: this script stores no secrets. To repeat the original run, add:%%s\\n' "$missing" >&2
+            %2$s || exit
+            printf 'detsim: the replay passed, but it is not the original run. Add:%%s\\n' "$missing" >&2
+            exit 2""";
 
     private final Class<?> main;
     private final Properties system;
@@ -62,12 +75,17 @@ public final class ReplayScripts implements Replays {
     @Override
     public Optional<Path> leave(Subject test, long seed, List<String> settings) {
         var script = SuffixedReplays.script(settings).or(() -> path(test, seed))
-                .filter(_ -> test.whyNotForkable().isEmpty());
+                .filter(_ -> test.whyNotForkable().isEmpty() && !capturesSecret(test));
         try {
             return script.isPresent() ? Optional.of(write(script.get(), test, seed, settings)) : script;
         } catch (IOException | RuntimeException noPlace) {
             return Optional.empty();
         }
+    }
+
+    /** The script of a sweep without JUnit would hold the serialized body, with the values that it has captured. */
+    private static boolean capturesSecret(Subject test) {
+        return test.replayed().values().stream().flatMap(List::stream).anyMatch(Secrets::containsKnownValue);
     }
 
     @Override
@@ -88,13 +106,23 @@ public final class ReplayScripts implements Replays {
         var here = ThisJvm.of(test.type(), system);
         var options = script.resolveSibling(script.getFileName() + ".options");
         var order = script.resolveSibling(script.getFileName() + ".test");
-        var arguments = JvmCommand.replay(here, settings);
+        var divided = ReplayOptions.of(JvmCommand.replay(here, settings));
+        var arguments = divided.stored();
         write(options, "rw-------", JvmArguments.file(arguments));
         write(order, "rw-------", JvmArguments.file(ReplayOrder.of(here, test, arguments).arguments(main)));
         write(script, "rwx------", SCRIPT.formatted(seed, oneLine(test.qualified()),
                 quoted(Path.of("").toAbsolutePath().toString()), String.join(" ", JvmArguments.VARIABLES), variables(),
-                quoted(here.java().toString()), quoted("@" + options), quoted("@" + order)));
+                launch("%s %s \"$@\" %s".formatted(quoted(here.java().toString()), quoted("@" + options),
+                        quoted("@" + order)),
+                        divided.omitted())));
         return script;
+    }
+
+    private static String launch(String command, List<String> omitted) {
+        return omitted.isEmpty() ? "exec " + command
+                : WITH_SECRETS.formatted(omitted.stream()
+                        .map(option -> CHECK.formatted(quoted(" " + option), quoted(Shell.word(option + "VALUE"))))
+                        .collect(Collectors.joining()), command);
     }
 
     private String variables() {

@@ -1,82 +1,117 @@
 package dev.detsim.runner.jvm;
 
+import dev.detsim.EscapeError;
 import dev.detsim.core.plan.StatedFailure;
 import dev.detsim.core.run.TrimmedFrames;
+import dev.detsim.core.trace.ExceptionGraph;
 import dev.detsim.runner.sweep.FailureKind;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opentest4j.AssertionFailedError;
 import org.opentest4j.TestAbortedException;
-import org.opentest4j.ValueWrapper;
 
 /**
- * An exception on its way to another JVM. The types of opentest4j come out as they went in, since engine and IDEs look at
- * them; others become a {@link RemoteThrowable}, whose class need not be loaded there. Causes and what was suppressed travel in
- * the same way; where they form a circle, it is cut.
+ * An exception on its way to another JVM, with its causes and suppressed exceptions. They travel as a flat list, because serialization would
+ * follow a chain recursively. The types of opentest4j arrive as they are, because the engine and IDEs look at them. Others become a
+ * {@link RemoteThrowable}, whose class need not be loaded there.
  *
- * @param type     the name of its class
- * @param text     what {@code toString} says
- * @param message  its message
- * @param compared the expected and the actual value; null if it compared none
- * @param around   where it was thrown, and what belongs to it
- * @param kind     its kind; null in a result file that was written before kinds were stored
+ * @param entries the exceptions in the order of an {@link ExceptionGraph}
  */
-record Thrown(String type, String text, @Nullable String message, @Nullable Compared compared, Around around,
-        @Nullable FailureKind kind)
-        implements
-            Codec.Form {
-    /** Two values, as texts. */
-    record Compared(String expected, String actual) implements Codec.Part {
+record Thrown(List<Entry> entries) implements Codec.Form {
+    /** One exception of the list. */
+    sealed interface Entry extends Codec.Part {
+        /** Returns the exception, given those before it. */
+        Throwable restore(List<Throwable> earlier);
     }
 
-    /** Stack, cause, what was suppressed, collected failures and trimmed frames. The last two are null in an older result file. */
-    record Around(StackTraceElement[] frames, @Nullable Throwable cause, Throwable[] suppressed,
-            Throwable @Nullable [] collected, StackTraceElement @Nullable [] trimmed) implements Codec.Part {
+    /** An error of detsim that travels as it is. */
+    record Refused(EscapeError error) implements Entry {
+        @Override
+        public Throwable restore(List<Throwable> earlier) {
+            return error;
+        }
+    }
+
+    /**
+     * The parts of any other exception.
+     *
+     * @param trimmed the frames that JUnit has removed
+     * @param cause   an index, as are the elements of {@code suppressed} and {@code collected}
+     */
+    record Described(Texts texts, List<StackTraceElement> frames, List<StackTraceElement> trimmed, int cause,
+            List<Integer> suppressed, List<Integer> collected) implements Entry {
+        @Override
+        public Throwable restore(List<Throwable> earlier) {
+            var thrown = texts.bare();
+            thrown.setStackTrace(frames.toArray(StackTraceElement[]::new));
+            TrimmedFrames.learn(thrown, trimmed);
+            if (cause != ExceptionGraph.NONE) {
+                thrown.initCause(earlier.get(cause));
+            }
+            suppressed.stream().map(earlier::get).forEach(thrown::addSuppressed);
+            if (thrown instanceof RemoteThrowable remote) {
+                remote.setCollected(collected.stream().map(earlier::get).toArray(Throwable[]::new));
+            }
+            return thrown;
+        }
+    }
+
+    /**
+     * What an exception says.
+     *
+     * @param type     the name of its class
+     * @param text     the result of {@code toString}
+     * @param compared the expected and the actual value of an assertion, or nothing
+     */
+    record Texts(String type, String text, @Nullable String message, List<String> compared,
+            FailureKind kind) implements Codec.Part {
+        static Texts of(Throwable thrown) {
+            var compared =
+                    thrown instanceof AssertionFailedError error && error.isExpectedDefined() && error.isActualDefined()
+                            ? Stream.of(error.getExpected(), error.getActual())
+                                    .map(value -> String.valueOf(value.getStringRepresentation())).toList()
+                            : List.<String>of();
+            return new Texts(StatedFailure.typeOf(thrown), thrown.toString(), RemoteThrowable.messageOf(thrown),
+                    compared,
+                    FailureKind.of(thrown));
+        }
+
+        Throwable bare() {
+            if (type.equals(TestAbortedException.class.getName())) {
+                return new TestAbortedException(message);
+            }
+            if (!type.equals(AssertionFailedError.class.getName())) {
+                return new RemoteThrowable(type, text, message, kind);
+            }
+            return compared.isEmpty() ? new AssertionFailedError(message)
+                    : new AssertionFailedError(message, compared.getFirst(), compared.getLast());
+        }
     }
 
     static Thrown of(Throwable thrown) {
-        return new Thrown(StatedFailure.typeOf(thrown), thrown.toString(), RemoteThrowable.messageOf(thrown),
-                compared(thrown), new Around(thrown.getStackTrace(), thrown.getCause(), thrown.getSuppressed(),
-                        RemoteThrowable.collectedBy(thrown).toArray(Throwable[]::new),
-                        TrimmedFrames.of(thrown).toArray(StackTraceElement[]::new)),
-                FailureKind.of(thrown));
+        var frames = new HashMap<StackTraceElement, StackTraceElement>();
+        return new Thrown(ExceptionGraph.of(thrown, RemoteThrowable::collectedBy).stream()
+                .map(node -> entry(node, frames)).toList());
     }
 
-    private static @Nullable Compared compared(Throwable thrown) {
-        return thrown instanceof AssertionFailedError error && error.isExpectedDefined() && error.isActualDefined()
-                ? new Compared(shown(error.getExpected()), shown(error.getActual())) : null;
-    }
-
-    private static String shown(ValueWrapper value) {
-        return String.valueOf(value.getStringRepresentation());
+    /** The exceptions of a chain have most frames in common. Equal frames become one object, which is written only once. */
+    private static Entry entry(ExceptionGraph.Node node, Map<StackTraceElement, StackTraceElement> frames) {
+        var thrown = node.thrown();
+        return thrown instanceof EscapeError error ? new Refused(error)
+                : new Described(Texts.of(thrown),
+                        Stream.of(thrown.getStackTrace()).map(frame -> frames.computeIfAbsent(frame, _ -> frame))
+                                .toList(),
+                        List.copyOf(TrimmedFrames.of(thrown)), node.cause(), node.suppressed(), node.collected());
     }
 
     @Override
     public Object value() {
-        var thrown = bare();
-        thrown.setStackTrace(around.frames);
-        if (around.trimmed != null) {
-            TrimmedFrames.learn(thrown, List.of(around.trimmed));
-        }
-        if (around.cause != null) {
-            thrown.initCause(around.cause);
-        }
-        Stream.of(around.suppressed).flatMap(Stream::ofNullable).forEach(thrown::addSuppressed);
-        if (thrown instanceof RemoteThrowable remote && around.collected != null) {
-            remote.setCollected(around.collected);
-        }
-        return thrown;
-    }
-
-    private Throwable bare() {
-        if (type.equals(TestAbortedException.class.getName())) {
-            return new TestAbortedException(message);
-        }
-        if (!type.equals(AssertionFailedError.class.getName())) {
-            return new RemoteThrowable(type, text, message, kind == null ? FailureKind.ofClassName(type) : kind);
-        }
-        return compared == null ? new AssertionFailedError(message)
-                : new AssertionFailedError(message, compared.expected, compared.actual);
+        var restored = new ArrayList<Throwable>();
+        entries.forEach(entry -> restored.add(entry.restore(restored)));
+        return restored.getLast();
     }
 }

@@ -1,5 +1,6 @@
 package dev.detsim.runner.launch;
 
+import dev.detsim.core.secret.Secrets;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
@@ -54,7 +55,7 @@ public final class GradleWorker {
     private static void print(String line) {
         if (isThisJvm()) {
             new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8)
-                    .println(System.getProperty(RESULTS) == null ? withVariables(line) : line);
+                    .println(Secrets.mask(System.getProperty(RESULTS) == null ? withVariables(line) : line));
         }
     }
 

@@ -1,6 +1,8 @@
 package dev.detsim.runner.phase;
 
 import dev.detsim.RunResult;
+import dev.detsim.core.plan.Printing;
+import dev.detsim.core.plan.RunOptions;
 import dev.detsim.runner.baseline.Baseline;
 import dev.detsim.runner.executor.Runs;
 import dev.detsim.runner.executor.SeedRules;
@@ -72,12 +74,14 @@ public record ShardedSweep(Trial trial, int count, Path directory,
     public SweepResult sweep(Runs runs, SeedRules rules) {
         try (var merged = read()) {
             var sweep =
-                    trial.settings().execution().stopAt().isPresent() ? runs.sweep(rules) : runs.sweep(rules, merged);
+                    trial.settings().execution().stopAt().isPresent() ? runs.sweep(rules) : runs.sweep(rules,
+                            (options, body) -> unmasked(runs, options, merged.run(options, body)), merged);
             // A refusal or a disabled test ends the sweep, but other shards have run their seeds.
             if (sweep.earlyStop().isPresent()) {
                 var counted = sweep.failures().stream().map(RunResult::seed).collect(Collectors.toSet());
-                merged.forEachFailure(run -> {
-                    var options = runs.trial().plan().options(run.seed());
+                merged.forEachFailure(stored -> {
+                    var options = runs.trial().plan().options(stored.seed());
+                    var run = counted.contains(stored.seed()) ? stored : unmasked(runs, options, stored);
                     if (!counted.contains(run.seed()) && runs.classify(options, run).hasFailed()) {
                         runs.addSeed(options, run);
                     }
@@ -102,6 +106,14 @@ public record ShardedSweep(Trial trial, int count, Path directory,
         }
         all.inOrder().forEach(search::repeat);
         return Optional.of(all);
+    }
+
+    /** Returns a run from a shard's file, or its repetition if secrets were masked there. The identity of a failure needs its original text. */
+    private static RunResult unmasked(Runs runs, RunOptions options, RunResult stored) {
+        return !MergedUnits.hasMaskedFailure(stored) ? stored
+                : Optional.of(runs.unclassified(options.shown(Printing.OF_FAILURES)))
+                        .filter(again -> again.hash() == stored.hash() && again.passed() == stored.passed())
+                        .orElse(stored);
     }
 
     private static FaultResults resultsOf(StoredSearch stored) {

@@ -1,6 +1,7 @@
 package dev.detsim.runner.report;
 
 import dev.detsim.RunResult;
+import dev.detsim.core.secret.Secrets;
 import dev.detsim.runner.jvm.RemoteThrowable;
 import dev.detsim.runner.summary.Remedy;
 import dev.detsim.runner.sweep.FailureKind;
@@ -35,7 +36,7 @@ final class FailureMessage {
 
     FailureMessage(RunResult run) {
         this.run = run;
-        text = run.failure().map(FailureMessage::text).orElse(
+        text = run.failure().map(FailureMessage::text).map(Secrets::mask).orElse(
                 run.tainted() ? "the test passed, but left a thread that could not be stopped" : "the test passed")
                 .strip();
     }

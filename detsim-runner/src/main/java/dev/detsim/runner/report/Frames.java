@@ -1,17 +1,16 @@
 package dev.detsim.runner.report;
 
 import dev.detsim.core.trace.CauseChain;
+import dev.detsim.core.trace.ExceptionGraph;
 import dev.detsim.core.trace.Location;
 import dev.detsim.core.trace.ProgramFrames;
+import dev.detsim.core.trace.ShownThrowable;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Stack traces as a user wants them: without the frames of detsim and of the JDK's machinery under it. */
@@ -43,7 +42,7 @@ final class Frames {
     /** Returns the whole stack trace, with causes and suppressed exceptions. */
     static String stackTrace(Throwable failure) {
         var text = new StringWriter();
-        failure.printStackTrace(new PrintWriter(text));
+        ShownThrowable.of(failure).printStackTrace(new PrintWriter(text));
         return text.toString().indent(2).stripTrailing();
     }
 
@@ -69,17 +68,7 @@ final class Frames {
 
     /** Takes our frames out of the exception, its causes and what it suppressed. */
     static void prune(Throwable failure) {
-        prune(failure, Collections.newSetFromMap(new IdentityHashMap<>()));
-    }
-
-    private static void prune(Throwable failure, Set<Throwable> seen) {
-        if (seen.add(failure)) {
-            failure.setStackTrace(pruned(failure));
-            if (failure.getCause() != null) {
-                prune(failure.getCause(), seen);
-            }
-            Arrays.stream(failure.getSuppressed()).forEach(suppressed -> prune(suppressed, seen));
-        }
+        ExceptionGraph.of(failure).forEach(node -> node.thrown().setStackTrace(pruned(node.thrown())));
     }
 
     /**

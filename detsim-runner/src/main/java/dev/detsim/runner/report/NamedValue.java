@@ -1,5 +1,6 @@
 package dev.detsim.runner.report;
 
+import dev.detsim.core.secret.Secrets;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -14,9 +15,11 @@ public final class NamedValue {
     }
 
     /** Returns the first quoted word of a message. If it has lists, the shortest one counts, as it names the elements that differ. */
-    public static Optional<String> in(String message) {
+    public static Optional<String> in(String original) {
+        String message = Secrets.mask(original);
         var place = LIST.matcher(message).results().map(MatchResult::group).min(Comparator.comparingInt(String::length))
                 .orElse(message);
-        return QUOTED.matcher(place).results().map(quoted -> quoted.group(1)).findFirst();
+        return QUOTED.matcher(place).results().map(quoted -> quoted.group(1))
+                .filter(value -> !value.contains(Secrets.MASK)).findFirst();
     }
 }

@@ -1,5 +1,6 @@
 package dev.detsim.runner.report;
 
+import dev.detsim.core.secret.Secrets;
 import dev.detsim.runner.summary.Remedy;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -18,10 +19,10 @@ public final class Plain {
     private Plain() {
     }
 
-    /** Text of any length, without the colours that it may have for a terminal. */
+    /** Text of any length, without secrets, and without the colours that it may have for a terminal. */
     public static String text(String text) {
         var plain = COLOUR.matcher(text.replace("\r\n", "\n")).replaceAll("");
-        return escaped(NO_CHARACTER.matcher(plain).replaceAll("\uFFFD"));
+        return escaped(NO_CHARACTER.matcher(Secrets.mask(plain)).replaceAll("\uFFFD"));
     }
 
     /** A name, which has one line and no colour whatever it says. */
@@ -40,7 +41,8 @@ public final class Plain {
     }
 
     /** Returns a line of at most {@code most} characters; a longer one keeps its last {@code end} characters and its beginning. */
-    static String shortened(String line, int most, int end) {
+    static String shortened(String whole, int most, int end) {
+        String line = Secrets.mask(whole);
         return line.length() <= most ? line
                 : line.substring(0, most - end - 3) + " … " + line.substring(line.length() - end);
     }

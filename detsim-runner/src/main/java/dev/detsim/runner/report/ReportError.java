@@ -1,9 +1,12 @@
 package dev.detsim.runner.report;
 
+import dev.detsim.core.secret.Secrets;
+import dev.detsim.core.trace.ShownThrowable;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
 import org.opentest4j.AssertionFailedError;
+import org.opentest4j.ValueWrapper;
 
 /**
  * A failure report as an exception. Where it is printed with its stack it is whole; its message is what failed and the command that
@@ -15,14 +18,21 @@ final class ReportError extends AssertionFailedError {
     private final String report;
 
     ReportError(String summary, String report, @Nullable Throwable cause) {
-        super(Plain.text(summary), PlainThrowable.of(cause));
+        super(Plain.text(summary), cause == null ? null : ShownThrowable.of(cause, Plain::text));
         this.report = Plain.text(report);
     }
 
     /** With the values of an assertion that compared two, so that an IDE can show their difference. */
     ReportError(String summary, String report, AssertionFailedError compared) {
-        super(Plain.text(summary), compared.getExpected(), compared.getActual(), PlainThrowable.of(compared));
+        super(Plain.text(summary), masked(compared.getExpected()), masked(compared.getActual()),
+                ShownThrowable.of(compared, Plain::text));
         this.report = Plain.text(report);
+    }
+
+    private static ValueWrapper masked(ValueWrapper value) {
+        String text = String.valueOf(value.getStringRepresentation());
+        String masked = Secrets.mask(text);
+        return masked.equals(text) ? value : ValueWrapper.create(masked);
     }
 
     static ReportError of(String summary, String report, @Nullable Throwable cause) {

@@ -2,7 +2,7 @@ package dev.detsim.runner.report;
 
 import dev.detsim.core.process.Region;
 import dev.detsim.core.process.Settings;
-import dev.detsim.runner.command.Secrets;
+import dev.detsim.core.secret.Secrets;
 import dev.detsim.runner.launch.JvmArguments;
 import dev.detsim.runner.sweep.FileNames;
 import java.lang.management.ManagementFactory;
@@ -39,7 +39,7 @@ public record VisibleProperties(SortedMap<String, String> digests) {
                     || (name.startsWith("user.") && !value.isEmpty() && arguments.contains("-D" + name + "=" + value));
             if (isVisible && !isUsual(name, value)) {
                 digests.put(URLEncoder.encode(name, StandardCharsets.UTF_8), FileNames.hash(name + "=" + value)
-                        .substring(0, Secrets.looksSecret(name, value) ? DIGITS_OF_SECRET : DIGITS));
+                        .substring(0, Secrets.mayHoldSecret(name, value) ? DIGITS_OF_SECRET : DIGITS));
             }
         }
         return new VisibleProperties(digests);

@@ -46,7 +46,8 @@ public final class FindingList {
         trial.around().replays().path(trial.subject(), trial.plan().seeds().at(0)).map(stem -> stem + "-findings.txt")
                 .ifPresentOrElse(file -> {
                     PlanFile.write(file,
-                            Stream.concat(Stream.of(Plain.text(lines(Integer.MAX_VALUE))), details(SAVED_PLACES, files))
+                            Stream.concat(Stream.of(lines(Integer.MAX_VALUE)), details(SAVED_PLACES, files))
+                                    .map(Plain::text)
                                     .collect(Collectors.joining("\n\n", "", "\n")));
                     trial.print("  all findings, with their places and plans: " + file);
                 }, () -> details(SHOWN_PLACES, files).skip(MOST_SHOWN).forEach(trial::print));

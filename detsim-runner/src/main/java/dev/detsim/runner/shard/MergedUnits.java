@@ -6,6 +6,8 @@ import dev.detsim.RunResult;
 import dev.detsim.SimBody;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.run.AssertionPlaces;
+import dev.detsim.core.secret.Secrets;
+import dev.detsim.core.trace.CauseChain;
 import dev.detsim.runner.sweep.RealClocks;
 import dev.detsim.runner.sweep.SeedRunner;
 import dev.detsim.runner.sweep.Seeds;
@@ -105,6 +107,14 @@ public final class MergedUnits implements SeedRunner, RealClocks, AutoCloseable 
         return requireNonNull(runs).of(options.seed()).orElseThrow(() -> new IllegalStateException(
                 "seed [%d] is missing from the results of shard %d: delete its result file and run the shard again"
                         .formatted(options.seed(), current)));
+    }
+
+    /** Returns whether a secret was masked in a failure of a stored run, or in its symptoms. */
+    public static boolean hasMaskedFailure(RunResult run) {
+        var failures = Stream.concat(run.failure().stream(),
+                run.tests().values().stream().flatMap(test -> test.failure().stream()));
+        return failures.anyMatch(failure -> run.recording().symptoms().toString().contains(Secrets.MASK)
+                || CauseChain.withSuppressed(failure).anyMatch(thrown -> thrown.toString().contains(Secrets.MASK)));
     }
 
     private boolean hasSeeds(Unit unit) {

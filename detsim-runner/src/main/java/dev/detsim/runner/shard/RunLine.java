@@ -66,7 +66,7 @@ final class RunLine {
 
         private static String encoded(RunResult run) {
             try {
-                return Base64.getEncoder().encodeToString(Codec.encoded(run));
+                return Base64.getEncoder().encodeToString(Codec.masked(run));
             } catch (IOException impossible) {
                 throw new UncheckedIOException(impossible);
             }

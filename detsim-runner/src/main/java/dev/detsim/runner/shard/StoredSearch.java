@@ -23,7 +23,7 @@ public record StoredSearch(Check check, String name, Record results, Set<String>
     private static final String KEYWORD = "search ";
 
     String line() throws IOException {
-        return KEYWORD + Base64.getEncoder().encodeToString(Codec.encoded(this)) + "\n";
+        return KEYWORD + Base64.getEncoder().encodeToString(Codec.masked(this)) + "\n";
     }
 
     /** Returns empty for any other line. */

@@ -1,5 +1,6 @@
 package dev.detsim.runner.summary;
 
+import dev.detsim.core.secret.Secrets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLDecoder;
@@ -146,7 +147,8 @@ public record SummaryRow(Section section, String rank, String subject, long test
         return Stream.concat(Stream.of(section.name(), rank, subject, Long.toString(tests), text),
                 group.stream().flatMap(
                         own -> Stream.of(own.cause().key(), own.cause().text(), Boolean.toString(own.hasReport()))))
-                .map(field -> URLEncoder.encode(field, StandardCharsets.UTF_8)).collect(Collectors.joining(" "));
+                .map(field -> URLEncoder.encode(Secrets.mask(field), StandardCharsets.UTF_8))
+                .collect(Collectors.joining(" "));
     }
 
     /** Reads a {@link #line}. */

@@ -1,6 +1,7 @@
 package dev.detsim.runner.trial;
 
 import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.secret.Secrets;
 import dev.detsim.core.trace.RecordingPlan;
 import dev.detsim.core.trace.Watch;
 import dev.detsim.runner.field.ClassFiles;
@@ -94,7 +95,7 @@ public record RunFiles(Optional<String> events, Optional<String> plan, Optional<
 
     private static void write(Knob knob, String file, String text, OpenOption... how) {
         try {
-            Files.writeString(Path.of(file), text, how);
+            Files.writeString(Path.of(file), knob == Knob.PLAN_TO ? text : Secrets.mask(text), how);
         } catch (IOException e) {
             throw new UncheckedIOException(knob.key() + " [" + file
                     + "]: expected a writable file. Create its directory, or choose another path", e);

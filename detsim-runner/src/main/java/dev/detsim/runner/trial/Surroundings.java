@@ -1,6 +1,8 @@
 package dev.detsim.runner.trial;
 
 import dev.detsim.core.run.Worlds;
+import dev.detsim.core.secret.MaskedOutput;
+import dev.detsim.core.secret.Secrets;
 import dev.detsim.runner.jvm.ChildProcesses;
 import dev.detsim.runner.jvm.ReplayOrder;
 import dev.detsim.runner.jvm.ReplayScripts;
@@ -104,11 +106,13 @@ public record Surroundings(SeedRunner runner, SeedProcesses jvms, RealClocks clo
     /** Those of this JVM; replay scripts start {@code replayMain}. */
     public static Surroundings real(Class<?> replayMain) {
         var system = System.getProperties();
+        Secrets.learnAll(system);
         var jvms = new ChildProcesses(system, new ChildProcesses.Printed(System.out::println, System.err::println));
         if (HostMain.takeRequestForSpare()) {
             SpareJvm.start(jvms);
         }
-        return new Surroundings(REAL, sharedJvms.orElse(jvms), RealClocks.real(), new Console(System.out, System.err),
+        return new Surroundings(REAL, sharedJvms.orElse(jvms), RealClocks.real(),
+                new Console(MaskedOutput.to(System.out), MaskedOutput.to(System.err)),
                 System.getenv(),
                 system, BuildStart::current,
                 new ReplayScripts(replayMain, system, System.getenv()));

@@ -1,6 +1,8 @@
 package dev.detsim.runner.verdict;
 
+import dev.detsim.core.trace.ShownThrowable;
 import java.util.Optional;
+import org.opentest4j.TestAbortedException;
 
 /** How a test ended, independent of any test framework. */
 public sealed interface TestOutcome {
@@ -14,10 +16,20 @@ public sealed interface TestOutcome {
 
     /** No seed passed or failed, or the test run was canceled. */
     record Aborted(Throwable reason) implements TestOutcome {
+        /** Masks the secrets in the reason. */
+        @SuppressWarnings("ReferenceEquality") // An exception that needs no change is not copied.
+        public Aborted {
+            Throwable shown = ShownThrowable.of(reason);
+            reason = shown == reason ? reason : new TestAbortedException(shown.getMessage(), shown.getCause());
+        }
     }
 
     /** The test failed; the error contains the report. */
     record Failed(Throwable error) implements TestOutcome {
+        /** Masks the secrets in the error. */
+        public Failed {
+            error = ShownThrowable.of(error);
+        }
     }
 
     /** Returns whether the test failed. */

@@ -2,6 +2,7 @@ package dev.detsim.runner.viewer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.detsim.core.secret.Secrets;
 import dev.detsim.core.trace.Location;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.TraceEvent;
@@ -51,7 +52,7 @@ final class EventBytes {
             Integer number = known.get(text);
             number(number == null ? size : number);
             if (number == null) {
-                byte[] bytes = text.getBytes(UTF_8);
+                byte[] bytes = Secrets.mask(text).getBytes(UTF_8);
                 number(bytes.length);
                 out.write(bytes);
                 remember(text);

@@ -8,6 +8,7 @@ import dev.detsim.SymptomError;
 import dev.detsim.TimeLimitError;
 import dev.detsim.UncaughtError;
 import dev.detsim.core.plan.MissedPlace;
+import dev.detsim.core.trace.CauseChain;
 import dev.detsim.runner.sweep.FailureKind;
 import dev.detsim.runner.sweep.LeakedThreadsError;
 import dev.detsim.runner.sweep.LostSeed;
@@ -52,10 +53,15 @@ class FailureKindTransferTest {
     }
 
     @Test
-    void olderResultFileGetsTheKindOfTheClassName() {
-        var stored = Thrown.of(FAILURES.getFirst());
-        var older = new Thrown(stored.type(), "any text", null, null, stored.around(), null);
-        assertThat(FailureKind.of((Throwable) older.value())).isEqualTo(FailureKind.STUCK);
+    void aChainThatIsTooLongForRecursionArrivesWhole() {
+        Throwable outermost = FAILURES.getFirst();
+        for (int count = 0; count < 3_000; count++) {
+            outermost = new Error("layer", outermost);
+            outermost.setStackTrace(new StackTraceElement[0]);
+        }
+        var arrived = transferred(outermost);
+        assertThat(CauseChain.of(arrived).count()).isEqualTo(3_001);
+        assertThat(FailureKind.of(CauseChain.root(arrived))).isEqualTo(FailureKind.STUCK);
     }
 
     @Test

@@ -45,6 +45,16 @@ class ReplayScriptsTest {
     }
 
     @Test
+    void secretPropertiesAreNamedButNotStored() {
+        var divided = ReplayOptions.of(List.of("-Ddb.password=test", "-Durl=amqp://me:x@host", "-Dtoken.count=3",
+                "-Dauth.url=https://login-1/token", "-DargLine=-Ddb.password=test", "-javaagent:a.jar=apiKey=x",
+                "-Ddetsim.command=mvn -Dpin=1234 test", "-cp", "classes"));
+        assertThat(divided.stored()).containsExactly("-Dtoken.count=3", "-Dauth.url=https://login-1/token",
+                "-Ddetsim.command=mvn -Dpin=*** test", "-cp", "classes");
+        assertThat(divided.omitted()).containsExactly("-Ddb.password=", "-Durl=", "-javaagent:a.jar=");
+    }
+
+    @Test
     void aViewWithASuffixLeavesTheFirstScriptAlone() {
         var scripts = new ReplayScripts(ReplayScriptsTest.class, system(), Map.of());
         var first = scripts.leave(TEST, 8, List.of("run=first")).orElseThrow();

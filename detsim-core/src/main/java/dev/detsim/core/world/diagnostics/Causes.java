@@ -13,7 +13,7 @@ public final class Causes {
 
     /** The exception, its causes, and where the innermost of them was thrown. */
     public static String told(Throwable thrown) {
-        var all = CauseChain.of(thrown).limit(MOST).toList();
+        var all = CauseChain.first(thrown, MOST).toList();
         var place = Stream.of(all.getLast().getStackTrace()).findFirst().map(frame -> ", at " + frame).orElse("");
         return all.stream().map(one -> one.toString().lines().findFirst().orElse(""))
                 .collect(Collectors.joining(", caused by ")) + place;

@@ -55,7 +55,7 @@ final class Writes implements DetsimWrites.Witness {
     public void wrote(DetsimContinuation thread, @Nullable Object object, String field, @Nullable Object value,
             String place) {
         if (isSeen(thread) && value != null && ValueText.isHeld(value)) {
-            var now = RealMode.get(() -> texts.frozen(value));
+            var now = RealMode.get(() -> texts.frozen(value, field));
             held.add(object, field, value, now);
             note((SimThread) thread, object, field, now, place);
         } else if (isSeen(thread)) {
@@ -67,7 +67,7 @@ final class Writes implements DetsimWrites.Witness {
     public void called(DetsimContinuation thread, Object target, String place) {
         Held one = held.find(target);
         if (one != null && isSeen(thread)) {
-            var now = RealMode.get(() -> texts.frozen(target));
+            var now = RealMode.get(() -> texts.frozen(target, one.field));
             if (one.changesTo(now)) {
                 note((SimThread) thread, one.object, one.field, now, place);
             }

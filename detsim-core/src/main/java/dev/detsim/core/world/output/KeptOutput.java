@@ -2,6 +2,7 @@ package dev.detsim.core.world.output;
 
 import dev.detsim.core.plan.Printing;
 import dev.detsim.core.plan.Printing.When;
+import dev.detsim.core.secret.MaskedOutput;
 import dev.detsim.core.trace.Printed;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -34,7 +35,12 @@ final class KeptOutput {
     }
 
     synchronized List<Printed> pieces() {
-        List<Printed> all = new ArrayList<>(pieces);
+        List<Printed> all = new ArrayList<>();
+        var out = new MaskedOutput(lines -> all.add(new Printed(false, lines)));
+        var err = new MaskedOutput(lines -> all.add(new Printed(true, lines)));
+        pieces.forEach(piece -> (piece.isError() ? err : out).write(piece.bytes(), 0, piece.bytes().length));
+        out.flush();
+        err.flush();
         if (leftOut > 0) {
             all.addFirst(new Printed(true, "detsim: %,d earlier bytes omitted%n".formatted(leftOut)
                     .getBytes(StandardCharsets.UTF_8)));

@@ -2,6 +2,7 @@ package dev.detsim.core.world.output;
 
 import dev.detsim.core.plan.Printing;
 import dev.detsim.core.plan.Printing.When;
+import dev.detsim.core.secret.MaskedOutput;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Printed;
 import dev.detsim.core.vm.SimThread;
@@ -20,13 +21,21 @@ import java.util.List;
 public final class Output {
     private final Threads threads;
     private final RunLog log;
+    /** Notes the secrets that the processes have set so far. */
+    private final Runnable learnSecrets;
     private final List<PrintStream> made = new ArrayList<>();
     private final LinePrefix outPrefix = new LinePrefix();
     private final LinePrefix errPrefix = new LinePrefix();
     private final KeptOutput kept;
     private final boolean isShownAtOnce;
+    /** Masks what is shown at once, for each real stream. */
+    private final List<Shown> shown = new ArrayList<>();
 
-    public Output(Printing printing, Threads threads, RunLog log) {
+    private record Shown(PrintStream real, MaskedOutput masked) {
+    }
+
+    public Output(Printing printing, Threads threads, RunLog log, Runnable learnSecrets) {
+        this.learnSecrets = learnSecrets;
         this.threads = threads;
         this.log = log;
         kept = new KeptOutput(printing);
@@ -107,10 +116,28 @@ public final class Output {
     /** Shows it now, or keeps it until the run has ended; in real mode. */
     void show(PrintStream real, boolean isError, byte[] bytes, int from, int length) {
         if (isShownAtOnce) {
-            real.write(bytes, from, length);
-            real.flush();
+            learnSecrets.run();
+            masked(real).write(bytes, from, length);
         } else {
             kept.add(isError, bytes, from, length);
         }
+    }
+
+    private MaskedOutput masked(PrintStream real) {
+        for (Shown known : shown) {
+            if (known.real == real) {
+                return known.masked;
+            }
+        }
+        shown.add(new Shown(real, new MaskedOutput(lines -> {
+            real.write(lines, 0, lines.length);
+            real.flush();
+        })));
+        return shown.getLast().masked;
+    }
+
+    /** Shows the lines that have no end. Call it after the run. */
+    public void flush() {
+        List.copyOf(shown).forEach(stream -> stream.masked.flush());
     }
 }

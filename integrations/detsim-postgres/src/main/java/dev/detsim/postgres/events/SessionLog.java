@@ -28,6 +28,7 @@ public final class SessionLog {
     private final Map<String, String> sourcesByName = new HashMap<>();
     private final Map<String, int[]> parameterTypesByName = new HashMap<>();
     private final Map<String, int[]> columnTypesBySource = new HashMap<>();
+    private final Map<String, List<String>> columnNamesBySource = new HashMap<>();
     private final Map<String, Statement> portals = new HashMap<>();
     private final Deque<Request> pending = new ArrayDeque<>();
     private final List<Event> events = new ArrayList<>();
@@ -156,10 +157,13 @@ public final class SessionLog {
 
     private void onResult(Statement current, Message message) {
         if (message.type() == 'T') {
-            columnTypesBySource.put(current.source, columnTypes(message));
+            var names = new ArrayList<String>();
+            columnTypesBySource.put(current.source, columnTypes(message, names));
+            columnNamesBySource.put(current.source, names);
         } else if (message.type() == 'D' && current.countRow()) {
             current.firstRow(Values.read(message, current.resultFormats,
-                    columnTypesBySource.getOrDefault(current.source, NONE)));
+                    columnTypesBySource.getOrDefault(current.source, NONE)),
+                    columnNamesBySource.getOrDefault(current.source, List.of()));
         } else if ("CIs".indexOf(message.type()) >= 0) { // complete, empty or suspended
             current.completed(message.type() == 'C' ? message.string() : "");
             if (!pending.getFirst().endsBatch) {
@@ -169,10 +173,10 @@ public final class SessionLog {
         }
     }
 
-    private static int[] columnTypes(Message description) {
+    private static int[] columnTypes(Message description, List<String> names) {
         int[] types = new int[description.count()];
         for (int i = 0; i < types.length; i++) {
-            description.string();
+            names.add(description.string());
             var column = description.body();
             types[i] = column.getInt(column.position() + 6); // after the table's ID and the column's number
             column.position(column.position() + 18);

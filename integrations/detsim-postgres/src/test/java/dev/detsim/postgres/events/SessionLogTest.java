@@ -54,6 +54,14 @@ class SessionLogTest {
         return log.step(message('Q', sql), join(answer), "").stream().map(Event::text).toList();
     }
 
+    @Test
+    void aColumnWithTheNameOfASecretIsMasked() {
+        byte[] columns = message('T', (short) 1, "password", 0, (short) 0, 25, (short) 0, 0, (short) 0);
+        assertThat(
+                query(started("a"), "select * from t", columns, row('x'), message('C', "SELECT 1"), message('Z', 'I')))
+                .containsExactly("select * from t -> ***");
+    }
+
     @Property(seed = "1", tries = 50)
     void theSizeOfTheChunksDoesNotMatter(@ForAll @IntRange(min = 1, max = 120) int size) {
         byte[] input = join(8, 80877103, STARTUP, message('P', "s", "select n from t where id = $1", (short) 1, 23),

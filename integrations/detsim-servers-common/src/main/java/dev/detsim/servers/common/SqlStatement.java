@@ -1,8 +1,10 @@
 package dev.detsim.servers.common;
 
+import dev.detsim.core.secret.Secrets;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** A statement that a client has sent, and its result so far. */
 public class SqlStatement {
@@ -45,9 +47,13 @@ public class SqlStatement {
         return ++rows == 1;
     }
 
-    /** Takes the values of the first row. */
-    public void firstRow(List<String> values) {
-        firstRow = values;
+    /** Takes the values of the first row, and masks those whose column has a secret's name. */
+    public void firstRow(List<String> values, List<String> columns) {
+        firstRow = IntStream.range(0, values.size())
+                .mapToObj(at -> at < columns.size()
+                        && Secrets.isSecret(columns.get(at), values.get(at).replaceAll("^'|'$", ""))
+                                ? Secrets.MASK : values.get(at))
+                .toList();
     }
 
     /** Takes a command tag such as {@code UPDATE 1}, or an error. A simple query has a tag for each of its commands. */

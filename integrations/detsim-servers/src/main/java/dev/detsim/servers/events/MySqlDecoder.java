@@ -166,8 +166,8 @@ final class MySqlDecoder implements SessionDecoder {
             prepared.put(packet.skip(1).in().getInt(), pending.removeFirst().source);
             int columns = (int) packet.fixed(2);
             request.source.parameterCount = (int) packet.fixed(2);
-            expectDefinitions(request.source.parameterCount, new ArrayList<>());
-            expectDefinitions(columns, request.source.columnTypes);
+            expectDefinitions(request.source.parameterCount, new ArrayList<>(), new ArrayList<>());
+            expectDefinitions(columns, request.source.columnTypes, request.source.columnNames);
         } else if (packet.peek() == MySqlPacket.OK || packet.peek() == MySqlPacket.EOF) {
             onEnd(request, packet, false);
         } else if (packet.peek() == MySqlPacket.NULL) {
@@ -175,7 +175,7 @@ final class MySqlDecoder implements SessionDecoder {
         } else {
             int columns = (char) packet.number();
             if (!has(CACHED_COLUMNS) || packet.fixed(1) == 1) {
-                expectDefinitions(columns, request.source.columnTypes);
+                expectDefinitions(columns, request.source.columnTypes, request.source.columnNames);
             } else if (!has(NO_EOF)) {
                 expected.add(MySqlPacket::rest);
             }
@@ -184,11 +184,15 @@ final class MySqlDecoder implements SessionDecoder {
     }
 
     /** A definition ends with the type, two bytes of flags, and three more bytes. The flag 32 means "unsigned". */
-    private void expectDefinitions(int count, List<Integer> types) {
+    private void expectDefinitions(int count, List<Integer> types, List<String> names) {
         types.clear();
+        names.clear();
         for (int i = 0; i < count; i++) {
-            expected.add(packet -> types.add((int) packet.skip(packet.in().remaining() - 6).fixed(1)
-                    | ((packet.peek() & 32) == 0 ? 0 : MySqlPacket.UNSIGNED)));
+            expected.add(packet -> {
+                names.add(packet.columnName());
+                types.add((int) packet.skip(packet.in().remaining() - 6).fixed(1)
+                        | ((packet.peek() & 32) == 0 ? 0 : MySqlPacket.UNSIGNED));
+            });
         }
         if (count > 0 && !has(NO_EOF)) {
             expected.add(MySqlPacket::rest);
@@ -202,7 +206,8 @@ final class MySqlDecoder implements SessionDecoder {
             return;
         }
         if (request.statement.countRow()) {
-            request.statement.firstRow(request.source.readRow(packet, request.command != QUERY));
+            request.statement.firstRow(request.source.readRow(packet, request.command != QUERY),
+                    request.source.columnNames);
         }
         expected.add(this::onRow);
     }

@@ -1,10 +1,12 @@
 package dev.detsim.servers.events;
 
 import dev.detsim.core.effect.ByteQueue;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.BitSet;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The payload of a packet in the MySQL protocol, with the encodings of its values. */
@@ -15,6 +17,7 @@ record MySqlPacket(ByteBuffer in) {
     static final int ERROR = 0xff;
     /** The bit of a parameter's type that marks an unsigned number. */
     static final int UNSIGNED = 0x8000;
+    private static final int COLUMN_NAME_POSITION = 5;
     private static final int MAX_LENGTH = 0xffffff;
 
     /** Removes and returns the next packet, or returns null if it is not complete yet. */
@@ -60,6 +63,16 @@ record MySqlPacket(ByteBuffer in) {
         boolean isNull = peek() == NULL;
         long length = number();
         return isNull ? "NULL" : Values.read(in, (int) length);
+    }
+
+    /** Returns the fifth string of a column's definition, without consuming anything; empty if the definition has none. */
+    String columnName() {
+        var copy = new MySqlPacket(in.duplicate());
+        try {
+            return Stream.generate(copy::string).limit(COLUMN_NAME_POSITION).toList().get(COLUMN_NAME_POSITION - 1);
+        } catch (BufferUnderflowException | IndexOutOfBoundsException tooShort) {
+            return "";
+        }
     }
 
     String rest() {

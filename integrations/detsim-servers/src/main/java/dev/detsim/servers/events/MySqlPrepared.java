@@ -14,6 +14,7 @@ final class MySqlPrepared {
     private static final Pattern TOKEN = Pattern.compile("'(?:[^'\\\\]++|\\\\.)*+'|\"[^\"]*\"|`[^`]*`|/\\*.*?\\*/|\\?");
 
     final List<Integer> columnTypes = new ArrayList<>();
+    final List<String> columnNames = new ArrayList<>();
     /** The parameters whose values were sent before the next execution. */
     final BitSet streamed = new BitSet();
     /** An estimate until the server has answered. A client need not wait for that. */

@@ -1,11 +1,14 @@
 package dev.detsim.servers.events;
 
 import dev.detsim.core.effect.ByteQueue;
+import dev.detsim.core.secret.Secrets;
 import dev.detsim.servers.common.Event;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Pairs the commands of a Redis client with their replies. */
 final class RespDecoder implements SessionDecoder {
@@ -23,7 +26,7 @@ final class RespDecoder implements SessionDecoder {
     private record Command(RespValue value) {
         @Override
         public String toString() {
-            return value.word(0).matches("AUTH|HELLO") ? value.word(0) : value.words(); // hides the password
+            return value.maskedWords();
         }
     }
 
@@ -47,9 +50,17 @@ final class RespDecoder implements SessionDecoder {
     public void fromServer(byte[] bytes) {
         replies.add(bytes);
         for (RespValue value = RespValue.poll(replies); value != null; value = RespValue.poll(replies)) {
-            observer.message(value.toString());
+            observer.message(shown(value, pending.peekFirst()));
             onReply(value);
         }
+    }
+
+    /** The last word of a command such as {@code GET api_key} names its reply. */
+    private static String shown(RespValue reply, @Nullable Command command) {
+        var words = command == null ? List.<RespValue>of() : command.value.items();
+        return reply.type() == '$' && !words.isEmpty()
+                && Secrets.isSecret(words.get(words.size() - 1).text(), reply.text())
+                        ? Secrets.MASK : reply.toString();
     }
 
     /** A subscription has one reply for each channel. Only the first counts as its answer. */
@@ -68,7 +79,7 @@ final class RespDecoder implements SessionDecoder {
             // Clients expect an error for SETINFO from a server before version 7.2.
             boolean hasFailed = reply.type() == '-' && !command.value.word(1).equals("SETINFO");
             if (hasFailed || !ROUTINE.matcher(start(command.value)).matches()) {
-                observer.event(new Event("command", command + " -> " + reply));
+                observer.event(new Event("command", command + " -> " + shown(reply, command)));
             }
         } else if (!isSubscription && !ROUTINE.matcher(start(reply)).matches()) {
             observer.event(new Event("message", "receives " + reply));

@@ -3,13 +3,14 @@ package dev.detsim.servers.events;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.detsim.core.effect.ByteQueue;
+import dev.detsim.core.secret.Secrets;
 import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A value of RESP2 or RESP3, the protocol of Redis. It has either a text or items. */
@@ -74,14 +75,23 @@ record RespValue(char type, String text, List<RespValue> items) {
 
     /** Returns the first items, separated by spaces. */
     String words() {
-        return items.stream().limit(SHOWN_ITEMS).map(RespValue::toString).collect(Collectors.joining(" "))
+        return joined(UnaryOperator.identity());
+    }
+
+    /** Returns the same without secrets, for output. */
+    String maskedWords() {
+        return joined(Secrets::maskWords);
+    }
+
+    private String joined(UnaryOperator<List<String>> mask) {
+        return String.join(" ", mask.apply(items.stream().limit(SHOWN_ITEMS).map(RespValue::toString).toList()))
                 + (items.size() > SHOWN_ITEMS ? " and " + (items.size() - SHOWN_ITEMS) + " more" : "");
     }
 
     @Override
     public String toString() {
         if ("*~>%".indexOf(type) >= 0) {
-            return "[" + words() + "]";
+            return "[" + maskedWords() + "]";
         }
         return type == '$' && (text.isEmpty() || text.contains(" ") && !text.startsWith("<")) ? '"' + text + '"' : text;
     }

@@ -52,6 +52,33 @@ class DecodersTest {
                 "GET k -> ERR subscribed");
     }
 
+    @Property(seed = "1", tries = 20)
+    void respHasNoCredentials(@ForAll Random random) {
+        events.clear();
+        var decoder = new RespDecoder(event -> events.add(event.text()));
+        feed(random,
+                command("AUTH", "ann", "x") + command("CONFIG", "SET", "requirepass", "x") + command("GET", "api_key")
+                        + command("HGETALL", "h"),
+                decoder::fromClient);
+        feed(random, "-WRONGPASS\r\n+OK\r\n$1\r\nx\r\n" + command("password", "x", "name", "ann"), decoder::fromServer);
+        assertThat(events).containsExactly("AUTH *** *** -> WRONGPASS", "CONFIG SET requirepass *** -> OK",
+                "GET api_key -> ***", "HGETALL h -> [password *** name ann]");
+    }
+
+    @Property(seed = "1", tries = 20)
+    void mySqlMasksAColumnWithTheNameOfASecret(@ForAll Random random) {
+        events.clear();
+        var decoder = new MySqlDecoder(
+                new MySqlSession(() -> new Overlaps().begin("app"), event -> events.add(event.text())));
+        String eof = "\376\0\0\2\0";
+        feed(random, packets("\nversion"), decoder::fromServer);
+        feed(random, packets("\0\2\0\10" + "\0".repeat(28), "password"), decoder::fromClient);
+        feed(random, packets("\1\3", "\0\0\0\2\0\0\0"), decoder::fromServer);
+        feed(random, packets("\3\0\1select * from t"), decoder::fromClient);
+        feed(random, packets("\1", "\3def\0\1t\1t\10password\3\0\0\0\0\0", eof, "\1x", eof), decoder::fromServer);
+        assertThat(events).containsExactly("select * from t -> ***");
+    }
+
     @Property(seed = "1", tries = 100)
     void theWritesOfRedis(@ForAll Random random) {
         var effects = new ArrayList<SideEffect>();

@@ -1,0 +1,155 @@
+package dev.detsim.tests.verdict;
+
+import static dev.detsim.tests.verdict.SecretSamples.CANARY;
+import static dev.detsim.tests.verdict.SecretSamples.PROPERTY;
+import static dev.detsim.tests.verdict.Verdict.FAILED;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.detsim.tests.jvm.ProcessResult;
+import dev.detsim.tests.sharing.SharesJvms;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.InflaterInputStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Searches every file of a failing build for the secrets of {@link SecretSamples}, and checks that its results still work. */
+@Tag("slow")
+class SecretOutputsTest {
+    private static final String PASSWORD = "the-" + CANARY + "-of-the-shop";
+    private static final Pattern PACKED = Pattern.compile("[A-Za-z0-9+/]{100,}+");
+
+    @TempDir
+    Path home;
+
+    @BeforeEach
+    void setPassword() throws IOException {
+        System.setProperty(PROPERTY, PASSWORD);
+        for (Path old : reports()) {
+            Files.delete(old);
+        }
+    }
+
+    @AfterEach
+    void clearPassword() {
+        System.clearProperty(PROPERTY);
+    }
+
+    @Test
+    @SharesJvms
+    void fieldsAreMaskedAndTheRaceIsStillShown() throws Exception {
+        build("races").with("explain=10m", "stepsTo=" + home.resolve("steps.md")).run().expect("races", FAILED);
+        assertThat(outputs()).doesNotContain(CANARY).contains("passphrase = ***#", "accessToken = ***#")
+                .containsPattern("fencingToken = \\d");
+    }
+
+    @Test
+    void requestsAreMaskedInTheViewerAndInEventFiles() throws Exception {
+        for (String file : List.of("events.html", "events.tsv")) {
+            build("requests").with("seed=1", "events=" + home.resolve(file)).run().expect("requests", FAILED);
+            assertThat(content(home.resolve(file))).contains("/quote?api_key=***&n=1", "\"refreshToken\":\"***\"");
+        }
+        assertThat(outputs()).doesNotContain(CANARY);
+    }
+
+    @Test
+    void aSettingIsMaskedEverywhereAndAKeptPlanStillFails() throws Exception {
+        var build =
+                build("quotesSettings").with("corpus=" + home.resolve("corpus"), "outputTo=" + home.resolve("output"));
+        assertThat(build.run().expect("quotesSettings", FAILED).console()).contains("rejected *** and ***");
+        assertThat(build.run().failures("quotesSettings").getFirst().text("check")).isEqualTo("corpus");
+        assertThat(outputs()).doesNotContain(CANARY).contains("logs in with ***");
+    }
+
+    @Test
+    void baselineEntriesMatchWithAndWithoutTheSecretAndOnlyTheirFailure() throws Exception {
+        var build = build("quotesSettings");
+        String entry = build.withBaseline(List.of()).run().newEntries().getFirst();
+        assertThat(entry).contains("rejected *** and ***");
+        String withoutId = entry.replaceFirst(" :: id .*", "");
+        for (String form : List.of(entry, withoutId, withoutId.replace("*** and ***", PASSWORD))) {
+            build.withBaseline(List.of(form)).run().expectStatus(0);
+        }
+        build.withBaseline(List.of(withoutId.replace("*** and", "*** or"))).run().expectStatus(1);
+    }
+
+    @Test
+    void shardsStoreNoSecretAndTheirMergeKeepsTheIdentity() throws Exception {
+        var build = build("quotesSettings");
+        Object ids = build.run().failures("quotesSettings").getFirst().array("ids");
+        var sharded = build.with("shards=2", "results=" + home.resolve("results"));
+        sharded.with("shard=0").run();
+        sharded.with("shard=1").run();
+        assertThat(sharded.with("shard=merge").run().failures("quotesSettings").getFirst().array("ids")).isEqualTo(ids);
+        assertThat(outputs()).doesNotContain(CANARY).contains("dev.detsim.runner.jvm.Thrown");
+    }
+
+    @Test
+    void aSecretThatAForkedJvmHasSetIsMasked() throws Exception {
+        build("quotesSettings").with("forks=1").runInChildJvm(List.of("-D" + PROPERTY + "=" + PASSWORD))
+                .expectStatus(1);
+        assertThat(outputs()).doesNotContain(CANARY).contains("rejected *** and ***");
+    }
+
+    @Test
+    void aReplayScriptAsksForTheSecretAndDoesNotPassWithoutIt() throws Exception {
+        String script = build("quotesSettings").run().failures("quotesSettings").getFirst().text("script");
+        var without = run(script);
+        assertThat(without.status()).isEqualTo(2);
+        assertThat(without.lines().getLast()).contains("-D" + PROPERTY + "=VALUE");
+        var with = run(script, "-D" + PROPERTY + "=" + PASSWORD);
+        assertThat(with.status()).isEqualTo(1);
+        assertThat(String.join("\n", with.lines())).contains("logs in with ***", "rejected ***")
+                .doesNotContain(CANARY, "stores no secrets");
+    }
+
+    private static ProcessResult run(String... command) throws IOException, InterruptedException {
+        return ProcessResult.of(new ProcessBuilder(command).redirectErrorStream(true));
+    }
+
+    private Build build(String test) {
+        return Build.of(home, SecretSamples.class, test);
+    }
+
+    private static List<Path> reports() throws IOException {
+        try (var files = Files.list(Files.createDirectories(Path.of("target", "detsim")))) {
+            return files.filter(file -> file.getFileName().toString().startsWith(SecretSamples.class.getName()))
+                    .toList();
+        }
+    }
+
+    private String outputs() throws IOException {
+        var all = new StringBuilder();
+        try (var files = Files.walk(home)) {
+            for (Path file : Stream.concat(files.filter(Files::isRegularFile), reports().stream()).toList()) {
+                all.append(file).append(":\n").append(content(file));
+            }
+        }
+        return all.toString();
+    }
+
+    /** Returns the text of a file, followed by what the viewer or a shard has packed into it. */
+    private static String content(Path file) throws IOException {
+        String text = Files.readString(file, ISO_8859_1);
+        return text + PACKED.matcher(text).results().map(packed -> unpacked(packed.group())).toList();
+    }
+
+    private static String unpacked(String letters) {
+        byte[] bytes = Base64.getDecoder().decode(letters.length() % 4 == 1 ? letters + "A" : letters);
+        try (var inflated = new InflaterInputStream(new ByteArrayInputStream(bytes))) {
+            return new String(inflated.readAllBytes(), ISO_8859_1);
+        } catch (IOException notCompressed) {
+            return new String(bytes, ISO_8859_1);
+        }
+    }
+}
