@@ -62,6 +62,7 @@
               <sources>
                 <source>../../detsim-core/src/main/java/dev/detsim/core/secret</source>
                 <source>../../detsim-runner/src/main/java/dev/detsim/runner/command</source>
+                <source>../../detsim-runner/src/main/java/dev/detsim/runner/names</source>
                 <source>../../detsim-runner/src/main/java/dev/detsim/runner/upgrade</source>
               </sources>
             </configuration>

@@ -37,7 +37,7 @@ final class SharedRunner {
         var shared = current;
         if (shared == null || !shared.settings.equals(settings)) {
             close();
-            settings.given().unknown()
+            settings.given().warnings()
                     .forEach(warning -> around.console().err().println("detsim: warning: " + warning));
             shared = new SharedRunner(around, settings);
             current = shared;

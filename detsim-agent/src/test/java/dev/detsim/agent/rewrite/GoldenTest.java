@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The bytecode of each kind of row, as text. A wanted change is written by running with
- * {@code -Ddetsim.golden=write}.
+ * {@code -Dgolden=write}.
  */
 class GoldenTest {
     private static final Path DIRECTORY = Path.of("src", "test", "resources", "dev", "detsim", "agent", "golden");
@@ -43,7 +43,7 @@ class GoldenTest {
     void isAsRecorded(String name, String method, String row) throws IOException {
         Path file = DIRECTORY.resolve(name + ".txt");
         String text = "# " + row + "\n" + Rewrites.text(Rewrites.rewritten(row), method);
-        if ("write".equals(System.getProperty("detsim.golden"))) {
+        if ("write".equals(System.getProperty("golden"))) {
             Files.writeString(file, text);
         }
         assertThat(file).hasContent(text);

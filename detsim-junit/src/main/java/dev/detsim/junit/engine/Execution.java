@@ -6,13 +6,18 @@ import dev.detsim.runner.launch.GradleWorker;
 import dev.detsim.runner.launch.Interrupts;
 import dev.detsim.runner.launch.TestHost;
 import dev.detsim.runner.launch.TestHosts;
+import dev.detsim.runner.names.NameCheck;
+import dev.detsim.runner.names.OptionValues;
+import java.io.File;
 import java.lang.reflect.Method;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.EngineExecutionListener;
 import org.junit.platform.engine.ExecutionRequest;
@@ -24,12 +29,17 @@ import org.opentest4j.TestAbortedException;
 /** Runs the simulations of a request one after the other. Only their seeds run in parallel. */
 final class Execution {
     private static final boolean CAN_CANCEL = Requirements.hasClass("org.junit.platform.engine.CancellationToken");
+    private static final String HOST_OF_PLANS = "dev.detsim.junit.suite.KeptPlanHost";
 
     private final ExecutionRequest request;
     private final EngineExecutionListener listener;
     private final DetsimEngine.Hosts hosts;
     /** Opened for the first simulation that runs, because it may need a child JVM. */
     private @Nullable TestHost host;
+    /** Whether {@link #host} runs kept plans of plain tests. One host is open at a time, so that both kinds share a child JVM. */
+    private boolean isHostOfPlans;
+    private boolean hasCheckedOptions;
+    private final OptionValues options;
     private final boolean skips;
     /** The number of simulations that were reported as skipped because of {@code detsim.skip}. */
     private int skipped;
@@ -54,6 +64,7 @@ final class Execution {
         this.request = request;
         this.listener = request.getEngineExecutionListener();
         this.hosts = hosts;
+        this.options = SkipOption.options(request.getConfigurationParameters());
         this.skips = SkipOption.isOn(request.getConfigurationParameters());
     }
 
@@ -67,14 +78,17 @@ final class Execution {
         }
         report(root, () -> {
             try {
-                if (!skips && SkipOption.value("detsim.budget", request.getConfigurationParameters()).isPresent()) {
+                if (!skips && options.get("detsim.budget").isPresent()) {
                     root.accept(this::prepare);
                     prepared.forEach(this::addTimeAhead);
                 }
                 root.getChildren().forEach(this::execute);
                 SkipOption.print(skipped);
-                if (root.getChildren().isEmpty() && TestHosts.isJdkSupported() && Requirements.missing().isEmpty()) {
-                    host(Optional.empty()); // Reports a misspelled or invalid option, such as detsim.all.
+                if (!hasCheckedOptions && Requirements.missing().isEmpty()) {
+                    checkOptions();
+                    if (root.getChildren().isEmpty()) {
+                        reportIdleChecks();
+                    }
                 }
             } finally {
                 if (host != null) {
@@ -82,6 +96,35 @@ final class Execution {
                 }
             }
         });
+    }
+
+    /** A misspelled or invalid option may be the reason why nothing was simulated. Only two options are worth a child JVM to find out. */
+    private void checkOptions() throws Throwable {
+        boolean hasProof = options.get("detsim.prove").isPresent();
+        if (TestHosts.isJdkSupported() && (!skips || hasProof)) {
+            host(Optional.empty());
+        } else if (hasProof || (!skips && options.get("detsim.enumerate").isPresent())) {
+            host(Optional.of(DetsimEngine.class)).start();
+        } else {
+            var errors = NameCheck.errors(DetsimEngine.parameters(request.getConfigurationParameters()),
+                    System.getProperties().stringPropertyNames(), System.getenv());
+            if (!errors.isEmpty()) {
+                throw new IllegalArgumentException(String.join("\n", errors));
+            }
+        }
+    }
+
+    private void reportIdleChecks() {
+        if (!skips && !options.simulatesPlainTests() && options.get("detsim.prove").isEmpty()) {
+            var given = new OptionValues(List.of(OptionValues.texts(System.getProperties()), System.getenv()));
+            var classPath = Stream.of(System.getProperty("java.class.path", "").split(File.pathSeparator, -1))
+                    .filter(entry -> !entry.isEmpty()).map(Path::of).toList();
+            new IdleChecks(given, System.getenv().getOrDefault("MAVEN_CMD_LINE_ARGS", ""), Path.of("").toAbsolutePath(),
+                    classPath).report(warning -> {
+                        System.err.println(warning);
+                        GradleWorker.show(warning);
+                    });
+        }
     }
 
     private void prepare(TestDescriptor descriptor) {
@@ -139,6 +182,8 @@ final class Execution {
         if (descriptor instanceof SimulationDescriptor simulation) {
             runOrSkip(simulation);
             remaining--;
+        } else if (descriptor instanceof PlansDescriptor plans) {
+            runOrSkip(plans);
         } else if (descriptor instanceof FailingDescriptor) {
             report(descriptor, () -> {
                 throw new AgentException(descriptor.getDisplayName());
@@ -155,6 +200,15 @@ final class Execution {
         } else {
             simulation.disabled().ifPresentOrElse(reason -> listener.executionSkipped(simulation, reason),
                     () -> report(simulation, () -> withLoaderOf(simulation, () -> run(simulation))));
+        }
+    }
+
+    private void runOrSkip(PlansDescriptor plans) {
+        if (skips) {
+            skipped++;
+            listener.executionSkipped(plans, SkipOption.REASON);
+        } else {
+            report(plans, () -> withLoaderOf(plans.testClass(), () -> run(plans, hostOfPlans(plans), plans.request())));
         }
     }
 
@@ -180,9 +234,13 @@ final class Execution {
     }
 
     private static void withLoaderOf(SimulationDescriptor simulation, Step step) throws Throwable {
+        withLoaderOf(simulation.test().owner().type(), step);
+    }
+
+    private static void withLoaderOf(Class<?> type, Step step) throws Throwable {
         var thread = Thread.currentThread();
         var usual = thread.getContextClassLoader();
-        thread.setContextClassLoader(simulation.test().owner().type().getClassLoader());
+        thread.setContextClassLoader(type.getClassLoader());
         try {
             step.run();
         } finally {
@@ -210,8 +268,23 @@ final class Execution {
         Requirements.missing().ifPresent(reason -> {
             throw new AgentException(reason);
         });
+        hasCheckedOptions = true;
         if (host == null) {
             host = hosts.open(DetsimEngine.parameters(request.getConfigurationParameters()), test, methods);
+        }
+        return host;
+    }
+
+    private TestHost hostOfPlans(PlansDescriptor plans) throws Throwable {
+        hasCheckedOptions = true;
+        if (host != null && !isHostOfPlans) {
+            host.close();
+            host = null;
+        }
+        if (host == null) {
+            isHostOfPlans = true;
+            host = TestHosts.open(HOST_OF_PLANS, DetsimEngine.parameters(request.getConfigurationParameters()),
+                    plans.testClass(), methods);
         }
         return host;
     }

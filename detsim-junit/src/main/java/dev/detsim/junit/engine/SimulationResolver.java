@@ -104,6 +104,9 @@ final class SimulationResolver implements SelectorResolver {
     @Override
     public Resolution resolve(UniqueIdSelector selector, Context context) {
         var id = selector.getUniqueId();
+        if (PlansDescriptor.isSelectedBy(id)) {
+            return Resolution.match(Match.exact(PlansDescriptor.placeholder(id)));
+        }
         var owner = TestClass.load(values(id, ClassDescriptor.SEGMENT).toList());
         var method = values(id, SimulationDescriptor.SEGMENT).findFirst();
         if (owner.isEmpty() || method.isEmpty()) {

@@ -2,9 +2,9 @@ package dev.detsim.junit.engine;
 
 import dev.detsim.junit.extension.Requirements;
 import dev.detsim.runner.launch.GradleWorker;
-import dev.detsim.runner.launch.OptionNames;
+import dev.detsim.runner.names.OptionValues;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.platform.engine.ConfigurationParameters;
 
 /** Reads {@code detsim.skip} by the rules for all options. Their parser cannot be used here, because it needs JDK 25. */
@@ -17,21 +17,14 @@ public final class SkipOption {
 
     /** Returns whether simulations are to be skipped. An invalid value skips nothing, and fails the simulations. */
     public static boolean isOn(ConfigurationParameters parameters) {
-        return value(KEY, parameters).filter(value -> value.strip().matches("(?i)true|yes|on|1")).isPresent();
+        return options(parameters).isOn(KEY);
     }
 
-    /** Returns the text of any option, without checking it. */
-    static Optional<String> value(String key, ConfigurationParameters parameters) {
-        var given = Requirements.missing().isEmpty() ? DetsimEngine.parameters(parameters) : Map.<String, String>of();
-        return parameters.get(key).filter(value -> !value.isBlank()).or(() -> find(key, given))
-                .or(() -> find(key, System.getenv()));
-    }
-
-    private static Optional<String> find(String key, Map<String, String> values) {
-        return values.entrySet().stream()
-                .filter(entry -> OptionNames.areSame(entry.getKey(), key))
-                .sorted(Map.Entry.comparingByKey()).map(entry -> entry.getValue().replace("\0", ""))
-                .filter(value -> !value.isBlank()).findFirst();
+    /** Returns the unchecked values of all options. */
+    public static OptionValues options(ConfigurationParameters parameters) {
+        var given = Requirements.missing().isEmpty() ? DetsimEngine.parameters(parameters)
+                : parameters.get(KEY).map(value -> Map.of(KEY, value)).orElse(Map.of());
+        return new OptionValues(List.of(given, System.getenv()));
     }
 
     /** Prints the number of skipped simulations, unless it is zero. */

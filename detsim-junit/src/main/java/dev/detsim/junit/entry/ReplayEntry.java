@@ -2,6 +2,8 @@ package dev.detsim.junit.entry;
 
 import dev.detsim.agent.AgentException;
 import dev.detsim.junit.engine.FailingDescriptor;
+import dev.detsim.junit.engine.KeptPlans;
+import dev.detsim.junit.extension.Requirements;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -16,7 +18,7 @@ import org.junit.platform.launcher.PostDiscoveryFilter;
 
 /**
  * Fails a replay that finds no test: a build tool that is asked for a name which is not there any more says that all is well, and so would
- * the failing seed seem mended. It excludes nothing.
+ * the failing seed seem mended. It excludes nothing, and adds the {@link KeptPlans} of plain tests.
  */
 public final class ReplayEntry implements PostDiscoveryFilter {
     private static final String REPLAY = "seed|plan";
@@ -48,8 +50,12 @@ public final class ReplayEntry implements PostDiscoveryFilter {
         /** Filters have been applied by now. */
         @Override
         public void launcherDiscoveryFinished(LauncherDiscoveryRequest request) {
+            var areOrdinaryIn = SuiteEntry.simulatesPlainTests(request);
+            if (!areOrdinaryIn && Requirements.missing().isEmpty()) {
+                ENGINES.get().stream().filter(ReplayEntry::isOurs)
+                        .forEach(detsim -> KeptPlans.add(request, detsim, ENGINES.get()));
+            }
             if (SuiteEntry.isSet(request, REPLAY)) {
-                var areOrdinaryIn = SuiteEntry.simulatesPlainTests(request);
                 look(request, ENGINES.get().stream().filter(TestDescriptor::containsTests)
                         .anyMatch(engine -> areOrdinaryIn || isOurs(engine)));
             }

@@ -93,6 +93,10 @@ public final class SuiteEntry implements PostDiscoveryFilter {
 
     /** Returns whether an option may ask for plain tests in worlds. The search of error handling does. */
     static boolean simulatesPlainTests(LauncherDiscoveryRequest request) {
+        // The reproduce command of a kept plan has detsim.all. On an older JDK, detsim's engine runs that plan in a child JVM.
+        if (!JdkVersion.supports(Runtime.version().feature()) && isSet(request, "plan")) {
+            return false;
+        }
         return isSet(request, ORDINARY) || names(request, "enumerate")
                 .flatMap(name -> Stream.of(System.getProperty(name, ""), System.getenv().getOrDefault(name, ""),
                         request.getConfigurationParameters().get(name).orElse("")))

@@ -7,11 +7,9 @@ import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.run.JvmOptions;
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.junit.engine.SimulatedTest;
-import dev.detsim.junit.engine.Simulations;
-import dev.detsim.runner.baseline.BaselineEntry;
 import dev.detsim.runner.launch.TestHost;
-import dev.detsim.runner.option.Knobs;
 import dev.detsim.runner.option.Mode;
+import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.session.SubjectRunner;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.sweep.Tally;
@@ -27,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Runs the simulations of one test run in this JVM. */
 public final class SimulationHost implements TestHost {
@@ -36,10 +33,10 @@ public final class SimulationHost implements TestHost {
 
     private final Surroundings around;
     private final Map<String, String> parameters;
-    private final Knobs options;
+    private final Settings settings;
     /** The defaults of prepared subjects. Those of a property take a run to compute. */
     private final Map<Subject, Defaults> prepared = new HashMap<>();
-    /** Created for the first simulation, because the options of a run without simulations need not be valid. */
+    /** Created for the first simulation, so that a run without simulations prints and writes nothing. */
     private @Nullable SubjectRunner runner;
 
     /** Creates a host in the real environment. */
@@ -47,22 +44,19 @@ public final class SimulationHost implements TestHost {
         this(parameters, ReplayMain.surroundings(parameters));
     }
 
-    /** Warns of unknown options. Throws if options are invalid and keep plain tests from being simulated. */
+    /** Throws if an option is misspelled or invalid. */
     public SimulationHost(Map<String, String> parameters, Surroundings around) {
         this.around = around;
         this.parameters = parameters;
-        this.options = around.options(name -> Optional.ofNullable(parameters.get(name)), parameters.keySet());
-        options.unknown().forEach(warning -> around.console().err().println("detsim: warning: " + warning));
-        if (options.isForOrdinaryTests()) {
-            around.settings(options);
-        }
+        var options = around.options(name -> Optional.ofNullable(parameters.get(name)), parameters.keySet());
+        options.warnings().forEach(warning -> around.console().err().println("detsim: warning: " + warning));
+        this.settings = around.settings(options);
     }
 
     /** Lists the cases in a world of their own, because argument providers may depend on {@code @BeforeAll} or on extensions. */
     @Override
     public List<Case> cases(String reference) {
         var test = checked(reference);
-        var settings = around.settings(options);
         var cases = new ArrayList<Case>();
         var body = new LaunchedBody(new LaunchedTest(test, 0, "", parameters),
                 Optional.of(found -> cases
@@ -119,7 +113,7 @@ public final class SimulationHost implements TestHost {
     private Defaults defaults(SimulatedTest test, Subject subject) throws Throwable {
         try {
             return test.isProperty()
-                    ? new PropertySweep(test, subject, around.settings(options), around).defaults(parameters)
+                    ? new PropertySweep(test, subject, settings, around).defaults(parameters)
                     : AnnotationDefaults.of(test);
         } catch (Throwable e) {
             runner().reject(subject, e);
@@ -148,31 +142,16 @@ public final class SimulationHost implements TestHost {
 
     private SubjectRunner runner() {
         if (runner == null) {
-            runner = new SubjectRunner(around, around.settings(options), !options.isForOrdinaryTests());
+            runner = new SubjectRunner(around, settings, !settings.plainTests().areSimulated());
         }
         return runner;
     }
 
     @Override
     public void close() {
-        try {
-            if (options.errors(around::isSetOutside).isEmpty()
-                    && around.settings(options).mode() instanceof Mode.FixVerification) {
-                runner().checkProof(SimulationHost::isPlain);
-            }
-        } finally {
-            if (runner != null) {
-                runner.close();
-            }
+        // Closing a runner lists the failures that detsim.prove has to check.
+        if (runner != null || settings.mode() instanceof Mode.FixVerification) {
+            runner().close();
         }
-    }
-
-    /** Returns whether the name of a subject is that of a class, or of methods that are no simulations. */
-    private static boolean isPlain(String subject) {
-        var name = BaselineEntry.method(subject);
-        int dot = name.lastIndexOf('.');
-        return ReflectionSupport.tryToLoadClass(name).toOptional().isPresent() || (dot > 0 && ReflectionSupport
-                .tryToLoadClass(name.substring(0, dot))
-                .toOptional().filter(type -> !Simulations.names(type).contains(name.substring(dot + 1))).isPresent());
     }
 }

@@ -46,7 +46,7 @@ import org.junit.platform.launcher.LauncherDiscoveryRequest;
  * <p>Build tools discover each class by itself before they run any, so nothing is printed, chosen or started before the first engine runs.
  */
 public final class Suites implements SuiteEntry.Found {
-    private static final Defaults DEFAULTS = Defaults.ofPlainTest(10, 1, RaceRules.NOTICE);
+    static final Defaults DEFAULTS = Defaults.ofPlainTest(10, 1, RaceRules.NOTICE);
 
     private final LauncherDiscoveryRequest request;
     private final Settings settings;

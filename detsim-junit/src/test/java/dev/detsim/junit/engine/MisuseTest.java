@@ -111,22 +111,36 @@ class MisuseTest {
     }
 
     @Test
-    void anUnknownKnobIsAWarning() {
+    void anUnknownKnobIsAnError() {
         bench.parameters.put("detsim.sead", "1");
         bench.parameters.put("detsim.colours", "1");
         assertThat(bench.messages(selectClass(ScannedSample.class))).containsExactly(
-                "WARNING: [detsim.colours] is not a detsim option and is ignored: the options are "
+                "ERROR: [detsim.colours] is not a detsim option: remove it, or use one of "
                         + Stream.of(Knob.values()).map(Knob::key).collect(Collectors.joining(", ")),
-                "WARNING: [detsim.sead] is not a detsim option and is ignored: did you mean detsim.seed?");
+                "ERROR: [detsim.sead] is not a detsim option: did you mean detsim.seed?");
     }
 
     /** Where there is no simulation, a misspelt {@code detsim.all} would be the reason. */
     @Test
-    void anUnknownKnobIsAWarningWhereNothingIsSimulated() {
+    void anUnknownKnobIsAnErrorWhereNothingIsSimulated() {
         bench.parameters.put("detsim.al", "true");
         assertThat(bench.messages(selectClass(String.class)))
                 .containsExactly(
-                        "WARNING: [detsim.al] is not a detsim option and is ignored: did you mean detsim.all?");
+                        "ERROR: [detsim.al] is not a detsim option: did you mean detsim.all?");
+    }
+
+    @Test
+    void aMisspelledSearchIsAnErrorWhereNothingIsSimulated() {
+        bench.parameters.put("detsim.enumerate", "error-handlng");
+        assertThat(bench.messages(selectClass(String.class))).singleElement().asString()
+                .startsWith("ERROR: detsim.enumerate is [error-handlng]: expected ");
+    }
+
+    @Test
+    void anUnknownKnobIsAnErrorIfSimulationsAreSkipped() {
+        bench.parameters.putAll(Map.of("detsim.skip", "true", "detsim.al", "true"));
+        assertThat(bench.messages(selectClass(ScannedSample.class)))
+                .containsExactly("ERROR: [detsim.al] is not a detsim option: did you mean detsim.all?");
     }
 
     @Test

@@ -1,7 +1,7 @@
 package dev.detsim.runner.corpus;
 
 import dev.detsim.core.plan.EditedText;
-import dev.detsim.runner.option.Spelling;
+import dev.detsim.runner.names.Spelling;
 import dev.detsim.runner.sweep.Subject;
 import java.io.File;
 import java.nio.file.Files;

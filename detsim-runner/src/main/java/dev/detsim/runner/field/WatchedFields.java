@@ -1,8 +1,8 @@
 package dev.detsim.runner.field;
 
 import dev.detsim.core.plan.EditedText;
+import dev.detsim.runner.names.Spelling;
 import dev.detsim.runner.option.Knob;
-import dev.detsim.runner.option.Spelling;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

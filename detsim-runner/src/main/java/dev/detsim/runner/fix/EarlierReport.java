@@ -1,7 +1,10 @@
 package dev.detsim.runner.fix;
 
 import dev.detsim.core.plan.EditedText;
-import dev.detsim.runner.option.Knob;
+import dev.detsim.runner.launch.ProofLedger.Entry;
+import dev.detsim.runner.launch.ProofLedger.State;
+import dev.detsim.runner.option.KnobSource;
+import dev.detsim.runner.option.Knobs;
 import dev.detsim.runner.report.ReportFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,13 +16,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The file of {@code detsim.prove}: a report that {@code detsim.report} has written before a change. */
 public final class EarlierReport {
     private static final int MOST_NAMED = 5;
+    private static final String NOT_RUN =
+            "it was not selected, was skipped, or ran without simulation. Select it, and check detsim.skip and detsim.all";
+    private static final String NEEDS_ALL =
+            "this build does not simulate plain tests. For a plain test, add -Ddetsim.all=true; otherwise, select it";
 
     private final List<Map<String, Object>> tests;
     private final String file;
@@ -46,15 +54,6 @@ public final class EarlierReport {
                             detsim.prove [%s]: expected a report with a failing seed, but it has none, so there is no fix \
                             to verify. Use the report of a sweep that failed, or run without detsim.prove."""
                             .formatted(file));
-        }
-    }
-
-    /** Returns empty for a missing or invalid report. A module without simulated tests has none, and any other has already failed for it. */
-    public static Optional<EarlierReport> tryRead(Path file, String module) {
-        try {
-            return Optional.of(new EarlierReport(file.toString(), module));
-        } catch (IllegalArgumentException | UncheckedIOException unusable) {
-            return Optional.empty();
         }
     }
 
@@ -108,19 +107,38 @@ public final class EarlierReport {
                                 .formatted(file, names(failing())));
     }
 
-    /** Throws if nothing was verified because the failures are those of plain tests. Call it only if no plain test is simulated. */
-    public void checkNeedsNoPlainTests(Predicate<String> isPlain) {
-        var plain = failing().stream()
-                .filter(test -> module.equals(test.get("module")) && test.get("knobs") instanceof Map<?, ?> options
-                        && (options.containsKey(Knob.ALL.key()) || options.containsKey(Knob.HUNT.key()))
-                        && isPlain.test(String.valueOf(test.get("subject"))))
-                .toList();
-        if (!isUsed && !plain.isEmpty()) {
-            throw new IllegalArgumentException(
-                    ("detsim.prove [%s] has failures of plain JUnit tests, but this build simulates none: expected"
-                            + " detsim.all. Add -Ddetsim.all=true to verify the fix for %s")
-                            .formatted(file, names(plain)));
-        }
+    /**
+     * Returns an entry of the ledger for each failed test.
+     *
+     * @param missing returns what the class path lacks for the name of a subject
+     */
+    public List<Entry> entries(Function<String, Optional<String>> missing, boolean simulatesPlainTests) {
+        return failing().stream().filter(test -> "failed".equals(test.get("verdict"))).map(test -> {
+            String other = String.valueOf(test.get("module"));
+            String name = String.valueOf(test.get("test"));
+            if (!module.equals(other)) {
+                return new Entry(hasModule(other) ? State.ELSEWHERE : State.MISSING, other, name,
+                        "its module [%s] has not run. Run the build in the same directory as before, with that module"
+                                .formatted(other));
+            }
+            return missing.apply(String.valueOf(test.get("subject")))
+                    .map(why -> new Entry(State.MISSING, module, name,
+                            why + ". If you have renamed the test, rename it in the report too"))
+                    .orElseGet(() -> new Entry(State.PRESENT, module, name,
+                            !simulatesPlainTests && simulatedPlainTests(test) ? NEEDS_ALL : NOT_RUN));
+        }).toList();
+    }
+
+    private boolean hasModule(String other) {
+        var root = Path.of("").toAbsolutePath().resolve(Path.of(module).relativize(Path.of(".")));
+        return Files.isDirectory(root.resolve(other).normalize());
+    }
+
+    private static boolean simulatedPlainTests(Map<String, Object> test) {
+        return test.get("knobs") instanceof Map<?, ?> options && Knobs
+                .read(new KnobSource(name -> Optional.ofNullable(options.get(name)).map(Object::toString), Set.of(),
+                        Map.of()))
+                .isForOrdinaryTests();
     }
 
     private List<Map<String, Object>> failing() {

@@ -24,6 +24,11 @@ final class RemoteHost implements TestHost {
     }
 
     @Override
+    public void start() throws Throwable {
+        connection();
+    }
+
+    @Override
     public List<Case> cases(String test) throws Throwable {
         return call(connection(), new HostMessage.ListCases(test), () -> false).cases();
     }

@@ -37,6 +37,10 @@ public interface TestHost extends AutoCloseable {
         }
     }
 
+    /** Starts the host, which checks the options. Any other call does that too. */
+    default void start() throws Throwable {
+    }
+
     /** Returns the cases of a parameterized test; none if they cannot be listed, in which case running the whole test shows why. */
     List<Case> cases(String test) throws Throwable;
 

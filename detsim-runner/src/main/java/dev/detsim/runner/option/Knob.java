@@ -1,9 +1,10 @@
 package dev.detsim.runner.option;
 
-import dev.detsim.runner.launch.OptionNames;
-import java.util.Arrays;
+import dev.detsim.runner.names.NameCheck;
+import dev.detsim.runner.names.OptionNames;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * A setting that can be changed from outside. It is one name: a configuration parameter of the JUnit Platform, which
@@ -29,9 +30,9 @@ public enum Knob {
     /** The failures that do not fail the build. */
     BASELINE("detsim.baseline", Form.TEXT, "none", false,
             "File of known failures, which do not fail the build"),
-    /** Only the Maven plugin reads this option. */
+    /** Only the build plugins read this option. */
     ALLOW_UNSIMULATED("detsim.allowUnsimulated", Form.FLAG, "false", false,
-            "Lets a goal of the Maven plugin pass if it simulates no test, or if an execution is not simulated"),
+            "Lets a build plugin pass if it has to leave out tests, or if a Maven goal simulates no test"),
     /** Skips simulations. The engine reads this option itself, because it needs no JDK 25 then. */
     SKIP("detsim.skip", Form.FLAG, "false", false,
             "Skips all @Simulation tests, and prints their number"),
@@ -186,23 +187,18 @@ public enum Knob {
 
     /** Returns the environment variable for a current or deprecated key. */
     public static String variable(String key) {
-        return key.replace('.', '_').replaceAll("(?=[A-Z])", "_").toUpperCase(Locale.ROOT);
+        return OptionNames.variable(key);
     }
 
     /** Returns all keys that set this option: the current one, followed by the deprecated one if it was renamed. */
     public List<String> keys() {
-        return switch (this) {
-            case DELAYS -> List.of(key, "detsim.holdUps");
-            case SHARDS -> List.of(key, "detsim.units");
-            case SHARD -> List.of(key, "detsim.unit");
-            default -> List.of(key);
-        };
+        return Stream.concat(Stream.of(key), NameCheck.RENAMED.entrySet().stream()
+                .filter(old -> old.getValue().equals(key)).map(Map.Entry::getKey)).toList();
     }
 
     /** Whether a property or variable of this name sets a knob, in whatever spelling. */
     public static boolean isMeantBy(String name) {
-        return Arrays.stream(values()).flatMap(knob -> knob.keys().stream())
-                .anyMatch(key -> OptionNames.areSame(name, key));
+        return NameCheck.isOption(name);
     }
 
     /** What its value must look like. */

@@ -1,6 +1,7 @@
 package dev.detsim.runner.option;
 
-import dev.detsim.runner.launch.OptionNames;
+import dev.detsim.runner.names.NameCheck;
+import dev.detsim.runner.names.OptionNames;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -39,6 +41,13 @@ public record KnobSource(Function<String, Optional<String>> parameters, Set<Stri
         }
         return knob.keys().stream().flatMap(key -> setting(knob, Knob.variable(key), environment.keySet(),
                 name -> Optional.ofNullable(environment.get(name))).stream()).toList();
+    }
+
+    /** Returns a message for each name that is misspelled or misplaced. */
+    List<String> nameErrors() {
+        return NameCheck.errors(
+                names.stream().collect(Collectors.toMap(name -> name, name -> parameters.apply(name).orElse(""))),
+                properties, environment);
     }
 
     private boolean isProperty(Setting setting) {

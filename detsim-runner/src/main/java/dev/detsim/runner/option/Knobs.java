@@ -16,24 +16,25 @@ import java.util.stream.Stream;
  * The knobs of one run of the engine.
  *
  * @param settings what was set from outside, in the order of {@link Knob}
- * @param unknown  a warning for each name that looks like a knob and is none
- * @param conflicts an error for each option whose current and deprecated names have different values
+ * @param warnings a warning for each option that has different values under two spellings
+ * @param nameErrors an error for each misspelled or misplaced name, and for each option whose current and deprecated names have different values
  */
-public record Knobs(List<Setting> settings, List<String> unknown, List<String> conflicts) {
+public record Knobs(List<Setting> settings, List<String> warnings, List<String> nameErrors) {
     static final String RANDOM = "random";
     static final String OFF = "off";
 
     /** Reads all knobs; {@link #mistakes} says which cannot be used. */
     public static Knobs read(KnobSource source) {
         var given = Arrays.stream(Knob.values()).map(source::settings).filter(all -> !all.isEmpty()).toList();
-        return new Knobs(given.stream().map(List::getFirst).toList(), UnknownNames.warnings(source),
-                given.stream().flatMap(all -> Contradictions.ofNames(all.getFirst(), all.getLast()).stream()).toList());
+        var conflicts = given.stream().flatMap(all -> Contradictions.ofNames(all.getFirst(), all.getLast()).stream());
+        return new Knobs(given.stream().map(List::getFirst).toList(), DoubleNames.warnings(source),
+                Stream.concat(source.nameErrors().stream(), conflicts).toList());
     }
 
-    /** One message for each value that is not of its knob's form, and for each conflict. */
+    /** One message for each value that is not of its knob's form, and for each error in a name. */
     public List<String> mistakes() {
         return Stream.concat(settings.stream().filter(setting -> !setting.isAcceptable()).map(Setting::mistake),
-                conflicts.stream()).toList();
+                nameErrors.stream()).toList();
     }
 
     /** Returns one message for each invalid value and each contradiction. The options can be parsed if there is none. */
@@ -111,11 +112,11 @@ public record Knobs(List<Setting> settings, List<String> unknown, List<String> c
     public Knobs with(Knob knob, String text) {
         var others = settings.stream().filter(setting -> setting.knob() != knob);
         return new Knobs(Stream.concat(others, Stream.of(new Setting(knob, text, knob.key())))
-                .sorted(Comparator.comparing(Setting::knob)).toList(), unknown, conflicts);
+                .sorted(Comparator.comparing(Setting::knob)).toList(), warnings, nameErrors);
     }
 
     /** Returns a copy in which an option is not set. */
     Knobs without(Knob knob) {
-        return new Knobs(settings.stream().filter(setting -> setting.knob() != knob).toList(), unknown, conflicts);
+        return new Knobs(settings.stream().filter(setting -> setting.knob() != knob).toList(), warnings, nameErrors);
     }
 }

@@ -1,7 +1,7 @@
 package dev.detsim.runner.option;
 
 import dev.detsim.core.plan.EditedText;
-import dev.detsim.runner.launch.OptionNames;
+import dev.detsim.runner.names.OptionNames;
 
 /**
  * A knob that was set from outside.

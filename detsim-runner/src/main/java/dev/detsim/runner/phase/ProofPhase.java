@@ -7,16 +7,19 @@ import dev.detsim.runner.executor.Runs;
 import dev.detsim.runner.executor.SeedRules;
 import dev.detsim.runner.fix.Before;
 import dev.detsim.runner.fix.Proof;
+import dev.detsim.runner.launch.ProofLedger;
 import dev.detsim.runner.sweep.Seeds;
 import dev.detsim.runner.sweep.StopReason;
 import dev.detsim.runner.sweep.SweepResult;
 import dev.detsim.runner.sweep.Tally;
+import dev.detsim.runner.trial.Build;
 import dev.detsim.runner.trial.CaseFiles;
 import dev.detsim.runner.trial.Planner;
 import dev.detsim.runner.trial.Trial;
 import dev.detsim.runner.verdict.Check;
 import dev.detsim.runner.verdict.Coverage;
 import dev.detsim.runner.verdict.TestRecord;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +38,8 @@ public final class ProofPhase implements Phase, SeedPhase.Source {
     private boolean isAborted;
     /** Whether a test of a plain class no longer completes any of the seeds that failed it. */
     private boolean hasAbortedTest;
+    /** Whether all earlier failures have run again. */
+    private boolean hasRepeated;
     private boolean hasConcluded;
     private Optional<SweepResult> newSeeds = Optional.empty();
 
@@ -59,6 +64,7 @@ public final class ProofPhase implements Phase, SeedPhase.Source {
                 repeatSeeds(before, runs);
             }
         }
+        hasRepeated = !runs.wasStopped();
         return runs.coverage();
     }
 
@@ -117,6 +123,12 @@ public final class ProofPhase implements Phase, SeedPhase.Source {
 
     @Override
     public void conclude(TestRecord record) {
+        if (hasRepeated && !isAborted && !hasAbortedTest && record.refusal().isEmpty()) {
+            String module = Build.module(Path.of("").toAbsolutePath());
+            ProofLedger.add(trial.around().system(), earlier.stream().flatMap(before -> before.symptoms().stream())
+                    .map(failure -> new ProofLedger.Entry(ProofLedger.State.CHECKED, module, failure.test(), ""))
+                    .toList());
+        }
         if (!hasConcluded) {
             doubt(record).ifPresentOrElse(why -> trial.say("the fix is not verified, because " + why),
                     () -> trial.print(

@@ -2,11 +2,13 @@ package dev.detsim.runner.session;
 
 import dev.detsim.core.run.BuggifyCoverage;
 import dev.detsim.runner.corpus.Corpus;
+import dev.detsim.runner.corpus.TestNames;
 import dev.detsim.runner.corpus.UnusedPlans;
 import dev.detsim.runner.failure.ExplanationTime;
 import dev.detsim.runner.failure.ReportedCauses;
 import dev.detsim.runner.fix.EarlierReport;
 import dev.detsim.runner.jvm.SeedProcessPool;
+import dev.detsim.runner.launch.ProofLedger;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Searches;
 import dev.detsim.runner.option.Settings;
@@ -22,6 +24,8 @@ import dev.detsim.runner.trial.RunFiles;
 import dev.detsim.runner.trial.Surroundings;
 import dev.detsim.runner.verdict.Check;
 import dev.detsim.runner.verdict.TestResult;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -162,7 +166,7 @@ public final class SubjectRunner implements AutoCloseable {
     }
 
     Setup setUp(Subject subject, Defaults defaults, Settings own) {
-        hasPlainTests |= subject.isOrdinary();
+        hasPlainTests |= subject.isOrdinary() && settings.plainTests().areSimulated();
         var read = inputs.orElseGet(() -> begin(subject.type().getClassLoader()));
         return Setup.of(Planner.of(subject, defaults, read.now()), own, around, read);
     }
@@ -197,11 +201,32 @@ public final class SubjectRunner implements AutoCloseable {
         };
     }
 
-    /** Throws if {@code detsim.prove} has verified nothing, because the subjects that failed are plain tests and are not simulated now. */
-    public void checkProof(Predicate<String> isPlain) {
-        if (!settings.plainTests().areSimulated() && settings.mode() instanceof Mode.FixVerification(Path report)) {
-            inputs.flatMap(Inputs::earlier).or(() -> EarlierReport.tryRead(report, TestReports.module()))
-                    .ifPresent(earlier -> earlier.checkNeedsNoPlainTests(isPlain));
+    /** Returns the subject of each plan that {@link TestSession#runPlans} would run for some tests of a plain class. */
+    public List<Subject> plannedSubjects(Subject selection) {
+        return settings.mode() instanceof Mode.PlanReplay
+                ? Planner.plannedTest(settings).flatMap(selection::overlapping).stream().toList()
+                : corpus.stream().flatMap(plans -> plans.plans(selection).values().stream()).toList();
+    }
+
+    /** Lists the failures of {@code detsim.prove} in the ledger. Without a test framework that reads one, a warning is all that is possible. */
+    private void closeProof(Path report) {
+        var earlier = inputs.flatMap(Inputs::earlier);
+        if (!ProofLedger.add(around.system(), failuresIn(report, earlier))) {
+            earlier.flatMap(EarlierReport::unused).ifPresent(this::print);
+        }
+    }
+
+    /** A relative path names another file in each module, and a module without simulations has written none. */
+    private List<ProofLedger.Entry> failuresIn(Path report, Optional<EarlierReport> earlier) {
+        String module = TestReports.module();
+        try {
+            return earlier.orElseGet(() -> new EarlierReport(report.toString(), module)).entries(
+                    new TestNames(Thread.currentThread().getContextClassLoader())::missing,
+                    settings.plainTests().areSimulated());
+        } catch (IllegalArgumentException | UncheckedIOException unusable) {
+            var state = report.isAbsolute() || module.equals(".") || Files.exists(report) ? ProofLedger.State.MISSING
+                    : ProofLedger.State.ELSEWHERE;
+            return List.of(new ProofLedger.Entry(state, module, "", String.valueOf(unusable.getMessage())));
         }
     }
 
@@ -214,7 +239,9 @@ public final class SubjectRunner implements AutoCloseable {
     @Override
     public void close() {
         jvms.close();
-        inputs.flatMap(Inputs::earlier).flatMap(EarlierReport::unused).ifPresent(this::print);
+        if (settings.mode() instanceof Mode.FixVerification(Path report)) {
+            closeProof(report);
+        }
         if (hasSwept()) {
             var missing = BuggifyCoverage.missing();
             if (settings.execution().forks().isEmpty() && !missing.isEmpty()) {

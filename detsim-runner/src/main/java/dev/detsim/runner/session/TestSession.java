@@ -83,6 +83,14 @@ public final class TestSession {
                 Deadline.NONE);
     }
 
+    /** Runs only the saved plans of a subject, or the one plan that the options name. */
+    public void runPlans(Subject subject, Defaults defaults) {
+        run(subject, defaults, settings.mode() instanceof Mode.PlanReplay ? phases(settings.mode(), SeedRules.NONE)
+                : setup -> phases(new Mode.Sweep(), SeedRules.NONE).apply(setup).stream()
+                        .filter(phase -> phase.check() == Check.CORPUS).toList(),
+                Deadline.NONE);
+    }
+
     /**
      * Runs a subject of a flaky-test search until a deadline, and returns its record. When a build tool reruns a failed test, the search still
      * goes as far as the seeds that failed.

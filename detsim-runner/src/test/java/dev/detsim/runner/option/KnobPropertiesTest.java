@@ -51,7 +51,7 @@ class KnobPropertiesTest {
     void nameCountsOrIsTold(@ForAll Knob knob, @ForAll("slips") UnaryOperator<String> slip) {
         var name = slip.apply(knob.key());
         var knobs = read(Map.of(name, knob.form().example()));
-        assertThat(knobs.text(knob).isPresent() && knobs.unknown().isEmpty() || knobs.unknown().size() == 1)
+        assertThat(knobs.text(knob).isPresent() && knobs.nameErrors().isEmpty() || knobs.nameErrors().size() == 1)
                 .as(name).isTrue();
     }
 

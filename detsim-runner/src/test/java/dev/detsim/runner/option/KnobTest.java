@@ -2,11 +2,13 @@ package dev.detsim.runner.option;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.runner.names.NameCheck;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,10 +50,10 @@ class KnobTest {
 
     @Test
     void anotherSpellingWithAnotherValueIsTold() {
-        assertThat(read(Map.of("detsim.seeds", "5", "detsim.Seeds", "9"), Map.of()).unknown())
+        assertThat(read(Map.of("detsim.seeds", "5", "detsim.Seeds", "9"), Map.of()).warnings())
                 .containsExactly(
                         "[detsim.seeds] is [5], and [detsim.Seeds] is [9]: both name the same option, and detsim uses the first; remove one of them");
-        assertThat(read(Map.of("detsim.seeds", "5", "detsim.Seeds", "5"), Map.of("DETSIM_SEEDS", "9")).unknown())
+        assertThat(read(Map.of("detsim.seeds", "5", "detsim.Seeds", "5"), Map.of("DETSIM_SEEDS", "9")).warnings())
                 .isEmpty();
     }
 
@@ -62,7 +64,7 @@ class KnobTest {
     void knobsAreKnownInOtherSpellings(String name) {
         for (var knobs : List.of(read(Map.of(name, "5m"), Map.of()), read(Map.of(), Map.of(name, "5m")))) {
             assertThat(knobs.duration(Knob.TIME_LIMIT)).contains(Duration.ofMinutes(5));
-            assertThat(knobs.unknown()).isEmpty();
+            assertThat(knobs.mistakes()).isEmpty();
         }
     }
 
@@ -74,38 +76,56 @@ class KnobTest {
     @ParameterizedTest
     @CsvSource({"detsim.sedes, detsim.seeds", "detsim.al, detsim.all", "ï»¿detsim.sedes, detsim.seeds",
         "Detsim.Failurs, detsim.failures", "detsim.planto1, detsim.planTo", "detsim.shared, detsim.share",
-        "detsim.holdUp, detsim.delays", "detsim.unitss, detsim.shards"})
+        "destim.seeds, detsim.seeds", "detsim.holdUp, detsim.delays", "detsim.unitss, detsim.shards"})
     void slipsAreTold(String name, String meant) {
-        assertThat(read(Map.of(name, "1"), Map.of()).unknown())
+        assertThat(read(Map.of(name, "1"), Map.of()).mistakes())
                 .containsExactly("[" + name.replace("ï»¿", "")
-                        + "] is not a detsim option and is ignored: did you mean " + meant + "?");
+                        + "] is not a detsim option: did you mean " + meant + "?");
     }
 
     @Test
     void whatTheAgentReadsIsNoParameter() {
-        assertThat(read(Map.of("detsim.share", "com.example."), Map.of()).unknown())
+        assertThat(read(Map.of("detsim.share", "com.example."), Map.of()).mistakes())
                 .containsExactly(
-                        "[detsim.share] is ignored here, because the agent reads it at JVM startup: set it as a system"
+                        "[detsim.share] has no effect here, because it is read at JVM startup: set it as a system"
                                 + " property, as in -Ddetsim.share=com.example.");
-        assertThat(Knobs.read(new KnobSource(Optional::of, Set.of("detsim.share"), Map.of())).unknown()).isEmpty();
+        assertThat(new KnobSource(Optional::of, Set.of("detsim.share"), Map.of()).nameErrors()).isEmpty();
     }
 
     @Test
     void whatTheAgentReadsInTheEnvironmentIsNoProperty() {
-        assertThat(read(Map.of("DETSIM_AGENT_POINTS", "off"), Map.of("DETSIM_SHARE", "com.example.")).unknown())
+        assertThat(read(Map.of("DETSIM_AGENT_POINTS", "off"), Map.of("DETSIM_SHARE", "com.example.")).mistakes())
                 .containsExactly(
-                        "[DETSIM_AGENT_POINTS] is ignored here, because it is read before the tests start: set it as an"
+                        "[DETSIM_AGENT_POINTS] has no effect here, because it is read before the tests start: set it as an"
                                 + " environment variable, as in DETSIM_AGENT_POINTS=off",
-                        "[DETSIM_SHARE] is ignored here, because the agent reads it at JVM startup: set it as a system"
+                        "[DETSIM_SHARE] has no effect here, because it is read at JVM startup: set it as a system"
                                 + " property, as in -Ddetsim.share=com.example.");
-        assertThat(read(Map.of(), Map.of("DETSIM_AGENT_POINTS", "off")).unknown()).isEmpty();
+        assertThat(read(Map.of(), Map.of("DETSIM_AGENT_POINTS", "off")).mistakes()).isEmpty();
+    }
+
+    @Test
+    void theCheckOfNamesKnowsEachOption() {
+        assertThat(NameCheck.KEYS).containsExactlyElementsOf(Stream.of(Knob.values()).map(Knob::key).toList());
+    }
+
+    @Test
+    void aMisspelledVariableIsAnError() {
+        assertThat(read(Map.of(), Map.of("DETSIM_ENUMERTE", "faults")).mistakes())
+                .containsExactly("[DETSIM_ENUMERTE] is not a detsim option: did you mean DETSIM_ENUMERATE?");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"detsim.version", "DETSIM_REPOSITORY", "DETSIM", "DETSIM_SERVICE_HOST",
+        "DETSIM_PORT_80_TCP", "netsim.seeds", "destim.colour", "dev.detsim.summary"})
+    void namesOfOtherToolsAreNoErrors(String name) {
+        assertThat(NameCheck.errors(Map.of(name, "1"), Set.of(name), Map.of(name, "1"))).isEmpty();
     }
 
     /** In a file of properties a space ends the name. */
     @Test
     void nameWithASpaceIsTold() {
-        assertThat(read(Map.of("detsim", "seeds = 5"), Map.of()).unknown()).singleElement().asString()
-                .startsWith("[detsim] is not a detsim option and is ignored: ");
+        assertThat(read(Map.of("detsim", "seeds = 5"), Map.of()).mistakes()).singleElement().asString()
+                .startsWith("[detsim] is not a detsim option: ");
     }
 
     @ParameterizedTest

@@ -26,6 +26,14 @@ final class ClassPaths {
         return has(path, DETSIM) && (has(path, JUNIT_4) || has(path, JUNIT_3)) && !has(path, VINTAGE);
     }
 
+    static boolean hasDetsim(FileCollection path) {
+        return has(path, DETSIM);
+    }
+
+    static boolean hasTestNgEngine(FileCollection path) {
+        return has(path, "org/junit/support/testng/engine/TestNGTestEngine.class");
+    }
+
     /** Returns whether these class directories form a Java module. */
     static boolean isModule(FileCollection classes) {
         return has(classes, "module-info.class");

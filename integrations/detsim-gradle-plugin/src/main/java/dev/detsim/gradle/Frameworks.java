@@ -24,23 +24,24 @@ final class Frameworks {
         return task.getOptions() instanceof TestNGOptions;
     }
 
-    /** Returns whether a task uses TestNG without suite files or listeners, which TestNG's engine for the JUnit Platform would not get. */
-    static boolean canSimulateTestNg(Test task) {
-        return task.getOptions() instanceof TestNGOptions options && options.getSuiteXmlFiles().isEmpty()
-                && options.getSuiteXmlWriter() == null && options.getListeners().isEmpty();
+    /** Returns whether a task selects its TestNG tests by a suite file, which TestNG's engine for the JUnit Platform cannot read. */
+    static boolean hasTestNgSuite(Test task) {
+        return task.getOptions() instanceof TestNGOptions options
+                && (!options.getSuiteXmlFiles().isEmpty() || options.getSuiteXmlWriter() != null);
     }
 
-    /** Passes TestNG's groups to its engine. As tags, they would also filter out simulations and JUnit tests. */
-    static void copyTestNgGroups(Test from, Test to) {
+    /** Passes TestNG's groups and listeners to its engine. As tags, the groups would also filter out simulations and JUnit tests. */
+    static void copyTestNgOptions(Test from, Test to) {
         if (from.getOptions() instanceof TestNGOptions options) {
-            setGroups(to, "testng.groups", options.getIncludeGroups());
-            setGroups(to, "testng.excludedGroups", options.getExcludeGroups());
+            setList(to, "testng.groups", options.getIncludeGroups());
+            setList(to, "testng.excludedGroups", options.getExcludeGroups());
+            setList(to, "testng.listeners", options.getListeners());
         }
     }
 
-    private static void setGroups(Test task, String property, Set<String> groups) {
-        if (!groups.isEmpty()) {
-            task.systemProperty(property, String.join(",", groups));
+    private static void setList(Test task, String property, Set<String> values) {
+        if (!values.isEmpty()) {
+            task.systemProperty(property, String.join(",", values));
         }
     }
 
@@ -74,6 +75,7 @@ final class Frameworks {
         @Override
         public void execute(Task task) {
             var test = (Test) task;
+            warnOfKeptPlans(test);
             if (test.getOptions() instanceof JUnitPlatformOptions) {
                 if (ClassPaths.lacksVintage(test.getClasspath())) {
                     throw new GradleException(
@@ -89,6 +91,19 @@ final class Frameworks {
                                 detsim: [%s] does not use the JUnit Platform, so it does not run the project's @Simulation tests: run them with the \
                                 task detsimTest, or call useJUnitPlatform() for this task"""
                                 .formatted(task.getPath()));
+            }
+        }
+
+        private static void warnOfKeptPlans(Test test) {
+            var plans = new File(test.getWorkingDir(), "src/test/resources/detsim-corpus")
+                    .list((directory, name) -> name.endsWith(".txt"));
+            if (plans != null && plans.length > 0 && !(test.getOptions() instanceof JUnitPlatformOptions
+                    && ClassPaths.hasDetsim(test.getClasspath()))) {
+                test.getLogger().warn(
+                        """
+                                detsim: [{}] does not run the kept plans in src/test/resources/detsim-corpus, because that needs \
+                                detsim-junit and the JUnit Platform: run them with the task detsimTest""",
+                        test.getPath());
             }
         }
     }

@@ -1,11 +1,13 @@
 package dev.detsim.gradle;
 
+import dev.detsim.runner.names.OptionValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.gradle.api.Action;
+import org.gradle.api.GradleException;
 import org.gradle.api.Project;
 import org.gradle.api.Task;
 import org.gradle.api.provider.Provider;
@@ -14,8 +16,8 @@ import org.gradle.api.tasks.testing.Test;
 import org.gradle.api.tasks.testing.testng.TestNGOptions;
 
 /**
- * Names the tests and the settings of a project that {@code detsimTest} leaves out. It is not a record, because Gradle's configuration cache
- * has to store it.
+ * Names the tasks and the settings of a project that {@code detsimTest} leaves out, and fails if it would skip tests of {@code test}. It is not
+ * a record, because Gradle's configuration cache has to store it.
  */
 final class IgnoredSettings implements Action<Task> {
     /** Number of actions that the plugin gives only to {@code detsimTest}: this one and {@link JvmUpgrade}. */
@@ -37,14 +39,18 @@ final class IgnoredSettings implements Action<Task> {
 
     private final Provider<List<String>> settings;
     private final Provider<List<String>> tasks;
-    private final Provider<Boolean> skipsTestNg;
+    private final Provider<Boolean> hasTestNgSuite;
     private final Provider<Boolean> dropsModulePath;
+    private final Provider<Map<String, String>> properties;
+    private final Provider<Map<String, String>> variables;
 
     IgnoredSettings(Project project, Test from, Test to) {
         settings = project.provider(() -> find(from, to));
         tasks = project.provider(() -> project.getTasks().withType(Test.class).getNames().stream()
                 .filter(name -> !name.equals(from.getName()) && !name.equals(to.getName())).toList());
-        skipsTestNg = project.provider(() -> Frameworks.usesTestNg(from) && !Frameworks.canSimulateTestNg(from));
+        hasTestNgSuite = project.provider(() -> Frameworks.hasTestNgSuite(from));
+        properties = project.getProviders().systemPropertiesPrefixedBy("detsim.");
+        variables = project.getProviders().environmentVariablesPrefixedBy("DETSIM_");
         dropsModulePath = project.provider(
                 () -> from.getModularity().getInferModulePath().get()
                         && !to.getModularity().getInferModulePath().get());
@@ -87,6 +93,11 @@ final class IgnoredSettings implements Action<Task> {
         if (dropsModulePath.get() && ClassPaths.isModule(((Test) task).getTestClassesDirs())) {
             names.add("inferModulePath");
         }
+        if (hasTestNgSuite.get() && ClassPaths.hasTestNgEngine(((Test) task).getClasspath())) {
+            names.add("TestNG's suite files");
+        } else if (hasTestNgSuite.get()) {
+            rejectSuite((Test) task);
+        }
         var log = task.getLogger();
         if (!names.isEmpty()) {
             log.warn("detsim: [{}] ignores these settings of the task test: {}",
@@ -96,12 +107,21 @@ final class IgnoredSettings implements Action<Task> {
             log.warn("detsim: [{}] simulates the tests of the task test, and not those of {}", task.getPath(),
                     tasks.get());
         }
-        if (skipsTestNg.get()) {
-            log.warn(
+    }
+
+    private void rejectSuite(Test task) {
+        String problem =
+                "detsim: [%s] cannot simulate the TestNG tests, because the task test selects them by a suite file"
+                        .formatted(task.getPath());
+        var sources = new ArrayList<>(List.of(properties.get(), variables.get()));
+        sources.addAll(new Options(task).values(task.getClasspath().getFiles()).sources());
+        if (!new OptionValues(sources).isOn("detsim.allowUnsimulated")) {
+            throw new GradleException(
                     """
-                            detsim: [{}] does not simulate TestNG tests that have a suite file or listeners, and skips them unless a TestNG engine \
-                            for the JUnit Platform is on the class path: run them with the task test""",
-                    task.getPath());
+                            %s. To simulate all TestNG classes without that file, add [%s] to testRuntimeOnly. To skip them, add \
+                            -Ddetsim.allowUnsimulated=true"""
+                            .formatted(problem, Libraries.TESTNG_ENGINE));
         }
+        task.getLogger().warn("{}: run them with the task test", problem);
     }
 }

@@ -78,6 +78,7 @@ final class Launch implements Action<Task> {
     @Override
     public void execute(Task task) {
         var test = (Test) task;
+        commandLine.requireEffectiveOptions(test, variables.get());
         test.getClasspath().getFiles().stream().filter(file -> file.getName().startsWith("detsim-agent")).findFirst()
                 .ifPresent(agent -> start(test, agent));
     }

@@ -32,7 +32,7 @@ final class Libraries {
     static final ResourceBundle VERSIONS = ResourceBundle.getBundle("dev.detsim.gradle.versions");
     static final List<String> DETSIM = Stream.of("detsim-junit", "detsim-check")
             .map(module -> "dev.detsim:" + module + ":" + VERSIONS.getString("detsim")).toList();
-    private static final String TESTNG_ENGINE = "org.junit.support:testng-engine:1.1.0";
+    static final String TESTNG_ENGINE = "org.junit.support:testng-engine:1.1.0";
 
     private final Project project;
     private final Configuration usual;
@@ -84,7 +84,8 @@ final class Libraries {
     /** Returns the class path of {@code detsimTest}. */
     FileCollection replacedIn(Test test) {
         var replaced = part(usual, library -> changes().replaced().containsKey(library));
-        var engine = jars(() -> Frameworks.canSimulateTestNg(test) ? List.of(TESTNG_ENGINE) : List.of());
+        var engine = jars(() -> Frameworks.usesTestNg(test) && !Frameworks.hasTestNgSuite(test) ? List.of(TESTNG_ENGINE)
+                : List.of());
         return project.files((Callable<Object>) () -> test.getClasspath().minus(replaced), brought(), engine);
     }
 

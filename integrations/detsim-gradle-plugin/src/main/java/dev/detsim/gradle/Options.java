@@ -1,5 +1,6 @@
 package dev.detsim.gradle;
 
+import dev.detsim.runner.names.OptionValues;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -10,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
@@ -43,34 +43,26 @@ final class Options implements Transformer<List<File>, Set<FileSystemLocation>> 
 
     /** Returns whether each build is meant to run other seeds. */
     boolean choosesNewSeeds(Collection<File> classPath) {
-        var all = all(classPath);
-        return all.getOrDefault("detsimbase", "").equalsIgnoreCase("random") || all.containsKey("detsimhunt");
+        var values = values(classPath);
+        return values.get("detsim.base").filter("random"::equalsIgnoreCase).isPresent()
+                || values.get("detsim.hunt").isPresent();
     }
 
     @Override
     public List<File> transform(Set<FileSystemLocation> classPath) {
-        var all = all(classPath.stream().map(FileSystemLocation::getAsFile).toList());
-        return Stream.of("detsimcorpus", "detsimplan", "detsimprove", "detsimresults").filter(all::containsKey)
-                .map(option -> workingDirectory.toPath().resolve(all.get(option)).toFile()).toList();
+        var values = values(classPath.stream().map(FileSystemLocation::getAsFile).toList());
+        return Stream.of("detsim.corpus", "detsim.plan", "detsim.prove", "detsim.results")
+                .flatMap(option -> values.get(option).stream())
+                .map(file -> workingDirectory.toPath().resolve(file).toFile()).toList();
     }
 
-    private Map<String, String> all(Collection<File> classPath) {
-        var all = new TreeMap<>(variables);
-        all.putAll(among(parameters(classPath)));
-        all.putAll(properties);
-        return all;
+    OptionValues values(Collection<File> classPath) {
+        return new OptionValues(List.of(properties, among(parameters(classPath)), variables));
     }
 
-    /** Returns the options by their names in lower case, without separators, because detsim accepts any such spelling. */
     private static Map<String, String> among(Map<?, ?> values) {
-        var options = new TreeMap<String, String>();
-        values.forEach((key, value) -> {
-            var name = key.toString().replaceAll("[^A-Za-z0-9]", "").toLowerCase(Locale.ROOT);
-            var text = value == null ? "" : value.toString().replace("\0", "").strip();
-            if (name.startsWith("detsim") && !text.isEmpty()) {
-                options.put(name, text);
-            }
-        });
+        var options = new TreeMap<>(OptionValues.texts(values));
+        options.keySet().removeIf(name -> !name.replace("\0", "").matches("(?is)[^a-z]*detsim.*"));
         return options;
     }
 

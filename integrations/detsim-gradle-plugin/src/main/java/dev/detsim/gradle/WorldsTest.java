@@ -79,7 +79,7 @@ final class WorldsTest {
             values.forEach(value -> value.accept(from));
             var ownProperties = changes(properties, to.getSystemProperties());
             to.setSystemProperties(from.getSystemProperties());
-            Frameworks.copyTestNgGroups(from, to);
+            Frameworks.copyTestNgOptions(from, to);
             to.systemProperties(ownProperties);
             var ownVariables = changes(environment, to.getEnvironment());
             var variables = new HashMap<>(from.getEnvironment());

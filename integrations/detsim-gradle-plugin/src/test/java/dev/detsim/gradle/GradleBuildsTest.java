@@ -88,16 +88,24 @@ class GradleBuildsTest {
     void noTestOfAnotherFrameworkIsDroppedInSilence(String gradle, @TempDir Path folder) throws Exception {
         var build = new BuildShell(copy("frameworks", folder, gradle));
         var output =
-                build.run("./gradlew test :java17:detsimTest :testng:detsimTest :testnglistener:detsimTest --continue");
+                build.run("./gradlew test :java17:detsimTest :testng:detsimTest :testnglistener:detsimTest"
+                        + " :testngsuite:detsimTest --continue");
         for (var task : List.of("transitive/test", "old/test", "runtime/test", "files/test", "sourceset/test",
-                "testng/test", "testng/detsimTest", "java17/detsimTest")) {
+                "testng/test", "testng/detsimTest", "testnglistener/detsimTest", "java17/detsimTest")) {
             assertThat(folder.resolve(task.replace("/", "/build/test-results/")).resolve("TEST-OldTest.xml")).as(output)
                     .content().contains("this test has run");
         }
         assertThat(output).doesNotContain(":none:test FAILED").contains(
                 "[:late:test] uses the JUnit Platform and has JUnit 4",
                 "[:testng:test] does not use the JUnit Platform",
-                "[:testnglistener:detsimTest] does not simulate TestNG tests", "detsim: OldTest: seed 0 failed");
+                "[:testngsuite:detsimTest] cannot simulate the TestNG tests", ":testngsuite:detsimTest FAILED",
+                "[:testngsuite:test] does not run the kept plans", "detsim: OldTest: seed 0 failed");
+        assertThat(folder.resolve("testnglistener/build/test-results/detsimTest/TEST-OldTest.xml")).content()
+                .contains("the listener has run");
+        assertThat(build.run("./gradlew :testngsuite:detsimTest -Ddetsim.allowUnsimulated=true"))
+                .contains("run them with the task test", "BUILD SUCCESSFUL");
+        assertThat(build.run("./gradlew :none:test -Ddetsim.sedes=2 -Pdetsim.races=fail"))
+                .contains("did you mean detsim.seeds?", "write -Ddetsim.races", "BUILD FAILED");
         Path simulated = folder.resolve("testng/build/test-results/detsimTest");
         assertThat(simulated.resolve("TEST-NewTest.xml")).as(output).exists();
         assertThat(simulated.resolve("TEST-GroupedTest.xml")).content().contains("isIncluded")

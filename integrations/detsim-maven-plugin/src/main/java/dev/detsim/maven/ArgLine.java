@@ -53,6 +53,15 @@ final class ArgLine {
         return OPTION.matcher(options).results().map(ArgLine::unquoted).filter(JvmOptions::isRejected).toList();
     }
 
+    /** Returns the system properties that these options set. */
+    static Map<String, String> properties(String options) {
+        var properties = new TreeMap<String, String>();
+        OPTION.matcher(options).results().map(ArgLine::unquoted).filter(option -> option.startsWith("-D"))
+                .map(option -> option.substring(2).split("=", 2))
+                .forEach(pair -> properties.put(pair[0], pair.length == 2 ? pair[1] : ""));
+        return properties;
+    }
+
     /** Returns options with which the JDK of the simulation starts. */
     static String accepted(String options) {
         String kept = OPTION.matcher(options).replaceAll(

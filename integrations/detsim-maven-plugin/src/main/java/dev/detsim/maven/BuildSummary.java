@@ -1,5 +1,6 @@
 package dev.detsim.maven;
 
+import dev.detsim.runner.launch.ProofLedger;
 import dev.detsim.runner.summary.ClosingTable;
 import dev.detsim.runner.summary.SummaryRow;
 import java.util.List;
@@ -19,6 +20,8 @@ final class BuildSummary {
     private final List<String> failures;
     private final Set<String> warnings;
     private final List<String> omissions;
+    /** The lines of the ledger of {@code detsim.prove}. */
+    private final List<String> proof;
     private final AtomicInteger modulesLeft;
 
     BuildSummary(int modules) {
@@ -32,6 +35,7 @@ final class BuildSummary {
         failures = state.get("failures", CopyOnWriteArrayList::new);
         warnings = state.get("warnings", CopyOnWriteArraySet::new);
         omissions = state.get("omissions", CopyOnWriteArrayList::new);
+        proof = state.get("proof", CopyOnWriteArrayList::new);
         modulesLeft = state.get("modules left", () -> new AtomicInteger(modules));
     }
 
@@ -40,6 +44,18 @@ final class BuildSummary {
         rows.addAll(more.stream().map(SummaryRow::line).toList());
         more.stream().filter(row -> !ignoresFailures && row.section() == SummaryRow.Section.FAILED)
                 .map(SummaryRow::subject).forEach(failedTests::add);
+    }
+
+    int failedTests() {
+        return failedTests.size();
+    }
+
+    void addProof(ProofLedger ledger) {
+        proof.addAll(ledger.lines());
+    }
+
+    ProofLedger proof() {
+        return ProofLedger.parse(proof);
     }
 
     void addFailure(String module, Exception failure) {

@@ -28,7 +28,12 @@ record TestSources(Runner runner, MavenProject module, Properties given) {
                 .filter(run -> run.configuration().getChild("dependenciesToScan") != null
                         || !list(run.configuration(), SelectionTranslator.SUITE_FILES).isEmpty()
                         || !list(run.configuration(), "includesFile").isEmpty()
-                        || roots().anyMatch(root -> hasMatch(root, patterns(run.configuration()))));
+                        || !classes(run).isEmpty());
+    }
+
+    /** Returns the simple names of the source files that an execution's patterns match. */
+    List<String> classes(TestExecution run) {
+        return roots().flatMap(root -> matches(root, patterns(run.configuration())).stream()).sorted().toList();
     }
 
     private TestListResolver patterns(Xpp3Dom configuration) {
@@ -55,11 +60,12 @@ record TestSources(Runner runner, MavenProject module, Properties given) {
                 .map(module.getBasedir().toPath()::resolve).distinct().filter(Files::isDirectory);
     }
 
-    private static boolean hasMatch(Path root, TestListResolver patterns) {
+    private static List<String> matches(Path root, TestListResolver patterns) {
         try (var files = Files.walk(root)) {
             return files.map(file -> root.relativize(file).toString().replace(File.separatorChar, '/'))
                     .filter(SOURCE.asPredicate())
-                    .anyMatch(file -> patterns.shouldRun(SOURCE.matcher(file).replaceFirst(".class"), null));
+                    .filter(file -> patterns.shouldRun(SOURCE.matcher(file).replaceFirst(".class"), null))
+                    .map(file -> SOURCE.matcher(file.substring(file.lastIndexOf('/') + 1)).replaceFirst("")).toList();
         } catch (IOException e) {
             throw new UncheckedIOException(
                     "test sources [" + root + "]: expected a readable directory; check its permissions", e);

@@ -1,16 +1,20 @@
 package dev.detsim.maven;
 
+import dev.detsim.runner.names.OptionValues;
 import java.io.File;
 import java.io.IOException;
+import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.maven.artifact.Artifact;
 import org.apache.maven.project.MavenProject;
@@ -23,9 +27,6 @@ import org.codehaus.plexus.util.xml.Xpp3Dom;
  * @param given Maven's system properties and those on its command line. The former include the environment, as {@code env.NAME}
  */
 record TimeOptions(MavenProject module, Properties given) {
-    /** detsim accepts any case and any separators in the name of an option. */
-    private static final Pattern NAME = Pattern
-            .compile("(?i)(?<!dev\\.)detsim[._-]?((budget|hunt)(?![\\w.])|enumerate\\W+[\\w:,-]*error-handling)");
     private static final String PARAMETERS = "junit-platform.properties";
 
     /** Looks at the command line, the POM and the module's own files. Later modules are not built yet when the first one needs its share. */
@@ -34,7 +35,7 @@ record TimeOptions(MavenProject module, Properties given) {
         var files = Stream.concat(module.getTestResources().stream(), module.getResources().stream())
                 .map(resources -> resources.getDirectory() + "/" + PARAMETERS);
         return hasOption(given) || hasOption(configuration)
-                || NAME.matcher(parameters.value(configuration, "argLine", "argLine")).find()
+                || hasOption(ArgLine.properties(parameters.value(configuration, "argLine", "argLine")))
                 || Stream.concat(files, Dom.value(configuration, "systemPropertiesFile").stream())
                         .map(module.getBasedir().toPath()::resolve).anyMatch(TimeOptions::hasOption);
     }
@@ -64,9 +65,22 @@ record TimeOptions(MavenProject module, Properties given) {
         return urls.toArray(URL[]::new);
     }
 
+    /** An option is an element, a pair of the elements {@code name} and {@code value}, or a line of {@code configurationParameters}. */
     private static boolean hasOption(Xpp3Dom element) {
-        return NAME.matcher(element.getName() + " " + element.getValue()).find()
+        String name = Dom.value(element, "name").orElse(element.getName());
+        String value = Dom.value(element, "value").orElse(Objects.toString(element.getValue(), ""));
+        return hasOption(name.equals("configurationParameters") ? parse(value) : Map.of(name, value))
                 || Stream.of(element.getChildren()).anyMatch(TimeOptions::hasOption);
+    }
+
+    private static Properties parse(String text) {
+        var properties = new Properties();
+        try {
+            properties.load(new StringReader(text));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return properties;
     }
 
     private static boolean hasOption(Path file) {
@@ -82,9 +96,9 @@ record TimeOptions(MavenProject module, Properties given) {
         }
     }
 
-    private static boolean hasOption(Properties properties) {
-        return properties.stringPropertyNames().stream()
-                .map(name -> name.matches("(?i).*enumerate") ? name + "=" + properties.getProperty(name) : name)
-                .anyMatch(NAME.asPredicate());
+    private static boolean hasOption(Map<?, ?> properties) {
+        var values = new HashMap<String, String>();
+        OptionValues.texts(properties).forEach((name, value) -> values.put(name.replaceFirst("^env\\.", ""), value));
+        return new OptionValues(List.of(values)).needsOneJvm();
     }
 }

@@ -1,6 +1,7 @@
 package dev.detsim.maven;
 
 import dev.detsim.runner.command.UserProperties;
+import dev.detsim.runner.launch.ProofLedger;
 import dev.detsim.runner.launch.WorkLength;
 import dev.detsim.runner.summary.SummaryRow;
 import dev.detsim.runner.upgrade.ProjectJvm;
@@ -8,6 +9,7 @@ import dev.detsim.runner.upgrade.ServerModules;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -90,6 +92,9 @@ abstract class WorldsMojo extends AbstractMojo {
     @Override
     public void execute() throws MojoExecutionException, MojoFailureException {
         var summary = summary();
+        var checks = new BuildChecks(session);
+        checks.requireKnownOptions();
+        int failedBefore = summary.failedTests();
         for (var runner : runners) {
             try {
                 test(runner, summary);
@@ -98,10 +103,15 @@ abstract class WorldsMojo extends AbstractMojo {
                 summary.addFailure(project.getArtifactId(), e);
             }
         }
+        new Pointers(project, givenProperties()).of(runners, summary.failedTests() > failedBefore)
+                .forEach(pointer -> summary.addWarning(project.getArtifactId(), pointer));
         if (summary.endModule()) {
             context().remove(execution.getGoal());
-            requireNamedTests();
+            checks.requireNamedTests(project);
             summary.close(getLog(), !allowUnsimulated && !isDryRun() && !areTestsSkipped());
+            if (!isDryRun() && execution.getSource() == MojoExecution.Source.CLI) {
+                checks.requireProof(summary.proof());
+            }
         }
     }
 
@@ -137,10 +147,6 @@ abstract class WorldsMojo extends AbstractMojo {
         session.setCurrentProject(tested);
         try {
             runner.leftOut(tested).forEach(warning -> summary.addWarning(project.getArtifactId(), warning));
-            if (!runners.contains(Runner.LATE_SUREFIRE)) {
-                skipRules(Runner.LATE_SUREFIRE, project).activeExecutions().forEach(run -> getLog().info(
-                        runner.describe(run) + " is bound to a later phase. The goal [integration-test] simulates it"));
-            }
             var runs = skipRules(runner, project).activeExecutions();
             if (runs.size() < runner.executions(tested).size()) {
                 getLog().info("Tests are skipped.");
@@ -186,16 +192,6 @@ abstract class WorldsMojo extends AbstractMojo {
         return adapted;
     }
 
-    /** After the last module. Those of a parallel build may not be compiled yet. */
-    private void requireNamedTests() throws MojoFailureException {
-        var names = session.getUserProperties().getProperty("test", "");
-        var modules = session.getProjects();
-        if (!names.isBlank() && !session.isParallel() && project.equals(modules.get(modules.size() - 1))) {
-            new NamedTests(names).requireIn(
-                    modules.stream().map(module -> Path.of(module.getBuild().getTestOutputDirectory())).toList());
-        }
-    }
-
     private SimulationJdk jdk() {
         return new SimulationJdk(session, toolchains, context(), getLog());
     }
@@ -237,19 +233,24 @@ abstract class WorldsMojo extends AbstractMojo {
                 expressions.value(run.configuration(), "testFailureIgnore", "maven.test.failure.ignore");
         try {
             var output = new ExecutionOutput(rows, runner.reports(project, run, expressions));
+            Files.deleteIfExists(ledger());
             try {
                 run(runner, run, path, rows);
             } finally {
+                summary.addProof(ProofLedger.take(ledger()));
                 summary.addRows(output.rows(), Boolean.parseBoolean(ignoresFailures));
             }
             if (output.ranWithoutDetsim()) {
                 summary.addOmission(project.getArtifactId(), runner.describe(run)
-                        + " ran tests for which detsim has no result."
-                        + " Unless its JVM crashed, check that junit.platform.execution.listeners.deactivate does not match dev.detsim");
+                        + " ran tests for which detsim has no result. Check whether its JVM has crashed");
             }
         } catch (IOException e) {
             throw new MojoExecutionException("Cannot collect the results in [" + rows + "]: " + e, e);
         }
+    }
+
+    private Path ledger() {
+        return Path.of(project.getBuild().getDirectory(), "detsim-proof.txt");
     }
 
     private void run(Runner runner, TestExecution run, TestClassPath path, Path rows)
@@ -352,6 +353,10 @@ abstract class WorldsMojo extends AbstractMojo {
         properties.put("detsim.all", all);
         properties.put(SummaryRow.DIRECTORY, rows.toString());
         properties.put("detsim.command", command());
+        // Only a goal on the command line sees all modules and executions. Otherwise each test JVM checks its own part.
+        if (execution.getSource() == MojoExecution.Source.CLI) {
+            properties.put(ProofLedger.PROPERTY, ledger().toString());
+        }
         if (isDryRun()) {
             properties.put("junit.platform.execution.dryRun.enabled", "true");
         }

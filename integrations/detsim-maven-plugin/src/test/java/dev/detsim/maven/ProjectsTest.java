@@ -125,6 +125,7 @@ class ProjectsTest {
                 "-Ddetsim.races=off",
                 "-Ddetsim.allowUnsimulated=true", "-DforkCount=0", "-Djvm=" + ownJava))
                 .contains("The execution [last] of maven-surefire-plugin is not simulated",
+                        "has integration tests (FirstIT", "run dev.detsim:detsim-maven-plugin:integration-test",
                         "Running LateCheck", "2 tests simulated, 1 not simulated",
                         "There are test failures", "BUILD FAILURE")
                 .doesNotContain("forkCount should likely not be 0");
@@ -176,6 +177,18 @@ class ProjectsTest {
         assertThat(table).containsPattern("needsItsOwnJUnit .* caused by an upgrade: JUnit 5.9.3 to 5.10.5")
                 .containsPattern("isBroken .* fails on a plain JVM too")
                 .containsPattern("needsACollection .* a limit of the simulation").contains("BUILD FAILURE");
+    }
+
+    @Test
+    void aProofOfOtherTestsAndAMisspelledOptionFailTheBuild() throws IOException, InterruptedException {
+        var project = builds.project("testng");
+        assertThat(builds.maven(project, GOAL + "test", "-Dtest=SeatTest", "-Ddetsim.explain=0", "-Ddetsim.races=off",
+                "-Ddetsim.report=before.json")).contains("A kept plan runs only in detsim's goals", "BUILD FAILURE");
+        assertThat(builds.maven(project, GOAL + "test", "-Dtest=FactoryCase", "-Ddetsim.seeds=1", "-Ddetsim.races=off",
+                "-Ddetsim.prove=before.json")).contains("detsim.prove has not verified a fix", "cases.SeatTest.",
+                        "BUILD FAILURE");
+        assertThat(builds.maven(project, GOAL + "test", "-Ddetsim.enumerat=faults"))
+                .contains("did you mean detsim.enumerate?", "BUILD FAILURE").doesNotContain("Tests run");
     }
 
     @Test

@@ -59,8 +59,8 @@ class SurefireParametersTest {
         assertThat(foundAll("(\\w+) \\.+ FAILURE", plain)).containsExactly("empty", "stops");
         assertThat(foundAll("(\\w+): (?:There are test failures|No tests were executed)",
                 simulated.substring(simulated.indexOf("BUILD FAILURE")))).containsExactly("empty", "stops");
-        assertThat(foundAll("(\\w+): .* for which detsim has no result", simulated)).containsExactly("unreported");
-        assertThat(simulated).contains(foundAll("seen (?!unreported|off)(\\w+ \\S+) ", simulated).size()
+        assertThat(simulated).doesNotContain("for which detsim has no result");
+        assertThat(simulated).contains(foundAll("seen (?!off)(\\w+ \\S+) ", simulated).size()
                 + " tests simulated, 0 not simulated, 2 failed");
     }
 

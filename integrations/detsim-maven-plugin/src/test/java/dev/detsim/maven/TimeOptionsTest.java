@@ -47,6 +47,10 @@ class TimeOptionsTest {
             true  | ''                         | ''               | <properties><configurationParameters>detsim.hunt = 1m</configurationParameters></properties>
             true  | detsim.enumerate=limit:9,error-handling | ''  | ''
             true  | ''                         | ''               | <systemPropertyVariables><detsim.enumerate>error-handling</detsim.enumerate></systemPropertyVariables>
+            true  | detsim.enumerate=faults, error-handling | ''  | ''
+            true  | argLine="-Ddetsim.enumerate=faults, error-handling" | '' | ''
+            true  | ''                         | ''               | <systemProperties><property><name>detsim.hunt</name><value>1m</value></property></systemProperties>
+            false | detsim.budget=             | ''               | ''
             false | detsim.enumerate=faults    | ''               | <includes><include>error-handling</include></includes>
             false | detsim.seeds=5             | #detsim.budget=1m | <argLine>-Ddetsim.seeds=5</argLine>
             false | dev.detsim.hunt.left=2     | ''               | ''

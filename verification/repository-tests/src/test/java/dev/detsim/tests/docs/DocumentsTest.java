@@ -83,7 +83,7 @@ class DocumentsTest {
         assertThat(PlanText.of(PlanText.parse(plan)).lines()).containsAll(plan.lines().toList());
     }
 
-    /** Each name that the code reads is listed as an option or as deprecated, and causes no warning about an unknown name. */
+    /** Each name that the code reads is listed as an option or as deprecated, and causes no error about an unknown name. */
     @ParameterizedTest
     @MethodSource("names")
     void everyNameInTheCodeIsDocumentedAndKnown(String name) {
@@ -91,8 +91,8 @@ class DocumentsTest {
                 .filter(option -> Knob.variable(option).equals(name)).findFirst().orElse(name);
         assertThat(Repository.text(OPTIONS) + Repository.text("docs/upgrading.md"))
                 .contains("`" + key + "`");
-        assertThat(Knobs.read(new KnobSource(_ -> Optional.empty(), Set.of(name), Map.of(name, ""))).unknown())
-                .noneMatch(warning -> warning.contains("is not a detsim option"));
+        assertThat(Knobs.read(new KnobSource(_ -> Optional.empty(), Set.of(name), Map.of(name, ""))).nameErrors())
+                .noneMatch(error -> error.contains("is not a detsim option"));
     }
 
     static Stream<String> names() {

@@ -78,7 +78,7 @@ class KeptFilesTest {
     void propertiesMeanTheSame() throws IOException {
         var knobs = knobs(FILES.resolve("junit-platform.properties"));
         assertThat(knobs.mistakes()).isEmpty();
-        assertThat(knobs.unknown()).isEmpty();
+        assertThat(knobs.nameErrors()).isEmpty();
         assertThat(knobs.settings()).hasSize(23);
         assertThat(Stream.of(Knob.HUNT, Knob.TIME_LIMIT, Knob.WATCHDOG, Knob.PROGRESS).map(knobs::duration))
                 .containsExactly(Optional.of(Duration.ofMinutes(10)), Optional.of(Duration.ofHours(2)),

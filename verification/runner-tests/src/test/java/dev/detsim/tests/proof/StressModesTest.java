@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class StressModesTest {
     private static final List<Long> SEEDS = List.of(0L, 3L);
-    private static final int JVMS = Integer.getInteger("detsim.proof.jvms", 5);
+    private static final int JVMS = Integer.getInteger("proof.jvms", 5);
     private final AtomicBoolean busy = new AtomicBoolean();
     private final Map<String, List<Run>> byMode = new HashMap<>();
     private int runs;

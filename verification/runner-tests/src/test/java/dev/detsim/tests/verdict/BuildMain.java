@@ -1,5 +1,6 @@
 package dev.detsim.tests.verdict;
 
+import dev.detsim.agent.AgentException;
 import dev.detsim.runner.summary.SummaryRow;
 import dev.detsim.tests.sharing.SharedJvms;
 import dev.detsim.tests.sharing.SharesJvms;
@@ -16,6 +17,7 @@ import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.EngineFilter;
+import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -57,7 +59,7 @@ final class BuildMain implements TestExecutionListener {
         try (var console = new PrintStream(directory.resolve("console.txt").toFile(), StandardCharsets.UTF_8)) {
             System.setOut(console);
             System.setErr(console);
-            LauncherFactory.create().execute(request.build(), listener);
+            listener.execute(request.build());
         } finally {
             System.setOut(out);
             System.setErr(err);
@@ -65,6 +67,16 @@ final class BuildMain implements TestExecutionListener {
         }
         Files.write(directory.resolve("junit.txt"), listener.results);
         return listener.hasFailure ? 1 : 0;
+    }
+
+    /** A build tool also fails if the end of the launcher's session throws. */
+    private void execute(LauncherDiscoveryRequest request) {
+        try {
+            LauncherFactory.create().execute(request, this);
+        } catch (AgentException unchecked) {
+            System.err.println(unchecked.getMessage());
+            hasFailure = true;
+        }
     }
 
     private static DiscoverySelector select(String test) throws ClassNotFoundException {

@@ -113,8 +113,9 @@ class ForgivingRulesTest {
         var found = Build.of(home, TwoTests.class).with("all=true", "seeds=5", corpus).run().expect("broken",
                 Verdict.FAILED);
         var options = List.of("all=true", "seeds=2", isCorpus ? corpus : "prove=" + found.reportFile());
-        assertThat(Build.of(home, TwoTests.class, "correct").with(options).run().expect("correct", Verdict.PASSED)
-                .console()).doesNotContain("now pass");
+        var other = Build.of(home, TwoTests.class, "correct").with(options).run();
+        assertThat(other.disagreements("correct", Verdict.PASSED)).isEmpty();
+        assertThat(other.expectStatus(isCorpus ? 0 : 1).console()).doesNotContain("now pass");
         Build.of(home, TwoTests.class, "broken").with(options).run().expect("broken", Verdict.FAILED);
     }
 

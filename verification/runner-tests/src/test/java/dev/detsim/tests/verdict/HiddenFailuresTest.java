@@ -183,9 +183,9 @@ class HiddenFailuresTest {
     @Test
     void aSkippedTestVerifiesNoFix() throws Exception {
         var build = plain(SkippedLater.class);
-        assertThat(
-                build.with("prove=" + build.run().reportFile()).runEdited().expect("works", Verdict.ABORTED).console())
-                .contains("the fix is not verified").doesNotContain("now pass");
+        var after = build.with("prove=" + build.run().reportFile()).runEdited();
+        assertThat(after.disagreements("works", Verdict.ABORTED)).isEmpty();
+        assertThat(after.expectStatus(1).console()).contains("the fix is not verified").doesNotContain("now pass");
     }
 
     /** Users keep these lines, so neither they nor the failing lines of the samples may change. */

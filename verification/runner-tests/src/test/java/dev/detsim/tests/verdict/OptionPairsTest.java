@@ -13,6 +13,7 @@ import static dev.detsim.tests.verdict.Verdict.FAILED;
 import static dev.detsim.tests.verdict.Verdict.PASSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.runner.launch.ProofLedger;
 import dev.detsim.tests.sharing.SharesJvms;
 import dev.detsim.tests.verdict.JointSamples.Leak;
 import dev.detsim.tests.verdict.JointSamples.OtherLeak;
@@ -153,7 +154,9 @@ class OptionPairsTest {
     private void compileRows() throws IOException {
         var classPath = Build.compile(home,
                 Row.all().stream().map(Row::source).collect(Collectors.joining("", Row.APPLICATION, "")));
-        sharedOptions = Stream.concat(classPath.stream(), Stream.of("-D" + BuildMain.SHARES_JVMS + "=true")).toList();
+        // The passing and the failing tests stand for two executions of one Maven build, whose plugin would read the ledger.
+        sharedOptions = Stream.concat(classPath.stream(), Stream.of("-D" + BuildMain.SHARES_JVMS + "=true",
+                "-D" + ProofLedger.PROPERTY + "=" + home.resolve("ledger.txt"))).toList();
     }
 
     /** Finds the first bug of each failing test, with enough seeds for {@link Triggers#lateSeed}. */

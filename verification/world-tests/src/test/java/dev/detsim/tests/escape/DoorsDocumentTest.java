@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Checks the tables in {@code docs/contributing/intercepted-calls.md} against the list of intercepted calls and the rewrite rules.
- * Run with {@code -Ddetsim.golden=write} to regenerate them.
+ * Run with {@code -Dgolden=write} to regenerate them.
  */
 class DoorsDocumentTest {
     private static final Path DOCUMENT = Repository.ROOT.resolve("docs/contributing/intercepted-calls.md");
@@ -33,7 +33,7 @@ class DoorsDocumentTest {
     void theDoorsAreListed() throws IOException {
         String text = Repository.text(DOCUMENT);
         String wanted = text.substring(0, text.indexOf(HEADING)) + HEADING + list();
-        if ("write".equals(System.getProperty("detsim.golden"))) {
+        if ("write".equals(System.getProperty("golden"))) {
             Files.writeString(DOCUMENT, wanted);
         }
         assertThat(DOCUMENT).hasContent(wanted);

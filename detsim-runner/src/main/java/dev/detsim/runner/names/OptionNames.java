@@ -1,6 +1,8 @@
-package dev.detsim.runner.launch;
+package dev.detsim.runner.names;
 
-/** Compares the names of options. It is compiled for Java 17, because {@code detsim.skip} is read in the build's own JVM. */
+import java.util.Locale;
+
+/** Compares the names of options. */
 public final class OptionNames {
     private OptionNames() {
     }
@@ -19,6 +21,11 @@ public final class OptionNames {
             j = nextLetter(other, j + 1);
         }
         return i == one.length() && j == other.length();
+    }
+
+    /** Returns the environment variable for a key: {@code DETSIM_TIME_LIMIT} for {@code detsim.timeLimit}. */
+    public static String variable(String key) {
+        return key.replace('.', '_').replaceAll("(?=[A-Z])", "_").toUpperCase(Locale.ROOT);
     }
 
     /** Returns the index of the next ASCII letter or digit, or the length of the name. */

@@ -1,4 +1,4 @@
-package dev.detsim.runner.option;
+package dev.detsim.runner.names;
 
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,0 +1,1 @@
+<suite name="all"><test name="old"><classes><class name="OldTest"/></classes></test></suite>
