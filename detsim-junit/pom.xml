@@ -18,7 +18,7 @@
     <java17.sources>dev/detsim/junit/*.java,**/engine/*.java,**/entry/*.java,**/extension/*.java</java17.sources>
     <java17.phase>compile</java17.phase>
     <!-- Runs on the project's own JDK. -->
-    <java8.sources>**/plain/PlainLauncher.java</java8.sources>
+    <java8.sources>**/plain/PlainLauncher.java,**/plain/Old*.java</java8.sources>
   </properties>
   <dependencies>
     <dependency><groupId>dev.detsim</groupId><artifactId>detsim-runner</artifactId></dependency>

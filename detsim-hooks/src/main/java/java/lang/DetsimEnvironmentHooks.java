@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import jdk.internal.ref.PhantomCleanable;
 
 /**
  * The hooks of {@code Runtime}. Some classes of the JDK cache the processor count in a static field: what is read from it
@@ -24,21 +25,28 @@ public final class DetsimEnvironmentHooks {
     }
 
     public static long freeMemory(Runtime runtime) {
-        return DetsimMode.inWorld() ? 256L << 20 : runtime.freeMemory();
+        return hasFixedMemory() ? 256L << 20 : runtime.freeMemory();
     }
 
     public static long totalMemory(Runtime runtime) {
-        return DetsimMode.inWorld() ? 512L << 20 : runtime.totalMemory();
+        return hasFixedMemory() ? 512L << 20 : runtime.totalMemory();
     }
 
     public static long maxMemory(Runtime runtime) {
-        return DetsimMode.inWorld() ? 1024L << 20 : runtime.maxMemory();
+        return hasFixedMemory() ? 1024L << 20 : runtime.maxMemory();
+    }
+
+    private static boolean hasFixedMemory() {
+        return DetsimMode.inWorld() && DetsimCollector.current() == null;
     }
 
     /** In a world nothing is collected; others may run, so that time passes for a loop that waits for a collection. */
     public static void gc(Runtime runtime) {
         if (DetsimMode.inWorld()) {
-            DetsimWorld.current().requestsCollection();
+            DetsimCollector collector = DetsimCollector.current();
+            if (collector != null) {
+                collector.collect();
+            }
             DetsimWorld.current().mayWait();
             Thread.yield();
         } else {
@@ -59,13 +67,22 @@ public final class DetsimEnvironmentHooks {
     /** Before the return of {@code Reference}'s constructor. */
     public static void retain(Object reference, Object referent, Object queue) {
         DetsimWorld w = DetsimWorld.current();
-        if (w != null && referent != null && !(reference instanceof DetsimShadow)) {
+        if (w == null || referent == null || reference instanceof DetsimShadow) {
+            return;
+        }
+        if (w.collector == null || reference instanceof PhantomCleanable) {
             w.runtime.retain(reference, referent);
+        } else {
+            w.collector.referred(referent);
         }
     }
 
     /** Head of {@code Finalizer.register}: what a dead process has left is not finalized. Outside, that would be real. */
-    public static boolean isLeft(Object made) {
+    public static boolean isLeft(Object made) throws Throwable {
+        DetsimCollector collector = DetsimCollector.current();
+        if (collector != null) {
+            collector.finalizeLater(made);
+        }
         return DetsimMode.inWorld();
     }
 
@@ -75,7 +92,12 @@ public final class DetsimEnvironmentHooks {
             return cleaner.register(object, action);
         }
         Objects.requireNonNull(object, "obj");
-        return new DetsimCleanup(Objects.requireNonNull(action, "action"));
+        var cleanup = new DetsimCleanup(Objects.requireNonNull(action, "action"));
+        DetsimCollector collector = DetsimCollector.current();
+        if (collector != null && DetsimNatives.isOfProgram(action.getClass())) {
+            collector.cleanLater(object, cleanup);
+        }
+        return cleanup;
     }
 
     /** The cached number of processors. */

@@ -50,4 +50,9 @@ final class DetsimLoaders {
         ClassLoader loader = type.getClassLoader();
         return loader != null && (type.isHidden() || loader.assertionLock instanceof OfProcess);
     }
+
+    /** Returns whether a simulated process has created a class loader. */
+    static boolean isOfProcess(@Nullable ClassLoader loader) {
+        return loader != null && loader.assertionLock instanceof OfProcess;
+    }
 }

@@ -26,7 +26,9 @@ public final class DetsimStaticMemberHooks {
     /** The methods of a class as {@code Reflection.filterMethods} gets them, to be seen as they are in the source. */
     public static Method[] hide(Method[] methods) {
         int shown = 0;
+        boolean hasGuards = false;
         for (Method method : methods) {
+            hasGuards |= DetsimNativeGuard.isRenamed(method);
             shown += isAdded(method) ? 0 : 1;
             int modifiers = method.getModifiers();
             if ((modifiers & SYNCHRONIZED_BEFORE) != 0 && !method.isSynthetic()) {
@@ -39,6 +41,9 @@ public final class DetsimStaticMemberHooks {
         Method[] left = new Method[shown];
         int i = 0;
         for (Method method : methods) {
+            if (hasGuards && DetsimNativeGuard.isGuard(method, methods)) {
+                U.putInt(method, MODIFIERS, method.getModifiers() | Modifier.NATIVE);
+            }
             if (!isAdded(method)) {
                 left[i++] = method;
             }
@@ -54,7 +59,7 @@ public final class DetsimStaticMemberHooks {
 
     private static boolean isAdded(Method method) {
         return method.isSynthetic() && (method.getName().equals(GETTER) || method.getName().equals(INITIALIZER)
-                || isMethodReference(method.getName()));
+                || isMethodReference(method.getName()) || DetsimNativeGuard.isRenamed(method));
     }
 
     /** The compiler's own lambdas have one more dollar sign, before their number. */

@@ -25,6 +25,11 @@ public record ClassOutline(String name, @Nullable String superName, List<String>
             return (access & PUBLIC) != 0;
         }
 
+        /** Whether a method is native. */
+        public boolean isNative() {
+            return (access & NATIVE) != 0;
+        }
+
         /** Whether a method has a body to change. */
         public boolean hasBody() {
             return (access & (NATIVE | ABSTRACT)) == 0;

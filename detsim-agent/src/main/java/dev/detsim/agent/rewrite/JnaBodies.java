@@ -59,7 +59,7 @@ public final class JnaBodies extends ClassVisitor {
                 if (isJna) {
                     callRealUnlessHandled(method, name, descriptor);
                 }
-                method.visitLdcInsn(isJna ? name : name + descriptor);
+                method.visitLdcInsn(isJna ? name : name.replace(NativeBodies.PREFIX, "") + descriptor);
                 loadBoxedArguments(method, (access & Opcodes.ACC_STATIC) != 0 ? 0 : 1, descriptor);
                 method.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, isJna ? "callNative" : "callMapped", HOOK_TYPE,
                         false);

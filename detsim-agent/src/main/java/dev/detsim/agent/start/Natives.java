@@ -1,5 +1,6 @@
 package dev.detsim.agent.start;
 
+import dev.detsim.agent.classfile.ClassOutline;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -14,6 +15,25 @@ final class Natives {
                     "org.xerial.snappy.");
 
     private Natives() {
+    }
+
+    /** Returns whether a class has native methods that need guards. Those of the well-known libraries stay as they are. */
+    static boolean needGuards(String className, byte[] classFile) {
+        for (ClassOutline.Part method : ClassOutline.of(classFile).methods()) {
+            if (method.isNative()) {
+                return !isKnown(className.replace('/', '.'));
+            }
+        }
+        return false;
+    }
+
+    private static boolean isKnown(String className) {
+        for (String prefix : KNOWN) {
+            if (className.startsWith(prefix)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Whether a class, by its internal name, may load its library. */

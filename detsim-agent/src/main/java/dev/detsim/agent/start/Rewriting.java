@@ -12,6 +12,7 @@ import dev.detsim.agent.rewrite.InheritedMethods;
 import dev.detsim.agent.rewrite.JdkRaceHooks;
 import dev.detsim.agent.rewrite.JnaBodies;
 import dev.detsim.agent.rewrite.NativeBodies;
+import dev.detsim.agent.rewrite.NativeGuards;
 import dev.detsim.agent.statics.StaticsTransformer;
 import dev.detsim.agent.statics.StaticsTransformer.Origin;
 import java.lang.instrument.ClassFileTransformer;
@@ -198,12 +199,13 @@ final class Rewriting implements ClassFileTransformer {
     /** Last, since handlers are rewritten that a killed thread must not run, and it must run these. */
     private byte @Nullable [] withBodies(String name, boolean redefined, byte @Nullable [] made, byte[] classFile) {
         boolean isJna = name.equals(JnaBodies.NATIVE);
-        if (!isJna && !NativeBodies.concern(name) || redefined && !grown.contains(name)) {
+        boolean isSimulated = NativeBodies.concern(name);
+        if (!isJna && !isSimulated && !Natives.needGuards(name, classFile) || redefined && !grown.contains(name)) {
             return made;
         }
         grown.add(name);
         byte[] whole = made == null ? classFile : made;
-        return isJna ? JnaBodies.add(whole) : NativeBodies.add(whole);
+        return isJna ? JnaBodies.add(whole) : isSimulated ? NativeBodies.add(whole) : NativeGuards.add(whole);
     }
 
     private static byte @Nullable [] withJnaBodies(@Nullable Class<?> redefined, byte @Nullable [] made,

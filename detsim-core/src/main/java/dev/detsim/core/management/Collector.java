@@ -49,7 +49,7 @@ record Collector(String name) implements GarbageCollectorMXBean, NotificationEmi
 
     @Override
     public long getCollectionCount() {
-        return 0;
+        return DetsimCollector.current() instanceof DetsimCollector real ? real.collections() : 0;
     }
 
     @Override

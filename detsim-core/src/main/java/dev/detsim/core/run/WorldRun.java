@@ -45,6 +45,7 @@ final class WorldRun {
     private final World world;
     private final WatchedWorld watched;
     private final CutOffWatch cutOff;
+    private final PollingWatch polling;
     private final SlowRuns slow;
     private Watchdog watchdog;
     private final HeapWatch heap = new HeapWatch();
@@ -56,6 +57,7 @@ final class WorldRun {
         watched = world.watched();
         watchdog = new Watchdog(options.watchdog());
         cutOff = new CutOffWatch(options.cutOff());
+        polling = new PollingWatch(options.polling());
         slow = new SlowRuns(options.plan());
     }
 
@@ -129,6 +131,9 @@ final class WorldRun {
         var counters = new TreeMap<>(end.counters());
         if (cutOff.hasExpired()) {
             counters.put(CounterNames.CUT_OFF, 1L);
+        }
+        if (polling.hasExpired()) {
+            counters.put(CounterNames.POLLED_TOO_LONG, 1L);
         }
         missedClasses.check();
         Throwable broken = JvmSetup.broken();
@@ -221,8 +226,13 @@ final class WorldRun {
                 world.cutOff(slow.busiestThread());
                 watchdog = new Watchdog(LAST_STEP);
             }
-            if (!watchdog.look(watched.sight())) {
+            var sight = watched.sight();
+            if (!watchdog.look(sight)) {
                 return stuck();
+            } else if (!cutOff.hasExpired() && polling.expires(sight, watched.mayBePolling())) {
+                Leftover running = watched.runningThread();
+                return new Stuck(running, new StuckError("a polling loop does not end without the garbage collector."
+                        + "\nStuck thread: " + running.thread() + "\n" + running.state()));
             }
         }
         if (HeapWatch.isCauseOf(world.outcome.failure())) {

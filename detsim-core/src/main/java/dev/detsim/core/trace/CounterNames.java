@@ -21,8 +21,10 @@ public final class CounterNames {
     public static final String MOST_DOWN = "most nodes down at once, of ";
     /** Prefix of what a run's faults have left out: the name of an {@link Omission}, a space, and what it applies to. */
     public static final String LEFT_OUT = "left out: ";
-    /** The calls of {@code System.gc()}, which collect nothing. */
-    public static final String COLLECTIONS = "requests for a garbage collection";
+    /** Prefix of the ID of a test that has failed with the garbage collector, and has a reference to something that its world keeps. */
+    public static final String HELD_REFERENT = "reference to a thread or class loader in ";
+    /** The watchdog has ended the run, because its threads had polled for longer than its options allow. */
+    public static final String POLLED_TOO_LONG = "polled for too long";
     /** A condition of the test framework has disabled the test in this run. */
     public static final String DISABLED = "disabled by a condition";
     /** Prefix of the number of times that {@code Detsim.buggify()} returned true at a source location. */

@@ -1,5 +1,7 @@
 package dev.detsim.core.world;
 
+import dev.detsim.core.plan.Limit;
+import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.process.Uptime;
 import dev.detsim.core.schedule.CpuTime;
 import dev.detsim.core.time.StartDate;
@@ -12,19 +14,25 @@ import org.jspecify.annotations.Nullable;
 final class ProgramClocks {
     /** The value of {@code System.nanoTime} in shared class initializers, whose classes outlive the world. */
     private static final long INITIALIZER_NANOS = 1_000_000_000L;
+    /** The resolution of file times on Linux. */
+    private static final long JIFFY = 4_000_000;
+
     private final StartDate date;
     private final Threads threads;
     private final Stepper stepper;
     private final SchedulingPoints points;
     /** The initial value of {@code System.nanoTime}. It is equal on all nodes, so that a test can compare their readings. */
     private final long uptime;
+    /** Null unless the run lifts {@link Limit#NO_WORK_TIME}. */
+    private final @Nullable WorkTime work;
 
-    ProgramClocks(long key, StartDate date, Threads threads, Stepper stepper, SchedulingPoints points) {
+    ProgramClocks(RunOptions options, StartDate date, Threads threads, Stepper stepper, SchedulingPoints points) {
         this.date = date;
         this.threads = threads;
         this.stepper = stepper;
         this.points = points;
-        uptime = Uptime.drawn(key);
+        uptime = Uptime.drawn(options.plan().key());
+        work = options.lifted().contains(Limit.NO_WORK_TIME) ? new WorkTime() : null;
     }
 
     /** Reads {@code System.nanoTime}. */
@@ -47,7 +55,7 @@ final class ProgramClocks {
 
     /** Returns the wall clock of the caller's node for a driver. Unlike a read by the program, this takes no time. */
     long peekWallClock() {
-        return wallClockAt(threads.running(), stepper.clock.now());
+        return wallClockAt(threads.running(), stepper.clock.now() + workNanos() / JIFFY * JIFFY);
     }
 
     /** Notes that the program sees this time since 1970, such as that of a file. */
@@ -67,7 +75,11 @@ final class ProgramClocks {
             }
             points.call(reader, CpuTime.CLOCK_READ_NANOS);
         }
-        return stepper.clock.now();
+        return stepper.clock.now() + workNanos();
+    }
+
+    private long workNanos() {
+        return work == null ? 0 : work.nanos();
     }
 
     private static boolean isInitializing(@Nullable SimThread thread) {

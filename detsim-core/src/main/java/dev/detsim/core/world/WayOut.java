@@ -8,7 +8,7 @@ enum WayOut {
     PROCESS("run the program's Java code as a node, with sim.node(\"name\").main(…).start()", "java.lang.Process"),
     /** Native code. */
     LIBRARY("turn off the library's native code (most libraries have a pure-Java fallback), or let its calls be real"
-            + " with the option %s", "java.lang.foreign", "a foreign function"),
+            + " with the option %s", "java.lang.foreign", "a foreign function", "the native method"),
     /** Schedulers. */
     SCHEDULER("start the virtual thread with the default scheduler", "a virtual thread"),
     /** A bean from outside. */

@@ -3,7 +3,6 @@ package dev.detsim.core.world;
 import static java.util.Objects.requireNonNull;
 
 import dev.detsim.core.process.SimProcess;
-import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Point;
 import dev.detsim.core.vm.HasInbox;
@@ -158,11 +157,6 @@ final class WorldHooks extends DetsimWorld implements HasInbox {
     @Override
     public void mayWait() {
         points.mayWait();
-    }
-
-    @Override
-    public void requestsCollection() {
-        log.count(CounterNames.COLLECTIONS, 1);
     }
 
     @Override

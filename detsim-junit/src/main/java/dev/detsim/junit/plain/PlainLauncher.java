@@ -14,44 +14,90 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.EngineFilter;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
+import org.opentest4j.TestAbortedException;
 
 /**
- * The main class of a JVM that has nothing of detsim but this one class file, so it can have no nested classes. The runner's
+ * The main class of a JVM that has nothing of detsim but the {@link #classes} of this package. The runner's
  * {@code ProjectRun} describes the files through which it communicates.
  */
 public final class PlainLauncher implements TestExecutionListener {
     private static final int MOST_CAUSES = 16;
-    /** Maximum length of an exception's text, in characters. */
+    /** Maximum length of a name or an exception's text, in characters. */
     private static final int LONGEST_TEXT = 2000;
 
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private final DataOutputStream results = new DataOutputStream(bytes);
+    private boolean hasStartedEngine;
 
     private PlainLauncher() {
     }
 
+    /** Returns the names of the classes that the JVM needs. Loading them here would need their test frameworks. */
+    public static List<String> classes() {
+        return Stream.of("PlainLauncher", "OldTestNg", "OldJUnit", "OldJUnit$Selection")
+                .map(name -> "dev.detsim.junit.plain." + name).collect(Collectors.toList());
+    }
+
     /** Runs the tests of the class {@code arguments[1]} that the directory {@code arguments[0]} selects. */
-    public static void main(String[] arguments) throws IOException {
+    public static void main(String[] arguments) {
         try {
             endWithParent();
             Path directory = Paths.get(arguments[0]);
             PlainLauncher listener = new PlainLauncher();
-            LauncherFactory.create().execute(
-                    LauncherDiscoveryRequestBuilder.request().selectors(selectors(directory, arguments[1]))
-                            .filters(EngineFilter.excludeEngines("detsim"))
-                            .configurationParameters(parameters(directory)).build(),
-                    listener);
+            listener.run(directory, arguments[1]);
             Files.write(directory.resolve("results"), listener.bytes.toByteArray());
+        } catch (Exception | LinkageError e) {
+            System.err.println("detsim: cannot run the tests on the project's own JDK: " + e);
         } finally {
             System.exit(0); // Tests may have left threads running.
+        }
+    }
+
+    /** An engine refuses an old version of its framework before it starts. The other engines stay out, because one of them may do so too. */
+    private void run(Path directory, String testClass) throws IOException, ClassNotFoundException {
+        List<UniqueId> leaves = ids(directory.resolve("leaves"));
+        String engine = leaves.get(0).getEngineId().orElse("");
+        List<DiscoverySelector> selectors = new ArrayList<>();
+        ids(directory.resolve("ids")).forEach(id -> selectors.add(DiscoverySelectors.selectUniqueId(id)));
+        if (selectors.isEmpty()) {
+            selectors.add(DiscoverySelectors.selectClass(testClass));
+        }
+        boolean isTestNg = engine.equals("testng");
+        boolean mayBeOld = isTestNg || engine.equals("junit-vintage");
+        try {
+            LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request().selectors(selectors)
+                    .filters(EngineFilter.includeEngines(engine)).configurationParameters(parameters(directory))
+                    .build(), this);
+        } catch (RuntimeException | LinkageError e) {
+            if (hasStartedEngine || !mayBeOld) {
+                throw e;
+            }
+        }
+        if (!hasStartedEngine && mayBeOld) {
+            bytes.reset();
+            writeAll(isTestNg ? OldTestNg.run(leaves) : OldJUnit.run(leaves));
+        }
+    }
+
+    /** The containers count as passed if no test has failed. */
+    private void writeAll(Map<UniqueId, TestExecutionResult> tests) {
+        tests.forEach((id, result) -> write(id.toString(), id.toString(), id.toString(), true, result));
+        if (tests.values().stream().noneMatch(result -> result.getStatus() == TestExecutionResult.Status.FAILED)) {
+            tests.keySet().stream().map(UniqueId::toString).map(id -> id.substring(0, id.lastIndexOf('/'))).distinct()
+                    .forEach(id -> write(id, id, id, false, TestExecutionResult.successful()));
         }
     }
 
@@ -72,16 +118,10 @@ public final class PlainLauncher implements TestExecutionListener {
         watcher.start();
     }
 
-    private static List<DiscoverySelector> selectors(Path directory, String testClass) throws IOException {
-        List<DiscoverySelector> selectors = new ArrayList<>();
-        Properties ids = load(directory.resolve("ids"));
-        for (int i = 0; i < ids.size(); i++) {
-            selectors.add(DiscoverySelectors.selectUniqueId(ids.getProperty(Integer.toString(i), "")));
-        }
-        if (selectors.isEmpty()) {
-            selectors.add(DiscoverySelectors.selectClass(testClass));
-        }
-        return selectors;
+    private static List<UniqueId> ids(Path file) throws IOException {
+        Properties ids = load(file);
+        return IntStream.range(0, ids.size()).mapToObj(i -> UniqueId.parse(ids.getProperty(Integer.toString(i), "")))
+                .collect(Collectors.toList());
     }
 
     private static Map<String, String> parameters(Path directory) throws IOException {
@@ -99,10 +139,22 @@ public final class PlainLauncher implements TestExecutionListener {
     }
 
     @Override
+    public synchronized void executionStarted(TestIdentifier test) {
+        hasStartedEngine |= test.getParentId().isPresent();
+    }
+
+    @Override
+    public synchronized void executionSkipped(TestIdentifier test, @Nullable String reason) {
+        executionStarted(test);
+        executionFinished(test, TestExecutionResult.aborted(new TestAbortedException(String.valueOf(reason))));
+    }
+
+    @Override
     public synchronized void executionFinished(TestIdentifier test, TestExecutionResult result) {
-        if (result.getStatus() == TestExecutionResult.Status.ABORTED) {
-            return;
-        }
+        write(test.getUniqueId(), test.getDisplayName(), test.getLegacyReportingName(), test.isTest(), result);
+    }
+
+    private void write(String id, String displayName, String legacyName, boolean isTest, TestExecutionResult result) {
         List<Throwable> chain = new ArrayList<>();
         Throwable thrown = result.getThrowable().orElse(null);
         if (thrown == null && result.getStatus() == TestExecutionResult.Status.FAILED) {
@@ -112,7 +164,11 @@ public final class PlainLauncher implements TestExecutionListener {
             chain.add(thrown);
         }
         try {
-            results.writeUTF(test.getUniqueId());
+            results.writeUTF(id);
+            results.writeUTF(shortened(displayName));
+            results.writeUTF(shortened(legacyName));
+            results.writeBoolean(isTest);
+            results.writeBoolean(result.getStatus() == TestExecutionResult.Status.ABORTED);
             results.writeInt(chain.size());
             for (Throwable link : chain) {
                 write(link);
@@ -122,10 +178,13 @@ public final class PlainLauncher implements TestExecutionListener {
         }
     }
 
+    private static String shortened(String text) {
+        return text.substring(0, Math.min(text.length(), LONGEST_TEXT));
+    }
+
     private void write(Throwable thrown) throws IOException {
-        String text = thrown.toString();
         results.writeUTF(thrown.getClass().getName());
-        results.writeUTF(text.substring(0, Math.min(text.length(), LONGEST_TEXT)));
+        results.writeUTF(shortened(thrown.toString()));
         StackTraceElement[] frames = thrown.getStackTrace();
         results.writeInt(frames.length);
         for (StackTraceElement frame : frames) {

@@ -4,16 +4,17 @@ import dev.detsim.core.trace.CounterNames;
 import dev.detsim.runner.search.TestIndex;
 import dev.detsim.runner.session.TestSession;
 import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.verdict.Refusal;
 import dev.detsim.runner.verdict.TestOutcome;
 import dev.detsim.runner.verdict.TestResult;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -134,31 +135,33 @@ final class ClassRun {
         failed.record(judged);
         var own = new ClassResults(top, judged);
         var refused = listRefused(judged, selection, own);
-        if (!judged.hasFailed() && judged.refusals().stream().anyMatch(refusal -> refusal.part().isEmpty())) {
+        if (!judged.hasFailed() && judged.refusals().stream().anyMatch(refusal -> refusal.part().isEmpty())
+                && judged.refusals().stream().noneMatch(refusal -> refusal.kind().needsProjectJvm())) {
             return Optional.empty();
         } else if (refused.isEmpty() && suites.expectsResults() && !suites.isCanceled() && own.isEmpty()) {
             suites.fallBack(type().getName(), leaves.size(), "its engine has run none of its tests in a simulation");
             return Optional.empty();
-        } else if (!refused.isEmpty() && !suites.isCanceled()) {
-            own.addPlain(new SuiteBody(selection.selecting(refused)).runPlainly());
+        } else if (!suites.isCanceled()) {
+            refused.keySet().stream().collect(Collectors.groupingBy(refused::get, TreeMap::new, Collectors.toList()))
+                    .forEach((needsJvm, tests) -> own.addPlain(needsJvm ? ProjectFallback.run(selection.selecting(tests))
+                            : new SuiteBody(selection.selecting(tests)).runPlainly()));
         }
         return Optional.of(own);
     }
 
-    /** Adds the refused tests to the closing table, and returns their IDs. */
-    private List<String> listRefused(TestResult judged, SuiteClass selection, ClassResults own) {
-        var refused = new LinkedHashSet<String>();
+    /** Adds the refused tests to the closing table, and returns for the ID of each whether it needs the project's own JVM. */
+    private Map<String, Boolean> listRefused(TestResult judged, SuiteClass selection, ClassResults own) {
+        var refused = new LinkedHashMap<String, Boolean>();
         for (var refusal : judged.refusals()) {
-            var added = selection.tests().stream().filter(test -> refusal.appliesTo(test) && !refused.contains(test))
+            var added = selection.tests().stream().filter(test -> refusal.appliesTo(test) && !refused.containsKey(test))
                     .toList();
-            refused.addAll(added);
+            added.forEach(test -> refused.put(test, refusal.kind().needsProjectJvm()));
             long count = added.stream().filter(test -> !own.hasFailureIn(test)).count();
             if (count > 0) {
-                suites.addUnsimulated(refusal.part().map(Subject::qualified).orElse(type().getName()), count,
-                        refusal.reason());
+                suites.addRefused(refusal.part().map(Subject::qualified).orElse(type().getName()), count, refusal);
             }
         }
-        return List.copyOf(refused);
+        return refused;
     }
 
     /** Returns the tests that the build has selected. */

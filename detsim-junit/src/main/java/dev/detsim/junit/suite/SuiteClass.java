@@ -73,7 +73,8 @@ record SuiteClass(TestUnit unit, Class<?> type, List<String> tests, Map<String, 
     @Override
     public Optional<PlainLaunch> plainLaunch() {
         var ids = unit.hasJavaNames() ? tests : unit.roots();
-        return Optional.of(new PlainLaunch(PlainLauncher.class, ids, parameters)).filter(_ -> before().isEmpty());
+        return !before().isEmpty() ? Optional.empty() : Optional.of(new PlainLaunch(PlainLauncher.class,
+                PlainLauncher.classes(), ids, List.copyOf(SuiteBody.tests(this).keySet()), parameters));
     }
 
     @Override

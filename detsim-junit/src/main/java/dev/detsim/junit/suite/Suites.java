@@ -17,6 +17,7 @@ import dev.detsim.runner.sweep.Seeds;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.trial.Defaults;
 import dev.detsim.runner.trial.Planner;
+import dev.detsim.runner.verdict.Refusal;
 import dev.detsim.runner.verdict.TestOutcome;
 import dev.detsim.runner.verdict.TestResult;
 import java.nio.file.Path;
@@ -128,6 +129,15 @@ public final class Suites implements SuiteEntry.Found {
     /** Records tests that run without simulation, for the closing table. */
     synchronized void addUnsimulated(String name, long tests, String reason) {
         means().runner.summary().addUnsimulated(name, tests, reason);
+    }
+
+    /** Does the same for tests that a run has refused. */
+    synchronized void addRefused(String name, long tests, Refusal refusal) {
+        if (refusal.kind() == Refusal.Kind.UPGRADE) {
+            means().runner.summary().addBrokenByUpgrade(name, tests, refusal.reason());
+        } else {
+            addUnsimulated(name, tests, refusal.reason());
+        }
     }
 
     synchronized void print(String line) {

@@ -22,6 +22,7 @@ import java.util.Optional;
 public final class RunTarget implements AutoCloseable {
     private final Trial trial;
     private final Optional<Forks> forks;
+    private final CollectorLoops loops = new CollectorLoops(this::runOnce);
 
     /** Creates a target with at most so many forked JVMs. Each starts with its first run. */
     public RunTarget(Trial trial, SeedProcesses jvms, int most) {
@@ -31,6 +32,10 @@ public final class RunTarget implements AutoCloseable {
 
     /** Runs the trial's body. */
     public RunResult run(RunOptions options) {
+        return trial.subject().isOrdinary() && !Worlds.isDebugged() ? loops.run(options) : runOnce(options);
+    }
+
+    private RunResult runOnce(RunOptions options) {
         return forks.isPresent() ? forks.get().run(options, trial.body()) : trial.runHere(options);
     }
 

@@ -1,7 +1,6 @@
 package dev.detsim.runner.executor;
 
 import dev.detsim.RunResult;
-import dev.detsim.core.plan.Printing;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.runner.identity.FailureIdentity;
 import dev.detsim.runner.jvm.Conditions;
@@ -18,7 +17,6 @@ import dev.detsim.runner.sweep.StopReason;
 import dev.detsim.runner.sweep.Sweep;
 import dev.detsim.runner.sweep.SweepResult;
 import dev.detsim.runner.trial.Trial;
-import dev.detsim.runner.trial.UndisturbedRun;
 import dev.detsim.runner.verdict.Check;
 import dev.detsim.runner.verdict.Coverage;
 import dev.detsim.runner.verdict.Evidence;
@@ -31,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -40,8 +37,6 @@ import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opentest4j.TestAbortedException;
 
@@ -52,14 +47,12 @@ import org.opentest4j.TestAbortedException;
 public final class Runs implements AutoCloseable {
     /** The longest that a finding waits for earlier parts of a search before it is printed. */
     private static final Duration POLL = Duration.ofSeconds(1);
-    /** Number of seeds that get the chance to show that a test can pass without a refused call. */
-    private static final int CONTROL_SEEDS = 20;
 
     private final RunContext context;
     private final Trial trial;
     private final State state;
     private final RunTarget target;
-    private final Map<String, Boolean> canPass = new ConcurrentHashMap<>();
+    private final ControlRuns controls;
 
     /** The state of a check, which may run several trials. */
     private static final class State {
@@ -91,6 +84,7 @@ public final class Runs implements AutoCloseable {
         this.trial = trial;
         this.state = state;
         this.target = new RunTarget(trial, context.jvms(), mostJvms);
+        this.controls = new ControlRuns(this, target, state.check);
     }
 
     /** Returns an executor for other seeds or for a plan, as part of the same check. The caller closes it. */
@@ -212,16 +206,7 @@ public final class Runs implements AutoCloseable {
 
     /** Classifies a run that was made in a special JVM. */
     public RunOutcome classify(RunOptions options, RunResult run) {
-        return context.triage().classify(trial.subject(), options, run,
-                test -> canPass.computeIfAbsent(test, this::passesInSomeRun));
-    }
-
-    private boolean passesInSomeRun(String test) {
-        var seeds =
-                LongStream.range(0, CONTROL_SEEDS).mapToObj(seed -> trial.plan().options(seed).shown(Printing.NOTHING));
-        return record().evidence().getOrDefault(test, Evidence.NONE).passingSeed().isPresent()
-                || seeds.flatMap(options -> Stream.of(UndisturbedRun.of(options), options)).map(target::run)
-                        .anyMatch(run -> run.tests().containsKey(test) && run.of(test).passed());
+        return context.triage().classify(trial.subject(), options, run, controls);
     }
 
     /** Records the run of a seed. */
@@ -284,8 +269,8 @@ public final class Runs implements AutoCloseable {
         if (state.check == Check.SEEDS) {
             var tests = outcome.refused().keySet().stream().filter(test -> reason.equals(outcome.refused().get(test)))
                     .collect(Collectors.toSet());
-            record().add(new Refusal(reason, Refusals.part(trial.subject(), tests)));
-            if (!outcome.hasFailed() && tests.stream().anyMatch(
+            record().add(new Refusal(reason, Refusals.part(trial.subject(), tests), controls.kindOf(reason)));
+            if (!outcome.hasFailed() && controls.kindOf(reason) == Refusal.Kind.CALL && tests.stream().anyMatch(
                     test -> record().evidence().getOrDefault(test, Evidence.NONE).passingSeed().isPresent())) {
                 trial.warn(
                         "seed %d was refused, although an earlier seed passed: %s. If the test makes this call only when it fails, that seed has found a bug"

@@ -32,7 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.opentest4j.TestAbortedException;
 
 /**
@@ -41,6 +40,7 @@ import org.opentest4j.TestAbortedException;
  * <ul>
  * <li>The baseline excuses it, and every exception that it suppresses.
  * <li>It is a refusal, or comes after one in the same run and may be its consequence.
+ * <li>{@linkplain Controls Experiments} show that a limit of the simulation or an upgrade causes it. That counts as a refusal.
  * <li>It is the error with which a budget has {@linkplain Overruns cut off} the run.
  * <li>It belongs to a test that is not selected, and that ran only because a saved plan needs it.
  * </ul>
@@ -50,13 +50,9 @@ import org.opentest4j.TestAbortedException;
  * @param selection the subject that the build has asked for
  */
 public record Triage(Subject selection, Baseline baseline, FailureIdentity identity) {
-    /**
-     * Classifies a run of a subject.
-     *
-     * @param canPass tells whether a test passes in some run of the simulation
-     */
-    public RunOutcome classify(Subject subject, RunOptions options, RunResult run, Predicate<String> canPass) {
-        return new Run(this, subject, run, canPass).outcome(options);
+    /** Classifies a run of a subject. */
+    public RunOutcome classify(Subject subject, RunOptions options, RunResult run, Controls controls) {
+        return new Run(this, subject, run, controls).outcome(options);
     }
 
     /** Returns the parts of a test's failure that the baseline does not excuse; none if no entry can excuse it. */
@@ -101,19 +97,19 @@ public record Triage(Subject selection, Baseline baseline, FailureIdentity ident
         private final Subject subject;
         private final RunResult raw;
         private final Optional<String> cutOff;
-        private final Predicate<String> canPass;
+        private final Controls controls;
         private final Map<String, Throwable> failures = new LinkedHashMap<>();
         private final Set<KnownFailure> known = new LinkedHashSet<>();
         private final Map<String, String> refused = new LinkedHashMap<>();
         private final Set<String> ignored = new HashSet<>();
         private boolean hasForgiven;
 
-        Run(Triage rules, Subject subject, RunResult raw, Predicate<String> canPass) {
+        Run(Triage rules, Subject subject, RunResult raw, Controls controls) {
             this.rules = rules;
             this.subject = subject;
             this.raw = Overruns.withoutVerdict(raw);
             cutOff = Overruns.busiestThread(raw);
-            this.canPass = canPass;
+            this.controls = controls;
         }
 
         RunOutcome outcome(RunOptions options) {
@@ -173,7 +169,7 @@ public record Triage(Subject selection, Baseline baseline, FailureIdentity ident
             if (thrown instanceof TestAbortedException) {
                 return thrown;
             }
-            Refusals.reason(subject, thrown).filter(_ -> !isWhileFailing(id, thrown))
+            Refusals.reason(subject, thrown).filter(_ -> !isWhileFailing(id, thrown)).or(() -> causeOf(id, thrown))
                     .ifPresent(reason -> refused.put(refusedTest(id), reason));
             hasForgiven |= !refused.isEmpty() || ignored.contains(id);
             if (!refused.isEmpty()) {
@@ -182,6 +178,15 @@ public record Triage(Subject selection, Baseline baseline, FailureIdentity ident
             }
             return ignored.contains(id) ? new TestAbortedException(name(id) + " fails, but is not selected")
                     : excused(id, thrown);
+        }
+
+        /** The tests after a refusal run again. Only those that an upgrade breaks are examined now, because they can share their plain JVMs. */
+        private Optional<String> causeOf(String id, Throwable thrown) {
+            if (ignored.contains(id) || hasAgentFailed(raw) || thrown instanceof EscapeError) {
+                return Optional.empty();
+            }
+            return Optional.of(id).filter(_ -> refused.isEmpty()).flatMap(test -> controls.limitBehind(raw, test))
+                    .or(() -> controls.upgradeBehind(raw, id));
         }
 
         /** A test that has failed keeps that failure, so the refusal of its teardown is only the run's. */
@@ -193,7 +198,7 @@ public record Triage(Subject selection, Baseline baseline, FailureIdentity ident
         private boolean isWhileFailing(String id, Throwable thrown) {
             return thrown instanceof EscapeError && !id.equals(TestRecord.WHOLE)
                     && FailurePaths.leadsToFailure(subject.type().getClassLoader(), thrown.getStackTrace())
-                    && canPass.test(id);
+                    && controls.canPass(id);
         }
 
         private Throwable excused(String id, Throwable thrown) {

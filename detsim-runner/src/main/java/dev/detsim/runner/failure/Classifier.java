@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds the class of a failure. For a plain test, it runs experiments that separate the project's bugs from the limits of the simulation.
+ * Finds the class of a failure. For a plain test, it runs experiments that show what the failure needs.
  * An experiment without a result ends it, because the other results could suggest the wrong class.
  *
  * @param subject     what the experiments run; the whole class if several of its tests share them
@@ -92,7 +92,7 @@ record Classifier(FailedTest test, Experiments experiments, Subject subject, Opt
         return nanos > 0 && test.failsAlikeIn(run) ? Optional.of(NeededDelay.atMost(nanos)) : Optional.empty();
     }
 
-    /** Only a test that passes in no run of the simulation can be one of its limits. */
+    /** Only a test that passes in no run of the simulation is compared with a plain JVM. */
     private Diagnosis withoutTrigger() {
         if (runs(Variant.UNDISTURBED, 1 + FEW_SEEDS).anyMatch(test::passesIn)) {
             return Category.INPUTS.alone();
@@ -122,10 +122,9 @@ record Classifier(FailedTest test, Experiments experiments, Subject subject, Opt
         var blamed = PlainComparison.blame(test, experiments);
         if (blamed.isEmpty()) {
             return dependence.map(text -> Category.TEST_ORDER.with(text + ". On a plain JVM, it passes in that order"))
-                    .orElseGet(() -> Category.SIMULATION_LIMIT.with(likelyLimit(test.run())));
+                    .orElseGet(() -> Category.SIMULATION_ONLY.with(likelyCause(test.run())));
         }
-        return dependence.filter(_ -> blamed.get().category() != Category.UPGRADE).map(Category.TEST_ORDER::with)
-                .orElse(blamed.get());
+        return dependence.map(Category.TEST_ORDER::with).orElse(blamed.get());
     }
 
     private Optional<String> dependenceInClass() {
@@ -136,12 +135,10 @@ record Classifier(FailedTest test, Experiments experiments, Subject subject, Opt
                 .map(_ -> "it passes alone, but fails after other tests of its class, which -Ddetsim.hunt=1m finds");
     }
 
-    private static String likelyLimit(RunResult run) {
+    private static String likelyCause(RunResult run) {
         return "it fails without any preemption, delay or fault, but passes on a plain JVM. "
-                + (run.counters().containsKey(CounterNames.COLLECTIONS)
-                        ? "The test calls System.gc(), and a simulation has no garbage collection"
-                        : !run.missingServers().isEmpty() ? "The test calls a server outside the simulation"
-                                : "The test may rely on garbage collection, real or CPU time, or the host's settings");
+                + (run.missingServers().isEmpty() ? "The test may rely on the speed of a thread, or on the host's settings"
+                        : "The test calls a server outside the simulation");
     }
 
     /** Returns a variant of so many seeds from the failing one on, as far as the usual time of the stage allows. */

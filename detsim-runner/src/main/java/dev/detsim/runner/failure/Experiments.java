@@ -28,7 +28,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +57,7 @@ final class Experiments implements AutoCloseable {
     private final SequencedMap<Key, Planned> memory = new LinkedHashMap<>();
     private final PassingRuns passing = new PassingRuns();
     private final List<Death> deaths = new ArrayList<>();
-    private final Map<List<?>, Optional<PlainJvm.Results>> plainRuns = new HashMap<>();
+    private final Map<PlainJvm.Setup, Optional<PlainJvm.Results>> plainRuns = new EnumMap<>(PlainJvm.Setup.class);
 
     private record Key(Subject subject, RunOptions options, boolean hasPlan) {
     }
@@ -217,12 +217,12 @@ final class Experiments implements AutoCloseable {
     }
 
     /** Returns the results of the subject without simulation; empty if that run crashes, or exceeds its own timeout. */
-    Optional<PlainJvm.Results> runPlainly(PlainJvm.Setup setup, int round) {
-        return plainRuns.computeIfAbsent(List.of(setup, round), _ -> {
+    Optional<PlainJvm.Results> runPlainly(PlainJvm.Setup setup) {
+        return plainRuns.computeIfAbsent(setup, _ -> {
             var left = stages.timeLeft();
             var time = Collections.min(List.of(left.cpu(), left.real()));
             long start = System.nanoTime();
-            var results = PlainJvm.results(trial.subject(), trial.around().system(), setup, round, time);
+            var results = PlainJvm.results(trial.subject(), trial.around().system(), setup, 0, time);
             long nanos = System.nanoTime() - start;
             stages.charge(nanos);
             if (results.isEmpty() && Duration.ofNanos(nanos).compareTo(time) >= 0) {

@@ -65,7 +65,7 @@ public final class Grouping {
         return identity.causeOf(race.first(), race.second());
     }
 
-    /** One exception can be a limit of the simulation in one test, and a bug in another. */
+    /** One exception can need a simulation in one test, and fail on a plain JVM in another. */
     private static CommonCause classified(CommonCause exception, Category category) {
         return new CommonCause(category + " " + exception.key(), exception.text());
     }
@@ -84,7 +84,7 @@ public final class Grouping {
                 .filter(exception -> Stream.of(Category.values()).filter(Category::needsNoTrigger)
                         .anyMatch(category -> earlier(test, classified(exception, category)).isPresent()))
                 .flatMap(exception -> PlainComparison.blame(failed, experiments).map(Diagnosis::category)
-                        .or(() -> Optional.of(Category.SIMULATION_LIMIT)).filter(Category::needsNoTrigger)
+                        .or(() -> Optional.of(Category.SIMULATION_ONLY)).filter(Category::needsNoTrigger)
                         .flatMap(category -> earlier(test, classified(exception, category))));
     }
 

@@ -5,6 +5,7 @@ import dev.detsim.runner.launch.NativeEncoding;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.upgrade.ProjectJvm;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,10 +17,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Runs a plain test without simulation in a JVM of its own, because the test may hang, exit or change static state. */
 public final class PlainJvm {
-    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    /** The time limit of a run that serves a comparison. */
+    public static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final String OUTPUT = "output";
     private static final Map<Run, Optional<Results>> RESULTS = new HashMap<>();
 
     private PlainJvm() {
@@ -31,6 +36,8 @@ public final class PlainJvm {
         PROJECT,
         /** Those of this JVM, which a build plugin may have upgraded. */
         UPGRADED,
+        /** The same, but {@code System.gc()} does nothing. */
+        NO_COLLECTIONS,
         /** The project's own JDK, with the libraries of this JVM. */
         UPGRADED_LIBRARIES
     }
@@ -47,6 +54,11 @@ public final class PlainJvm {
         /** Returns whether a test has run and passed. */
         public boolean passed(String test) {
             return tests.containsKey(test) && failure(test).isEmpty();
+        }
+
+        /** Returns the same tests with a key in place of each failure. */
+        public <K> Map<String, Optional<K>> keys(Function<Throwable, K> key) {
+            return tests.keySet().stream().collect(Collectors.toMap(test -> test, test -> failure(test).map(key)));
         }
 
         /** Returns the failure of a test. */
@@ -75,9 +87,24 @@ public final class PlainJvm {
         return RESULTS.getOrDefault(run, Optional.empty());
     }
 
+    /** Runs a subject that has a {@link Subject#plainLaunch} as the project's build would, without a time limit, and then prints its output. */
+    public static List<ProjectResult> runAsProject(Subject subject, Properties system, PrintStream out) {
+        return inDirectory(subject, directory -> {
+            var project = project(system).orElseGet(() -> new ProjectJvm(
+                    ThisJvm.of(subject.type(), system).java().toString(), Runtime.version().feature(), List.of(),
+                    List.of(), Map.of()));
+            var run = new ProjectRun(project, subject.plainLaunch().orElseThrow(), directory);
+            var output = directory.resolve(OUTPUT);
+            var _ = finishes(prepare(run, subject, system).redirectOutput(output.toFile()),
+                    Duration.ofNanos(Long.MAX_VALUE));
+            Files.copy(output, out);
+            return run.results().orElse(List.of());
+        });
+    }
+
     /** Returns the upgrades that {@link Setup#PROJECT} undoes; empty if there are none, or if the subject cannot run without detsim's classes. */
     public static List<String> upgrades(Subject subject, Properties system) {
-        return subject.plainLaunch().flatMap(_ -> project(system))
+        return project(system).filter(_ -> subject.plainLaunch().isPresent())
                 .map(project -> project.upgrades(Runtime.version().feature())).orElse(List.of());
     }
 
@@ -98,12 +125,21 @@ public final class PlainJvm {
 
     private static Optional<Results> run(Run run, Properties system, Duration timeout) {
         var subject = run.subject();
+        return inDirectory(subject, directory -> run.setup() == Setup.UPGRADED || run.setup() == Setup.NO_COLLECTIONS
+                ? runUpgraded(run, ThisJvm.of(subject.type(), system), directory, timeout)
+                : runOnOwnJdk(run, system, directory, timeout));
+    }
+
+    @FunctionalInterface
+    private interface InDirectory<T> {
+        T run(Path directory) throws IOException, ClassNotFoundException;
+    }
+
+    private static <T> T inDirectory(Subject subject, InDirectory<T> action) {
         try {
             Path directory = Files.createTempDirectory("detsim");
             try {
-                var here = ThisJvm.of(subject.type(), system);
-                return run.setup() == Setup.UPGRADED ? runUpgraded(subject, here, directory, timeout)
-                        : runOnOwnJdk(subject, run.setup(), here, directory, timeout);
+                return action.run(directory);
             } finally {
                 try (var files = Files.walk(directory)) {
                     files.toList().reversed().forEach(file -> file.toFile().delete());
@@ -114,9 +150,13 @@ public final class PlainJvm {
         }
     }
 
-    private static Optional<Results> runUpgraded(Subject subject, ThisJvm here, Path directory, Duration timeout)
+    private static Optional<Results> runUpgraded(Run run, ThisJvm here, Path directory, Duration timeout)
             throws IOException, ClassNotFoundException {
+        var subject = run.subject();
         var arguments = arguments(subject, here);
+        if (run.setup() == Setup.NO_COLLECTIONS) {
+            arguments.add(arguments.lastIndexOf("-cp"), "-XX:+DisableExplicitGC");
+        }
         arguments.addAll(JvmArguments.mainClass(PlainJvm.class));
         arguments.add(directory.toString());
         Files.write(directory.resolve("args"), NativeEncoding.encode(JvmArguments.file(arguments)));
@@ -127,18 +167,20 @@ public final class PlainJvm {
                         : Optional.empty();
     }
 
-    private static Optional<Results> runOnOwnJdk(Subject subject, Setup setup, ThisJvm here, Path directory,
-            Duration timeout)
+    private static Optional<Results> runOnOwnJdk(Run wanted, Properties system, Path directory, Duration timeout)
             throws IOException {
-        var project = project(here.properties()).orElseThrow();
-        var run = new ProjectRun(setup == Setup.PROJECT ? project : project.withUpgradedLibraries(),
-                subject.plainLaunch().orElseThrow(), directory);
+        var project = project(system).orElseThrow();
+        var run = new ProjectRun(wanted.setup() == Setup.PROJECT ? project : project.withUpgradedLibraries(),
+                wanted.subject().plainLaunch().orElseThrow(), directory);
+        return !finishes(prepare(run, wanted.subject(), system), timeout) ? Optional.empty()
+                : run.results().map(all -> new Results(all.stream().filter(ended -> !ended.isSkipped())
+                        .collect(Collectors.toMap(ProjectResult::id, ProjectResult::thrown, (_, last) -> last))));
+    }
+
+    private static ProcessBuilder prepare(ProjectRun run, Subject subject, Properties system) throws IOException {
+        var here = ThisJvm.of(subject.type(), system);
         var arguments = arguments(subject, here);
-        var options = arguments.subList(0, arguments.lastIndexOf("-cp"));
-        Path results = directory.resolve(ProjectRun.RESULTS);
-        return finishes(run.prepare(subject.type(), options, here), timeout) && Files.exists(results)
-                ? Optional.of(ProjectRun.read(Files.readAllBytes(results)))
-                : Optional.empty();
+        return run.prepare(subject.type(), arguments.subList(0, arguments.lastIndexOf("-cp")), here);
     }
 
     /** Returns the options, followed by the class path. */
@@ -151,8 +193,10 @@ public final class PlainJvm {
     }
 
     private static boolean finishes(ProcessBuilder builder, Duration timeout) throws IOException {
-        builder.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).environment().keySet()
-                .removeAll(JvmArguments.VARIABLES);
+        if (builder.redirectOutput().equals(ProcessBuilder.Redirect.PIPE)) {
+            builder.redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        }
+        builder.redirectErrorStream(true).environment().keySet().removeAll(JvmArguments.VARIABLES);
         Process jvm = builder.start();
         try {
             return jvm.waitFor(timeout);

@@ -25,15 +25,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A run of tests on the project's own JDK and libraries. That JDK may be as old as 8, so the JVM gets only the main class of a
+ * A run of tests on the project's own JDK and libraries. That JDK may be as old as 8, so the JVM gets only the classes of a
  * {@link PlainLaunch}, and communicates through files in a directory.
  *
- * <p>It reads the property files {@code ids}, whose keys count from zero, and {@code parameters}. It writes {@code results} as a
- * {@code DataOutput}: for each test or container that passed or failed, the ID and the length of its chain of exceptions. Each exception has
- * its class, its text and the number of its frames, followed by the class, method and line of each frame.
+ * <p>It reads the property files {@code ids} and {@code leaves}, whose keys count from zero, and {@code parameters}. It writes {@code results} as a
+ * {@code DataOutput}: for each test or container, the components of a {@link ProjectResult} and the length of its chain of exceptions.
+ * Each exception has its class, its text and the number of its frames, followed by the class, method and line of each frame.
  */
 record ProjectRun(ProjectJvm project, PlainLaunch launch, Path directory) {
-    static final String RESULTS = "results";
+    private static final String RESULTS = "results";
     private static final int FIRST_WITH_ARGUMENT_FILES = 9;
 
     /** Writes the input, and returns the process that runs the tests of a class, given the options and the class path of this JVM. */
@@ -59,16 +59,21 @@ record ProjectRun(ProjectJvm project, PlainLaunch launch, Path directory) {
     }
 
     private void writeInput() throws IOException {
-        String name = launch.main().getName().replace('.', '/') + ".class";
-        Path copy = directory.resolve("classes").resolve(name);
-        Files.createDirectories(copy.getParent());
-        Files.write(copy, Objects.requireNonNull(ClassFileReader.read(launch.main()), name));
-        store("ids", IntStream.range(0, launch.ids().size()).boxed()
-                .collect(Collectors.toMap(Object::toString, launch.ids()::get)));
+        for (String name : launch.classes()) {
+            Path copy = directory.resolve("classes").resolve(name.replace('.', '/') + ".class");
+            Files.createDirectories(copy.getParent());
+            Files.write(copy, Objects.requireNonNull(ClassFileReader.read(launch.main().getClassLoader(), name), name));
+        }
+        store("ids", launch.ids());
+        store("leaves", launch.leaves());
         var parameters = new LinkedHashMap<>(launch.parameters());
         parameters.keySet().removeIf(key -> key.startsWith("detsim."));
         parameters.put("detsim.all", "false");
         store("parameters", parameters);
+    }
+
+    private void store(String name, List<String> values) throws IOException {
+        store(name, IntStream.range(0, values.size()).boxed().collect(Collectors.toMap(Object::toString, values::get)));
     }
 
     private void store(String name, Map<String, String> values) throws IOException {
@@ -111,12 +116,23 @@ record ProjectRun(ProjectJvm project, PlainLaunch launch, Path directory) {
         }
     }
 
-    /** Reads the file {@link #RESULTS}. */
-    static PlainJvm.Results read(byte[] file) throws IOException {
-        var tests = new LinkedHashMap<String, Optional<Throwable>>();
+    /** Returns the results in the order in which they ended; empty if the JVM has written none. */
+    Optional<List<ProjectResult>> results() throws IOException {
+        Path file = directory.resolve(RESULTS);
+        return Files.exists(file) ? Optional.of(read(Files.readAllBytes(file))) : Optional.empty();
+    }
+
+    private static List<ProjectResult> read(byte[] file) throws IOException {
+        var results = new ArrayList<ProjectResult>();
         var in = new DataInputStream(new ByteArrayInputStream(file));
         while (in.available() > 0) {
-            String id = in.readUTF();
+            results.add(new ProjectResult(in.readUTF(), in.readUTF(), in.readUTF(), in.readBoolean(), in.readBoolean(),
+                    readChain(in)));
+        }
+        return results;
+    }
+
+    private static Optional<Throwable> readChain(DataInputStream in) throws IOException {
             var chain = new ArrayList<Throwable>();
             for (int left = in.readInt(); left > 0; left--) {
                 var thrown = readException(in);
@@ -125,9 +141,7 @@ record ProjectRun(ProjectJvm project, PlainLaunch launch, Path directory) {
                 }
                 chain.add(thrown);
             }
-            tests.put(id, chain.stream().findFirst());
-        }
-        return new PlainJvm.Results(tests);
+        return chain.stream().findFirst();
     }
 
     private static Throwable readException(DataInputStream in) throws IOException {

@@ -1,6 +1,7 @@
 package dev.detsim.runner.session;
 
 import dev.detsim.RunResult;
+import dev.detsim.runner.executor.Controls;
 import dev.detsim.runner.executor.FindingLog;
 import dev.detsim.runner.identity.FailureKey;
 import dev.detsim.runner.launch.GradleWorker;
@@ -79,7 +80,7 @@ final class LiveLog implements FindingLog {
     /** Prints the failure of a seed that has run before its subject's turn. That turn records it. */
     synchronized void announceEarly(RunResult run) {
         var options = trial.plan().options(run.seed());
-        var outcome = setup.triage().classify(trial.subject(), options, run, _ -> false);
+        var outcome = setup.triage().classify(trial.subject(), options, run, Controls.NONE);
         if (outcome.hasFailed()) {
             announce(new Finding(Check.SEEDS, trial.subject(), 0, new Finding.Seed(options.plan()), outcome.run(),
                     outcome.failures()));

@@ -64,6 +64,11 @@ public final class RunSummary {
         put(new SummaryRow(Section.UNSIMULATED, name, tests, reason));
     }
 
+    /** Records tests that an upgrade breaks, and that run on the project's own JDK and libraries. */
+    public void addBrokenByUpgrade(String name, long tests, String reason) {
+        put(new SummaryRow(Section.UNSIMULATED, SummaryRow.UPGRADE, name, tests, reason));
+    }
+
     /** Notes which tests of the baseline exist in this module. */
     void checkNames(Baseline baseline, ClassLoader loader) {
         var names = new TestNames(loader);

@@ -31,12 +31,10 @@ public record Diagnosis(Category category, long delayNanos, String text) {
         INPUTS("depends on the seed's random values, clock or processor count"),
         /** The experiments did not run, or had no clear result. */
         UNKNOWN("not classified"),
-        /** The simulation is at fault. */
-        SIMULATION_LIMIT("a limit of the simulation"),
+        /** No seed passes, but a plain JVM does, and no experiment has found a limit of the simulation. */
+        SIMULATION_ONLY("fails only in a simulation"),
         /** The test is broken. */
-        PLAIN_JVM("fails on a plain JVM too"),
-        /** The test passes on the project's own JDK and libraries, but not on those that the build plugin has chosen. */
-        UPGRADE("caused by an upgrade");
+        PLAIN_JVM("fails on a plain JVM too");
 
         private final String text;
 
@@ -46,7 +44,7 @@ public record Diagnosis(Category category, long delayNanos, String text) {
 
         /** Returns whether failures of this class need no preemption, delay or fault, and were compared with a plain JVM. */
         public boolean needsNoTrigger() {
-            return this == TEST_ORDER || this == SIMULATION_LIMIT || this == PLAIN_JVM || this == UPGRADE;
+            return this == TEST_ORDER || this == SIMULATION_ONLY || this == PLAIN_JVM;
         }
 
         /** Returns a diagnosis without details. */

@@ -29,6 +29,8 @@ public record SummaryRow(Section section, String rank, String subject, long test
     /** The system property with the directory that collects the rows of all test JVMs of one execution. */
     public static final String DIRECTORY = "dev.detsim.summary";
 
+    /** The rank of tests that are not simulated because an upgrade breaks them. */
+    public static final String UPGRADE = "upgrade";
     /** Separates how often a test failed from its diagnosis. */
     private static final String GAP = "  ";
     /** Number of fields in the line of a row without a group. */

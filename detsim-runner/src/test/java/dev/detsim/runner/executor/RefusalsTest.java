@@ -92,7 +92,7 @@ class RefusalsTest {
 
     private static Optional<String> refusal(Subject subject, RunResult run) {
         return new Triage(subject, Baseline.EMPTY, FailureIdentity.of(subject))
-                .classify(subject, RunOptions.of(1), run, _ -> false)
+                .classify(subject, RunOptions.of(1), run, Controls.NONE)
                 .refused().values().stream().findFirst();
     }
 

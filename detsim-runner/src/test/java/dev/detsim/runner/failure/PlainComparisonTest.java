@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.detsim.runner.identity.FailureKey;
 import dev.detsim.runner.jvm.PlainJvm.Setup;
 import dev.detsim.runner.summary.Diagnosis;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,20 +14,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each letter stands for one round: the test passes, fails alike, has another failure or is not reached, or the run times out. */
+/** Each letter stands for one run: the test passes, fails alike, has another failure or is not reached, or the run times out. */
 class PlainComparisonTest {
     private static final FailureKey FAILURE =
             new FailureKey("AssertionError", List.of("A.test:1"), "", Optional.empty());
     private static final FailureKey OTHER = new FailureKey("LinkageError", List.of("A.test:1"), "", Optional.empty());
 
-    private final Map<FailureKey, List<String>> confirmed = new HashMap<>();
-    private final Set<String> started = new HashSet<>();
+    private final Set<Setup> started = new HashSet<>();
 
     private String blame(List<String> upgrades, String project, String upgraded) {
-        return new PlainComparison(upgrades, List.of(), (setup, round) -> {
-            started.add(setup + " " + round);
-            return results((setup == Setup.PROJECT ? project : upgraded).charAt(round));
-        }, confirmed).blame("test", FAILURE).map(Diagnosis::text).orElse("the simulation");
+        return new PlainComparison(upgrades, setup -> {
+            started.add(setup);
+            return results((setup == Setup.PROJECT ? project : upgraded).charAt(0));
+        }).blame("test", FAILURE).map(Diagnosis::text).orElse("the simulation");
     }
 
     private String blame(String project, String upgraded) {
@@ -47,7 +45,7 @@ class PlainComparisonTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            pppp | ffff | 8 | caused by an upgrade: JDK 17 to 25
+            p    | f    | 2 | With them, a plain JVM fails too, but repeated runs have not confirmed that
             f    | f    | 1 | fails on a plain JVM too
             p    | p    | 2 | the simulation
             t    | p    | 2 | the simulation
@@ -59,34 +57,6 @@ class PlainComparisonTest {
     void blamesWhatMakesTheDifferenceWithTheFewestRuns(String project, String upgraded, int runs, String text) {
         assertThat(blame(project, upgraded)).endsWith(text);
         assertThat(started).hasSize(runs);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"pfpp, ffff", "pppf, ffff", "pppp, fpff", "pppp, fffp", "pppp, ffof"})
-    void aRaceIsNotBlamedOnAnUpgrade(String project, String upgraded) {
-        assertThat(blame(project, upgraded)).startsWith("not classified").endsWith("varies from run to run");
-        assertThat(confirmed).isEmpty();
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            p | JDK 17 to 25
-            f | ASM 9.1 to 9.8
-            o | JDK 17 to 25, ASM 9.1 to 9.8
-            t | JDK 17 to 25, ASM 9.1 to 9.8
-            """)
-    void aRunWithOnlyTheNewLibrariesTellsThemFromTheJdk(char withLibraries, String blamed) {
-        var letters = Map.of(Setup.PROJECT, 'p', Setup.UPGRADED, 'f', Setup.UPGRADED_LIBRARIES, withLibraries);
-        var comparison = new PlainComparison(List.of("JDK 17 to 25", "ASM 9.1 to 9.8"), List.of("ASM 9.1 to 9.8"),
-                (setup, _) -> results(letters.getOrDefault(setup, 't')), confirmed);
-
-        assertThat(comparison.blame("test", FAILURE).map(Diagnosis::text)).contains("caused by an upgrade: " + blamed);
-    }
-
-    @Test
-    void aConfirmedCauseNeedsOnePairOfRunsInTheNextClass() {
-        assertThat(blame("pppp", "ffff")).isEqualTo(blame("p", "f"));
-        assertThat(blame("f", "f")).isEqualTo("fails on a plain JVM too");
     }
 
     @Test

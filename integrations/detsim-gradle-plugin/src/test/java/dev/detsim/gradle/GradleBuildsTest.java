@@ -179,7 +179,8 @@ class GradleBuildsTest {
 
         assertThat(output).contains("Byte Buddy 1.15.11 to 1.17.8", "JUnit 5.9.3 to 5.10.5", "JaCoCo 0.8.12 to 0.8.14")
                 .containsPattern("MockTest: ran 2 of 2 seeds .* 0 failed")
-                .containsPattern("needsItsOwnJdk .* caused by an upgrade: JDK 17 to 25, removed ")
+                .containsPattern("SecurityTest +it fails after an upgrade \\(JDK 17 to 25, removed ")
+                .containsPattern("isBroken .* fails on a plain JVM too").contains("1 not simulated, 1 failed")
                 .doesNotContain("Error while instrumenting");
         assertThat(first(COMMAND, output)).contains("--init-script ", "detsim.init.gradle");
     }

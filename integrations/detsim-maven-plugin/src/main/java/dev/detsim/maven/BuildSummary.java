@@ -94,7 +94,9 @@ final class BuildSummary {
                     "Tests were not simulated in " + omissions + ". The warnings above give the reasons."
                             + " To let such a build pass, add -Ddetsim.allowUnsimulated=true");
         }
-        if (isRequired && table.count(SummaryRow.Section.SIMULATED) == 0) {
+        // The plugin's own upgrades must not fail a build.
+        if (isRequired && table.count(SummaryRow.Section.SIMULATED) == 0
+                && table.rows().stream().noneMatch(row -> row.rank().equals(SummaryRow.UPGRADE))) {
             throw new MojoFailureException(
                     "No test was simulated: expected at least one. The table above gives the reasons."
                             + " To let such a build pass, add -Ddetsim.allowUnsimulated=true");

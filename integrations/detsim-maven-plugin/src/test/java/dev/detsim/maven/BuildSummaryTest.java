@@ -53,6 +53,13 @@ class BuildSummaryTest {
     }
 
     @Test
+    void aBuildWhoseOnlyTestAnUpgradeBreaksPasses() {
+        var summary = new BuildSummary(1);
+        summary.addRows(List.of(new SummaryRow(Section.UNSIMULATED, SummaryRow.UPGRADE, "TimeTest", 1, "")), false);
+        assertThatCode(() -> summary.close(new SystemStreamLog(), true)).doesNotThrowAnyException();
+    }
+
+    @Test
     void aFailureInTheTableFailsTheBuildUnlessItsOwnExecutionIgnoresFailures() {
         var summary = new BuildSummary(2);
         summary.addRows(List.of(new SummaryRow(Section.FAILED, "a", "OldTest.pays", 1, "")), true);

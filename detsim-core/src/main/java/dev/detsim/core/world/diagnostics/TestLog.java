@@ -3,6 +3,7 @@ package dev.detsim.core.world.diagnostics;
 import dev.detsim.EscapeError;
 import dev.detsim.RunResult.Verdict;
 import dev.detsim.core.plan.StatedFailure;
+import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.Moment;
 import dev.detsim.core.trace.Recording;
 import dev.detsim.core.vm.Threads;
@@ -51,6 +52,9 @@ public final class TestLog {
         if (isOpen()) {
             running = new Running(test, about);
             log.testStarts(!verdicts.isEmpty());
+            if (DetsimCollector.current() instanceof DetsimCollector collector) {
+                collector.testStarts();
+            }
             if (observer != null) {
                 observer.testStarts(test);
             }
@@ -63,6 +67,10 @@ public final class TestLog {
             Optional<Moment> moment = failure == null ? Optional.empty()
                     : outcome.momentOf(failure).or(() -> Optional.of(outcome.capture(failure)));
             verdicts.put(test, new Verdict(Optional.ofNullable(failure), about, moment));
+            if (failure != null && DetsimCollector.current() instanceof DetsimCollector collector
+                    && collector.hasHeldReferent()) {
+                log.count(CounterNames.HELD_REFERENT + test, 1);
+            }
             if (observer != null && failure != null && !StatedFailure.isAssumption(failure)) {
                 observer.testFails(failure);
             }

@@ -36,6 +36,11 @@ public final class WatchedWorld {
                 t == null ? 0 : t.cpuNanos());
     }
 
+    /** Returns whether the thread that makes the step is in a polling loop; true between two steps. */
+    public boolean mayBePolling() {
+        return !(stepper.baton.holder().current instanceof SimThread t) || t.state.isPolling();
+    }
+
     /** Returns the node and name of the thread that makes the step; empty between two steps. */
     public String runningName() {
         return stepper.baton.holder().current instanceof SimThread t ? ThreadReport.name(t) : "";

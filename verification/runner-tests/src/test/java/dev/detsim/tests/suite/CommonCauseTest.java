@@ -92,7 +92,7 @@ class CommonCauseTest {
     void aBugIsNotExcusedByALimitWithTheSameException() {
         var run = run(Map.of("detsim.seeds", "2"), Causes.Collected.class);
 
-        assertThat(run.printed).containsPattern("Collected.garbage .* a limit of the simulation")
+        assertThat(run.printed).containsPattern("Collected.garbage +it needs the garbage collector")
                 .containsPattern("Collected.leak .* fails on a plain JVM too");
         assertThat(run.referring()).isEmpty();
     }

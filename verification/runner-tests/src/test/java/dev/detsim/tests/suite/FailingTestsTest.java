@@ -16,9 +16,10 @@ class FailingTestsTest {
     /** Nothing is collected before the world ends. */
     @Tag("slow")
     @Test
-    void waitingForTheCollectorEndsAtTheTimeLimit() {
-        var run = Run.of(ONE_SEED, List.of(DiscoverySelectors.selectClass(Features.WaitsForTheCollector.class)));
-        assertThat(run.failures()).singleElement().asString().contains("time limit");
+    void waitingForTheCollectorUntilTheTimeLimitIsNoFailure() {
+        var tests = List.of(DiscoverySelectors.selectClass(Features.WaitsForTheCollector.class));
+        assertThat(Run.printed(() -> assertThat(Run.of(ONE_SEED, tests).failures()).isEmpty()))
+                .contains("runs without simulation: it needs the garbage collector");
     }
 
     /** What cleans up and what comes later would hide the last that the test did. */

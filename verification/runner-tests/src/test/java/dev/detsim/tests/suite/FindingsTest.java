@@ -43,14 +43,13 @@ class FindingsTest {
                 selectClass(Findings.WeakCache.class), selectClass(Findings.Sleep.class),
                 selectClass(Findings.Race.class));
 
-        assertThat(run.printed).contains("5 tests simulated, 0 not simulated, 4 failed").containsSubsequence(
+        assertThat(run.printed).contains("4 tests simulated, 1 not simulated, 3 failed").containsSubsequence(
                 "Failures, the likeliest bugs first:", "Race.sellsOneSeat", "needs only a thread switch\n",
                 "Sleep.waitsLongEnough",
-                "needs a delay (", "(Findings.java:", "WeakCache.dropsAnUnusedKey", "a limit of the simulation",
+                "needs a delay (", "(Findings.java:",
                 "Broken.adds",
-                "300 of 300 seeds  fails on a plain JVM too");
-        assertThat(run.reports).filteredOn(report -> report.contains("dropsAnUnusedKey")).singleElement().asString()
-                .contains("Classification: a limit of the simulation", "System.gc()").doesNotContain("Minimal trigger");
+                "300 of 300 seeds  fails on a plain JVM too", "Not simulated:", "WeakCache",
+                "it needs the garbage collector");
     }
 
     @Test

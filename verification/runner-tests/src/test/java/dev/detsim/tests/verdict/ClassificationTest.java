@@ -18,7 +18,7 @@ class ClassificationTest {
     @TempDir
     Path home;
 
-    private static final String LIMIT = "a limit of the simulation";
+    private static final String LIMIT = "fails only in a simulation";
 
     @ParameterizedTest
     @ValueSource(classes = {PlainSamples.SetUpFailsOnAPlainJvm.class, PlainSamples.SkippedOnAPlainJvm.class})
@@ -27,12 +27,12 @@ class ClassificationTest {
     }
 
     @Test
-    void passOnlyOnAPlainJvmIsALimitOfTheSimulation() throws Exception {
+    void passOnlyOnAPlainJvmStillFails() throws Exception {
         assertClassified(plain(PlainSamples.KnownFailure.class), "known", LIMIT);
     }
 
     @Test
-    void passInSomeSeedRulesOutALimitOfTheSimulation() throws Exception {
+    void passInSomeSeedRulesOutThatClass() throws Exception {
         var result = plain(PlainSamples.BackgroundStart.class).with("seeds=40", "explain=5m").run().expect("isReady",
                 FAILED);
         assertThat(result.section(BuildResult.FAILURES)).singleElement().asString().contains(" of 40 seeds")
