@@ -72,10 +72,10 @@ final class OtherAgents implements DetsimAgentHooks.Agents, ClassFileTransformer
         String name = registered.getClass().getName();
         if (name.equals(BLOCKHOUND)) {
             DetsimClasses.gaps.add(BLOCKHOUND_GAP);
-        } else if (name.startsWith("net.bytebuddy.")
-                && registered.getClass().getSuperclass().getClassLoader() instanceof ClassLoader loader
-                && loader.getClass().getName().startsWith(OPEN_TELEMETRY)) {
-            DetsimAgentHooks.hasOpenTelemetry = true;
+        } else if (name.startsWith("net.bytebuddy.")) {
+            ClassLoader loader = registered.getClass().getSuperclass().getClassLoader();
+            DetsimAgentHooks.hasOpenTelemetry |=
+                    loader != null && loader.getClass().getName().startsWith(OPEN_TELEMETRY);
         }
         return MutedTransformer.mutes(name) ? new MutedTransformer((ClassFileTransformer) registered) : registered;
     }

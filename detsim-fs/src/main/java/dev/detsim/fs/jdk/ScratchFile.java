@@ -39,6 +39,7 @@ final class ScratchFile {
     private @Nullable Opened opened;
 
     /** The caller's buffer meets only {@code bytes}, outside real mode, so that hooks see the same calls as for a page on the heap. */
+    @SuppressWarnings("ArrayRecordComponent") // It is a shared buffer, and is never compared.
     private record Opened(FileChannel channel, ByteBuffer direct, byte[] bytes) {
     }
 

@@ -69,7 +69,7 @@ final class SpillingStore implements PageStore {
     private void sample(Page page) {
         samples.add(heap.claim(page, unsampled));
         unsampled = 0;
-        interval = SAMPLE_BYTES / 2 + Math.floorMod(Draws.mix(samples.size()), SAMPLE_BYTES);
+        interval = SAMPLE_BYTES / 2L + Math.floorMod(Draws.mix(samples.size()), SAMPLE_BYTES);
         if (extent == null) {
             chooseLocation();
         }

@@ -61,7 +61,7 @@ class SpillingStoreTest {
     private static List<Integer> history(PageStore pages, long seed) {
         var random = new Random(seed);
         Disk disk = disk(pages);
-        disk.profile(DiskProfile.values()[random.nextInt(DiskProfile.values().length)]);
+        disk.profile(List.of(DiskProfile.values()).get(random.nextInt(DiskProfile.values().length)));
         var hashes = new ArrayList<Integer>();
         for (int i = 0; i < 100; i++) {
             OpenFile file = open(disk, "/data");

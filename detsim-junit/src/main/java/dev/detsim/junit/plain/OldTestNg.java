@@ -27,7 +27,8 @@ final class OldTestNg {
     static Map<UniqueId, TestExecutionResult> run(List<UniqueId> methods) {
         Map<String, XmlClass> classes = new LinkedHashMap<>();
         for (UniqueId id : methods) {
-            classes.computeIfAbsent(classOf(id), XmlClass::new).getIncludedMethods().add(new XmlInclude(nameOf(id)));
+            classes.computeIfAbsent(classOf(id), name -> new XmlClass(name)).getIncludedMethods()
+                    .add(new XmlInclude(nameOf(id)));
         }
         XmlSuite suite = new XmlSuite();
         XmlTest test = new XmlTest(suite);

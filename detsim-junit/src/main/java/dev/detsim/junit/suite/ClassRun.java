@@ -4,7 +4,6 @@ import dev.detsim.core.trace.CounterNames;
 import dev.detsim.runner.search.TestIndex;
 import dev.detsim.runner.session.TestSession;
 import dev.detsim.runner.sweep.Subject;
-import dev.detsim.runner.verdict.Refusal;
 import dev.detsim.runner.verdict.TestOutcome;
 import dev.detsim.runner.verdict.TestResult;
 import java.util.Collections;
@@ -143,8 +142,9 @@ final class ClassRun {
             return Optional.empty();
         } else if (!suites.isCanceled()) {
             refused.keySet().stream().collect(Collectors.groupingBy(refused::get, TreeMap::new, Collectors.toList()))
-                    .forEach((needsJvm, tests) -> own.addPlain(needsJvm ? ProjectFallback.run(selection.selecting(tests))
-                            : new SuiteBody(selection.selecting(tests)).runPlainly()));
+                    .forEach(
+                            (needsJvm, tests) -> own.addPlain(needsJvm ? ProjectFallback.run(selection.selecting(tests))
+                                    : new SuiteBody(selection.selecting(tests)).runPlainly()));
         }
         return Optional.of(own);
     }

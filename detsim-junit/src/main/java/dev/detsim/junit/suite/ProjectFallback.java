@@ -30,9 +30,11 @@ final class ProjectFallback {
         }
         for (String test : selection.tests()) {
             if (!results.containsKey(test) && results.entrySet().stream()
-                    .noneMatch(outer -> test.startsWith(outer.getKey() + "/") && outer.getValue().thrown().isPresent())) {
+                    .noneMatch(
+                            outer -> test.startsWith(outer.getKey() + "/") && outer.getValue().thrown().isPresent())) {
                 results.put(test, resultOf(new ProjectResult(test, test, test, true, false,
-                        Optional.of(new AssertionError("the run on the project's own JDK has no result for this test")))));
+                        Optional.of(
+                                new AssertionError("the run on the project's own JDK has no result for this test")))));
             }
         }
         return results;

@@ -94,7 +94,8 @@ final class ControlRuns implements Controls {
                         ? Outcome.OTHER_FAILURE : outcome(tests, test, thrown);
             };
             var experiment = new LimitExperiment(seeds, Sweep.isStuck(run) || HeapWatch.isCauseOf(thrown));
-            boolean isCandidate = check == Check.SEEDS ? experiment.passesWithoutLimits() : experiment.failsUndisturbed();
+            boolean isCandidate =
+                    check == Check.SEEDS ? experiment.passesWithoutLimits() : experiment.failsUndisturbed();
             return (isCandidate ? experiment.cause() : Optional.<String>empty())
                     .or(() -> Optional.of(HELD_REFERENT).filter(_ -> awaitsHeldReferent(run, test, thrown)));
         }));
@@ -103,7 +104,8 @@ final class ControlRuns implements Controls {
     /** A world keeps its threads and class loaders even with the collector, so plain JVMs with and without collections have to decide. */
     private boolean awaitsHeldReferent(RunResult run, String test, Throwable thrown) {
         if (!withHeldReferent.contains(test) || trial.subject().plainLaunch().isEmpty()
-                || !failsUndisturbed(run, test, thrown) || failures(byTest(run)).map(Map.Entry::getKey).anyMatch(companionsOf(test))) {
+                || !failsUndisturbed(run, test, thrown)
+                || failures(byTest(run)).map(Map.Entry::getKey).anyMatch(companionsOf(test))) {
             return false;
         }
         var part = Refusals.part(trial.subject(), Set.of(test)).orElse(trial.subject());
@@ -125,14 +127,16 @@ final class ControlRuns implements Controls {
                 return Optional.empty();
             }
             var failed = failures(byTest(run)).toList();
-            var part = Refusals.part(trial.subject(), failed.stream().map(Map.Entry::getKey).collect(Collectors.toSet()))
-                    .orElse(trial.subject());
+            var part =
+                    Refusals.part(trial.subject(), failed.stream().map(Map.Entry::getKey).collect(Collectors.toSet()))
+                            .orElse(trial.subject());
             var comparison = UpgradeComparison.of(all, PlainJvm.libraryUpgrades(system),
                     (setup, round) -> runPlainly(part, setup, round).map(plain -> plain.keys(runs.identity()::key)));
             var others = companionsOf(test);
             return comparison.cause(test, runs.identity().key(thrown))
                     .filter(_ -> failed.stream().filter(other -> others.test(other.getKey())).allMatch(
-                            other -> comparison.cause(other.getKey(), runs.identity().key(other.getValue())).isPresent()));
+                            other -> comparison.cause(other.getKey(), runs.identity().key(other.getValue()))
+                                    .isPresent()));
         }));
     }
 

@@ -137,7 +137,8 @@ record Classifier(FailedTest test, Experiments experiments, Subject subject, Opt
 
     private static String likelyCause(RunResult run) {
         return "it fails without any preemption, delay or fault, but passes on a plain JVM. "
-                + (run.missingServers().isEmpty() ? "The test may rely on the speed of a thread, or on the host's settings"
+                + (run.missingServers().isEmpty()
+                        ? "The test may rely on the speed of a thread, or on the host's settings"
                         : "The test calls a server outside the simulation");
     }
 

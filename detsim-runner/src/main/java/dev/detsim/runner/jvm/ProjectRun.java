@@ -133,14 +133,14 @@ record ProjectRun(ProjectJvm project, PlainLaunch launch, Path directory) {
     }
 
     private static Optional<Throwable> readChain(DataInputStream in) throws IOException {
-            var chain = new ArrayList<Throwable>();
-            for (int left = in.readInt(); left > 0; left--) {
-                var thrown = readException(in);
-                if (!chain.isEmpty()) {
-                    chain.getLast().initCause(thrown);
-                }
-                chain.add(thrown);
+        var chain = new ArrayList<Throwable>();
+        for (int left = in.readInt(); left > 0; left--) {
+            var thrown = readException(in);
+            if (!chain.isEmpty()) {
+                chain.getLast().initCause(thrown);
             }
+            chain.add(thrown);
+        }
         return chain.stream().findFirst();
     }
 

@@ -43,12 +43,6 @@ public final class NameCheck {
     private static final Pattern PREFIX = Pattern.compile("(?is)(detsim|edtsim|dtesim|destim|detism|detsmi)([._-].*)?");
     private static final int MOST_QUOTED = 500;
 
-    private static final String UNKNOWN = "[%s] is not a detsim option: %s";
-    private static final String NO_PROPERTY =
-            "[%s] has no effect here, because it is read at JVM startup: set it as a system property, as in -D%s=%s";
-    private static final String NO_VARIABLE =
-            "[%s] has no effect here, because it is read before the tests start: set it as an environment variable, as in %s=%s";
-
     private NameCheck() {
     }
 
@@ -88,12 +82,16 @@ public final class NameCheck {
         if (!PREFIX.matcher(name).matches() || isOption(name)) {
             return Optional.empty();
         }
-        return same(PROPERTIES, name).map(right -> NO_PROPERTY.formatted(name, right, excerpt(value)))
-                .or(() -> same(VARIABLES, name).map(right -> NO_VARIABLE.formatted(name, right, excerpt(value))))
+        return same(PROPERTIES, name)
+                .map(right -> "[%s] has no effect here, because it is read at JVM startup: set it as a system property, as in -D%s=%s"
+                        .formatted(name, right, excerpt(value)))
+                .or(() -> same(VARIABLES, name)
+                        .map(right -> "[%s] has no effect here, because it is read before the tests start: set it as an environment variable, as in %s=%s"
+                                .formatted(name, right, excerpt(value))))
                 .or(() -> suggestion(name, spelling).map("did you mean %s?"::formatted)
                         .or(() -> Optional.of(allOptions(spelling))
                                 .filter(all -> name.toLowerCase(Locale.ROOT).startsWith("detsim")))
-                        .map(help -> UNKNOWN.formatted(excerpt(name), help)));
+                        .map(help -> "[%s] is not a detsim option: %s".formatted(excerpt(name), help)));
     }
 
     /** JUnit reads a properties file as Latin-1, which keeps a byte-order mark and the zero bytes of UTF-16. */

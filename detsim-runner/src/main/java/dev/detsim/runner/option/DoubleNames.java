@@ -10,9 +10,6 @@ import java.util.stream.Stream;
 
 /** Finds options that have different values under two spellings of their name. */
 final class DoubleNames {
-    private static final String TWICE =
-            "[%s] is [%s], and [%s] is [%s]: both name the same option, and detsim uses the first; remove one of them";
-
     private DoubleNames() {
     }
 
@@ -30,7 +27,8 @@ final class DoubleNames {
                 .sorted(Comparator.comparing((String name) -> !name.equals(right)).thenComparing(name -> name))
                 .toList();
         return given.stream().skip(1).filter(name -> !values.apply(name).equals(values.apply(given.getFirst())))
-                .map(name -> TWICE.formatted(given.getFirst(), EditedText.excerpt(values.apply(given.getFirst())), name,
-                        EditedText.excerpt(values.apply(name))));
+                .map(name -> "[%s] is [%s], and [%s] is [%s]: both name the same option, and detsim uses the first; remove one of them"
+                        .formatted(given.getFirst(), EditedText.excerpt(values.apply(given.getFirst())), name,
+                                EditedText.excerpt(values.apply(name))));
     }
 }

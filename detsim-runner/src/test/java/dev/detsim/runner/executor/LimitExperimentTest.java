@@ -15,7 +15,8 @@ class LimitExperimentTest {
     private static Optional<String> cause(List<Limit> needed, String usual, String lifted, String liftedAndDisturbed) {
         return new LimitExperiment((distance, isDisturbed, limits) -> {
             String letters = !limits.containsAll(needed) ? usual : isDisturbed ? liftedAndDisturbed : lifted;
-            return Outcome.values()["pfon".indexOf(letters.charAt(Math.min(distance, letters.length() - 1)))];
+            return List.of(Outcome.PASSED, Outcome.SAME_FAILURE, Outcome.OTHER_FAILURE, Outcome.NOT_REACHED)
+                    .get("pfon".indexOf(letters.charAt(Math.min(distance, letters.length() - 1))));
         }, false).cause();
     }
 

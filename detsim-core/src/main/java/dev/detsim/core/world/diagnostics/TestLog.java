@@ -52,7 +52,8 @@ public final class TestLog {
         if (isOpen()) {
             running = new Running(test, about);
             log.testStarts(!verdicts.isEmpty());
-            if (DetsimCollector.current() instanceof DetsimCollector collector) {
+            DetsimCollector collector = DetsimCollector.current();
+            if (collector != null) {
                 collector.testStarts();
             }
             if (observer != null) {
@@ -67,8 +68,8 @@ public final class TestLog {
             Optional<Moment> moment = failure == null ? Optional.empty()
                     : outcome.momentOf(failure).or(() -> Optional.of(outcome.capture(failure)));
             verdicts.put(test, new Verdict(Optional.ofNullable(failure), about, moment));
-            if (failure != null && DetsimCollector.current() instanceof DetsimCollector collector
-                    && collector.hasHeldReferent()) {
+            DetsimCollector collector = DetsimCollector.current();
+            if (failure != null && collector != null && collector.hasHeldReferent()) {
                 log.count(CounterNames.HELD_REFERENT + test, 1);
             }
             if (observer != null && failure != null && !StatedFailure.isAssumption(failure)) {

@@ -7,6 +7,7 @@ import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.process.ProcessKilled;
 import dev.detsim.core.run.Worlds;
+import java.util.Objects;
 import java.util.concurrent.DelayQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -64,10 +65,11 @@ class KilledCleanupTest {
     private static Throwable caughtByJunit(ThrowableCollector.Executable action) {
         var collector = new ThrowableCollector(_ -> false);
         killAfterASecond(() -> collector.execute(action));
-        return collector.getThrowable();
+        return Objects.requireNonNull(collector.getThrowable());
     }
 
     @Test
+    @SuppressWarnings("LockNotBeforeTry") // The lock is released and taken again, as in a wait.
     void aKillStaysAKillWhereAnUnlockFails() {
         assertThat(caughtByJunit(() -> Executors.newSingleThreadExecutor().awaitTermination(1, TimeUnit.HOURS)))
                 .isInstanceOf(ProcessKilled.class);

@@ -63,6 +63,7 @@ class DescriptorsTest {
     }
 
     /** Returns the growth of all counts while each kind of resource is open, and after it is closed. */
+    @SuppressWarnings("StreamResourceLeak") // The loop closes each kind.
     private static List<String> observe() throws Exception {
         Path file = Files.createTempFile("descriptors", null).toRealPath();
         var seen = new ArrayList<String>();
