@@ -37,7 +37,7 @@ public final class CaptureStandIn implements ClassFileTransformer {
 
     /** Called before each task. */
     public static void capture(Object task) {
-        Integer.toHexString(System.identityHashCode(task) + new Object().hashCode()).intern();
+        var _ = Integer.toHexString(System.identityHashCode(task) + new Object().hashCode()).intern();
     }
 
     @Override
