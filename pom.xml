@@ -96,7 +96,7 @@
     <errorprone.version>2.53.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <!-- NullAway checks these packages and their subpackages, with or without @NullMarked. -->
-    <lint.packages>dev.detsim,com.example</lint.packages>
+    <lint.packages>dev.detsim,com.example,com.intellij</lint.packages>
     <!-- Off is what this house does on purpose: objects of a world are compared by identity, operators bind as the language says, and
          texts are split without another library. An unused import is a dependency that the architecture tests cannot see in bytecode. -->
     <lint.checks>-Xep:ReferenceEquality:OFF -Xep:OperatorPrecedence:OFF -Xep:StringSplitter:OFF -Xep:RemoveUnusedImports:ERROR -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=${lint.packages} -XepOpt:NullAway:HandleTestAssertionLibraries=true</lint.checks>

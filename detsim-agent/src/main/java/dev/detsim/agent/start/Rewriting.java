@@ -114,7 +114,7 @@ final class Rewriting implements ClassFileTransformer {
         try {
             return CachedModules.contains(module) ? ofJdk(name, redefined != null, classFile)
                     : withJnaBodies(redefined,
-                            ofApplication(Origins.of(loader, domain, name), name, redefined != null, classFile),
+                            ofApplication(module, Origins.of(loader, domain, name), name, redefined != null, classFile),
                             classFile);
         } catch (StackOverflowError e) {
             // Any call could overflow again, and the JVM would swallow that too.
@@ -177,7 +177,8 @@ final class Rewriting implements ClassFileTransformer {
         return rewrite(name, classFile);
     }
 
-    private byte @Nullable [] ofApplication(Origin from, String name, boolean redefined, byte[] classFile) {
+    private byte @Nullable [] ofApplication(Module module, Origin from, String name, boolean redefined,
+            byte[] classFile) {
         ApiCalls calls = ApiCalls.in(classFile);
         DetsimClasses.buggifyPlaces.addAll(calls.buggify());
         DetsimClasses.assertions.putAll(calls.assertions());
@@ -190,17 +191,19 @@ final class Rewriting implements ClassFileTransformer {
         byte[] whole = more == null ? classFile : more;
         byte[] changed = own == null ? byTableAlone(name, whole, relevance.concernsApplication(name, whole))
                 : own.rewrite(from, name, redefined, whole);
-        byte[] made = withBodies(name, redefined, changed == null ? more : changed, classFile);
+        byte[] made = withBodies(module, name, redefined, changed == null ? more : changed, classFile);
         WatchedFields fields = watched;
         byte[] result = fields == null ? made : fields.told(from, classFile, made);
         return result == null ? null : log.changed(name, result);
     }
 
     /** Last, since handlers are rewritten that a killed thread must not run, and it must run these. */
-    private byte @Nullable [] withBodies(String name, boolean redefined, byte @Nullable [] made, byte[] classFile) {
+    private byte @Nullable [] withBodies(Module module, String name, boolean redefined, byte @Nullable [] made,
+            byte[] classFile) {
         boolean isJna = name.equals(JnaBodies.NATIVE);
         boolean isSimulated = NativeBodies.concern(name);
-        if (!isJna && !isSimulated && !Natives.needGuards(name, classFile) || redefined && !grown.contains(name)) {
+        boolean isGuarded = !CachedModules.isOfJdk(module) && Natives.needGuards(name, classFile);
+        if (!isJna && !isSimulated && !isGuarded || redefined && !grown.contains(name)) {
             return made;
         }
         grown.add(name);

@@ -27,19 +27,25 @@ class OutputBoundaryTest {
     /** Only the stated failure of a plan quotes the program, and {@code StatedFailure} masks it. */
     private static final List<String> PLANS = List.of("Corpus", "KeptPlan", "PlanFile", "WorldRun");
     /** They print detsim's own words, or results that another class has masked. */
-    private static final List<String> NO_DATA = List.of("Agents", "ChildJvm", "Connection", "HostMain", "HostServer",
-            "MemoryLimit", "OrdinaryReplay", "ProjectJvm", "ReplayMain", "SearchMemory", "Simulator", "SkipOption",
+    private static final List<String> NO_DATA = List.of("Agents", "BuildMemory", "ChildJvm", "Connection", "Execution",
+            "HashFile", "HostMain", "HostServer",
+            "MemoryLimit", "OrdinaryReplay", "ProjectJvm", "ProofLedger", "ReplayMain", "SearchMemory", "SessionCheck",
+            "Simulator", "SkipOption",
             "SweepDate", "SweepReplay", "TestHosts", "WorkLength");
     /** They write inside a world, or temporary files for another process that only the user can read. */
     private static final List<String> NO_OUTPUT =
-            List.of("ChildProcess", "ChildProcesses", "CompiledTest", "PlainJvm", "PlainLauncher", "ProjectRun");
+            List.of("ChildProcess", "ChildProcesses", "CompiledTest", "PlainJvm", "PlainLauncher", "ProjectRun",
+                    "WarmUpWorld");
+
+    /** They pass on the output of tests that run without simulation, as the build would. */
+    private static final List<String> UNSIMULATED = List.of("ProjectFallback");
 
     @Test
     void everyOutputIsKnownToBeFreeOfSecrets() {
         assertThat(writers(Product.CLASSES.stream()
                 .filter(type -> type.getPackageName().matches("dev\\.detsim(\\.(core|runner|junit|net)\\b.*)?"))))
                 .as("A new output must pass its text through Secrets.mask. Then add its class to a list of this test")
-                .isSubsetOf(Stream.of(MASKED, PLANS, NO_DATA, NO_OUTPUT).flatMap(List::stream).toList());
+                .isSubsetOf(Stream.of(MASKED, PLANS, NO_DATA, NO_OUTPUT, UNSIMULATED).flatMap(List::stream).toList());
     }
 
     @Test

@@ -157,6 +157,7 @@ final class LimitSamples {
         }
 
         @Test
+        @SuppressWarnings("ReachabilityFenceUsage") // The fence is the leak.
         void leaks() throws Exception {
             var loader = load();
             var leaked = loader.get();
@@ -238,6 +239,7 @@ final class LimitSamples {
 
         @Test
         @Timeout(60)
+        @SuppressWarnings("ReachabilityFenceUsage") // The fence is the leak.
         void leak() throws InterruptedException {
             var leaked = new Object();
             var reference = new WeakReference<>(leaked);
