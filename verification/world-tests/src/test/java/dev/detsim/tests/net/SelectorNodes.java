@@ -82,7 +82,7 @@ public final class SelectorNodes {
         try {
             MethodHandle own = MethodHandles.publicLookup().findVirtual(SelectorProvider.class, "openSelector", type);
             MethodHandle substitute =
-                    MethodHandles.publicLookup().findStatic(Class.forName("java.lang.DetsimSocketHooks"), "selector",
+                    MethodHandles.publicLookup().findStatic(Class.forName("java.lang.DetsimElsewhereHooks"), "selector",
                             type.appendParameterTypes(Object.class)).asType(own.type());
             return Boolean.getBoolean(SUBSTITUTE) ? substitute : own;
         } catch (ReflectiveOperationException e) {
