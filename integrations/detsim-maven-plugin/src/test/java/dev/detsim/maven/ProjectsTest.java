@@ -174,7 +174,8 @@ class ProjectsTest {
                 "BUILD SUCCESS");
 
         String table = builds.maven(project, GOAL + "test", "-Ddetsim.seeds=2", "-Ddetsim.races=off");
-        assertThat(table).containsPattern("needsItsOwnJUnit +it fails after an upgrade \\(JUnit 5.9.3 to 5.10.5\\)")
+        assertThat(table)
+                .containsPattern("needsItsOwnJUnit\\s+(\\[INFO] +)?it fails after an upgrade \\(JUnit 5.9.3 to 5.10.5")
                 .containsPattern("isBroken .* fails on a plain JVM too")
                 .containsPattern("needsACollection +it needs the garbage collector")
                 .contains("2 not simulated, 1 failed", "BUILD FAILURE");
@@ -187,7 +188,8 @@ class ProjectsTest {
                 "-Ddetsim.races=off", "-Ddetsim.explain=0"))
                 .containsPattern("comparesMaps\\S* +it fails after an upgrade \\(TestNG 6.9.10 to 6.14.3\\)")
                 .containsPattern("needsItsOwnJUnit +it fails after an upgrade \\(JUnit 4.11 to 4.13.2\\)")
-                .contains("There are test failures: [MapsTest.isBrokenBehindTheUpgrade]");
+                .containsPattern("MapsTest.isBrokenBehindTheUpgrade +2 of 2 seeds")
+                .contains("2 not simulated, 1 failed", "There are test failures", "BUILD FAILURE");
     }
 
     @Test
