@@ -45,7 +45,7 @@ public final class ValueText {
     }
 
     /** Notes that a value has this label, so that a secret is also masked where it has none. */
-    void see(@Nullable Object value, String label) {
+    public void see(@Nullable Object value, String label) {
         secrets.see(value, label);
     }
 
@@ -74,7 +74,7 @@ public final class ValueText {
         }
         return switch (value) {
             case null -> "null";
-            case Frozen earlier -> earlier.text;
+            case Frozen earlier -> secrets.maskInside(earlier.text);
             case String text ->
                 "\"" + cut(secrets.maskInside(text).replace("\\", "\\\\").replace("\n", "\\n").replace("\r", "\\r"))
                         + "\"";

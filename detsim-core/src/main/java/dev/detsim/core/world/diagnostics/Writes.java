@@ -59,6 +59,9 @@ final class Writes implements DetsimWrites.Witness {
             held.add(object, field, value, now);
             note((SimThread) thread, object, field, now, place);
         } else if (isSeen(thread)) {
+            if (value instanceof String) { // A collection that gets this value is put into words at once.
+                RealMode.run(() -> texts.see(value, field));
+            }
             note((SimThread) thread, object, field, value, place);
         }
     }
