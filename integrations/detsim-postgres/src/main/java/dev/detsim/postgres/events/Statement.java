@@ -9,17 +9,14 @@ import java.util.regex.Pattern;
 final class Statement extends SqlStatement {
     private static final Pattern PARAMETER = Pattern.compile("\\$(\\d{1,5})");
 
-    /** The text that the server has parsed, without the values of parameters. */
-    final String source;
     final int[] resultFormats;
 
     Statement(String source, List<String> parameters, int[] resultFormats) {
-        super(PARAMETER.matcher(shortened(source)).replaceAll(parameter -> {
+        super(source, PARAMETER.matcher(shortened(source)).replaceAll(parameter -> {
             int index = Integer.parseInt(parameter.group(1)) - 1;
             return Matcher.quoteReplacement(
                     index >= 0 && index < parameters.size() ? parameters.get(index) : parameter.group());
         }));
-        this.source = source;
         this.resultFormats = resultFormats.clone();
     }
 }

@@ -23,7 +23,8 @@ class TableEffectsTest {
         assertThat(reports.remove("deletesTheRowAnyway")).containsPattern("insert into event +1 +0 ");
         assertThat(reports.remove("insertsAgain")).contains("done twice").containsPattern("insert into event +1 +2 ");
         assertThat(reports)
-                .isEqualTo(Map.of("transfers", "", "keepsTheRow", "", "setsAgain", "", "insertsWithAKey", ""));
+                .isEqualTo(Map.of("transfers", "", "keepsTheRow", "", "setsAgain", "", "insertsWithAKey", "",
+                        "upsertsAtLength", ""));
     }
 
     static final class Samples {
@@ -66,6 +67,13 @@ class TableEffectsTest {
         @Simulation
         void setsAgain(Sim sim) throws Exception {
             service(sim).retries("update account set balance = 5");
+        }
+
+        /** A report shows only the beginning of this statement. */
+        @Simulation
+        void upsertsAtLength(Sim sim) throws Exception {
+            service(sim).retries(
+                    "insert into outbox values (1" + " + 0".repeat(600) + ") on conflict (id) do update set id = 1");
         }
 
         @Simulation

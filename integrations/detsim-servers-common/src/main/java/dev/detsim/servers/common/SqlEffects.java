@@ -42,7 +42,8 @@ public final class SqlEffects implements TransactionLog {
 
     @Override
     public void add(SqlStatement statement) {
-        String code = LITERAL_OR_COMMENT.matcher(statement.sql()).replaceAll("").replaceAll("[\"`]", "").strip()
+        String code = LITERAL_OR_COMMENT.matcher(statement.source.replaceAll("\\s+", " ")).replaceAll("")
+                .replaceAll("[\"`]", "").strip()
                 .toLowerCase(Locale.ROOT);
         Matcher savepoint = SAVEPOINT.matcher(code);
         hasFailed = statement.outcome().startsWith("ERROR");

@@ -26,8 +26,12 @@ public class SqlStatement {
     private String outcome = "";
     private long changedRows;
 
-    /** Creates a statement with this line of text. */
-    public SqlStatement(String sql) {
+    /** The whole text, without the values of parameters. */
+    public final String source;
+
+    /** Creates a statement with its whole text, and the line that shows it. */
+    public SqlStatement(String source, String sql) {
+        this.source = source;
         this.sql = sql;
     }
 

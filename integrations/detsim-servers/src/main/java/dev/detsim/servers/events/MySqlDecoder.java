@@ -152,7 +152,7 @@ final class MySqlDecoder implements SessionDecoder {
     private void onError(MySqlPacket packet) {
         long code = packet.fixed(2);
         if (code != PROGRESS_REPORT) {
-            SqlStatement statement = pending.isEmpty() ? new SqlStatement("") : pending.removeFirst().statement;
+            SqlStatement statement = pending.isEmpty() ? new SqlStatement("", "") : pending.removeFirst().statement;
             statement.completed(
                     "ERROR " + code + ": " + packet.rest().replaceFirst("^#.{5}", "").replaceAll("\\s+", " "));
             expected.clear();

@@ -19,10 +19,12 @@ final class MySqlPrepared {
     final BitSet streamed = new BitSet();
     /** An estimate until the server has answered. A client need not wait for that. */
     int parameterCount;
+    private final String source;
     private final String line;
     private final List<Integer> parameterTypes = new ArrayList<>();
 
     MySqlPrepared(String source) {
+        this.source = source;
         line = SqlStatement.shortened(source.replaceFirst("^/\\* .*?\\*/", ""));
         parameterCount = (int) TOKEN.matcher(source).results().filter(token -> token.group().equals("?")).count();
     }
@@ -57,7 +59,7 @@ final class MySqlPrepared {
 
     SqlStatement with(List<String> parameters) {
         Iterator<String> next = parameters.iterator();
-        return new SqlStatement(TOKEN.matcher(line).replaceAll(token -> Matcher
+        return new SqlStatement(source, TOKEN.matcher(line).replaceAll(token -> Matcher
                 .quoteReplacement(token.group().equals("?") && next.hasNext() ? next.next() : token.group())));
     }
 }
