@@ -29,6 +29,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 class KeptPlansTest {
     private static final Path PLANS = Path.of("src/test/resources/kept/plans");
     private static final String SHARE = "detsim.share";
+    private static final String LOGGERS = ",-org.slf4j.,-ch.qos.logback.";
 
     /** A plan, and a part of the message with which it failed. */
     record Kept(Path file, String failure) {
@@ -53,11 +54,11 @@ class KeptPlansTest {
                 .toList();
     }
 
-    /** Returns one plan of each format from 6 on. */
+    /** Returns one plan of each format from 6 on, and one of the search of error handling. */
     static List<Kept> laterFormats() throws IOException {
         return all().stream().filter(kept -> kept.file().toString().matches(
                 ".*(e9830b0f.*withdrawsOnce|1c70b549.*keepsItsSnapshot|4ccfcffb.*writesWithinItsLease"
-                        + "|db64ceaf.*keepsASession).*"))
+                        + "|db64ceaf.*keepsASession|71494fe7.*saves).*"))
                 .toList();
     }
 
@@ -68,16 +69,17 @@ class KeptPlansTest {
                     .containsExactlyInAnyOrderElementsOf(all().stream().map(Kept::file).toList());
         }
         assertThat(few()).hasSize(6);
-        assertThat(laterFormats()).hasSize(4);
+        assertThat(laterFormats()).hasSize(5);
     }
 
     @ParameterizedTest
     @MethodSource("all")
     void failsThroughSimulator(Kept kept) throws Exception {
         Method test = kept.test();
-        // A test that simulates plain JUnit tests in this JVM adds the loggers to this property. These programs do not log.
+        // A test that simulates plain JUnit tests in this JVM adds the loggers to this property. These programs do not log, but a plan records it.
         String shared = System.getProperty(SHARE, "");
-        System.setProperty(SHARE, shared.replaceAll(",-?(org\\.slf4j|ch\\.qos\\.logback)\\.", ""));
+        System.setProperty(SHARE, shared.replaceAll(",-?(org\\.slf4j|ch\\.qos\\.logback)\\.", "")
+                + (Files.readString(kept.file()).contains(LOGGERS) ? LOGGERS : ""));
         try {
             assertThat(Simulator.plan(kept.file()).result(sim -> invoke(test, sim)).failure()).get().asString()
                     .contains(kept.failure());
