@@ -76,6 +76,7 @@
     <slowModule.skip>true</slowModule.skip>
     <jacoco.version>0.8.15</jacoco.version>
     <asm.version>9.11.1</asm.version>
+    <gson.version>2.14.0</gson.version>
     <bytebuddy.version>1.18.17</bytebuddy.version>
     <junit.version>6.1.3</junit.version>
     <opentest4j.version>1.3.0</opentest4j.version>

@@ -14,7 +14,7 @@
   <properties>
     <!-- What users see. -->
     <javadoc.files>dev/detsim/*.java</javadoc.files>
-    <java17.sources>dev/detsim/*.java,dev/detsim/core/secret/*.java</java17.sources>
+    <java17.sources>dev/detsim/*.java,dev/detsim/core/access/*.java,dev/detsim/core/secret/*.java</java17.sources>
     <java17.phase>compile</java17.phase>
   </properties>
   <dependencies>

@@ -14,7 +14,7 @@
   <properties>
     <!-- The public API. -->
     <javadoc.files>dev/detsim/runner/*.java</javadoc.files>
-    <java17.sources>dev/detsim/runner/command/*.java,dev/detsim/runner/launch/*.java,dev/detsim/runner/names/*.java,dev/detsim/runner/summary/*.java,dev/detsim/runner/upgrade/*.java</java17.sources>
+    <java17.sources>dev/detsim/runner/command/*.java,dev/detsim/runner/json/*.java,dev/detsim/runner/launch/*.java,dev/detsim/runner/names/*.java,dev/detsim/runner/summary/*.java,dev/detsim/runner/upgrade/*.java</java17.sources>
     <java17.phase>compile</java17.phase>
   </properties>
   <dependencies>
@@ -24,6 +24,10 @@
     <dependency><groupId>dev.detsim</groupId><artifactId>detsim-natives</artifactId><scope>runtime</scope></dependency>
     <!-- The exception types for failed and aborted tests that test frameworks and IDEs agree on. It has no dependencies. -->
     <dependency><groupId>org.opentest4j</groupId><artifactId>opentest4j</artifactId></dependency>
+    <!-- The jar bundles it under another package name. -->
+    <dependency>
+      <groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>${gson.version}</version><optional>true</optional>
+    </dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>dev.detsim</groupId><artifactId>test-kit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
@@ -41,6 +45,55 @@
             <manifestEntries><Automatic-Module-Name>dev.detsim.runner</Automatic-Module-Name></manifestEntries>
           </archive>
         </configuration>
+        <executions>
+          <!-- So early that "mvn test" in other modules has the jar with Gson. -->
+          <execution><id>default-jar</id><phase>process-classes</phase></execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- A jar that has Gson was up to date. Written once more, it would make other modules compile again. -->
+            <id>runner.shaded</id>
+            <phase>process-classes</phase>
+            <goals><goal>bsh-property</goal></goals>
+            <configuration>
+              <source>
+                jar = new java.util.jar.JarFile(project.getArtifact().getFile());
+                runner.shaded = String.valueOf(jar.getEntry("dev/detsim/runner/gson/Gson.class") != null);
+                jar.close();
+              </source>
+              <properties><property>runner.shaded</property></properties>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>shade</id>
+            <phase>process-classes</phase>
+            <goals><goal>shade</goal></goals>
+            <configuration>
+              <skip>${runner.shaded}</skip>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet><includes><include>com.google.code.gson:gson</include></includes></artifactSet>
+              <relocations>
+                <relocation><pattern>com.google.gson</pattern><shadedPattern>dev.detsim.runner.gson</shadedPattern></relocation>
+              </relocations>
+              <filters>
+                <filter>
+                  <artifact>com.google.code.gson:gson</artifact>
+                  <excludes><exclude>META-INF/**</exclude></excludes>
+                </filter>
+              </filters>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -122,16 +122,6 @@ public final class Simulator {
     }
 
     /**
-     * Returns a copy that injects delays this often.
-     *
-     * @deprecated Use {@link #delays}.
-     */
-    @Deprecated
-    public Simulator holdUps(HoldUps often) {
-        return delays(requireNonNull(often, "holdUps is [null]: expected NONE, DRAWN or ALWAYS").toDelays());
-    }
-
-    /**
      * The same with another watchdog. It fails a run in which a thread uses so much processor time, or waits for so long for
      * something outside of the world, without reaching a scheduling point. Ten seconds if not set; must be positive.
      */

@@ -1,6 +1,7 @@
 package dev.detsim.workload;
 
 import dev.detsim.Sim;
+import dev.detsim.core.access.WorldAccess;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -44,7 +45,7 @@ final class Client<C extends WorkloadClient, I, O> {
         scenario = run.scenario;
         seed = run.seed;
         nextRound = options.operations;
-        symptoms = new ClientSymptoms(run.sim.integration(), tally);
+        symptoms = new ClientSymptoms(WorldAccess.of(run.sim), tally);
         recorder = new Recorder<>(name, run, symptoms);
         session = newSession();
     }
@@ -190,7 +191,7 @@ final class Client<C extends WorkloadClient, I, O> {
         var exception = result.exception();
         // A complete final read may still lack data. An incomplete one, such as a poll of a backlog, has made progress.
         if (exception == null && result.isSuccess() != number.equals(FINAL)) {
-            sim.integration().operationSucceeded();
+            WorldAccess.of(sim).operationSucceeded();
         }
         if (exception != null) {
             tally.threw(exception);

@@ -1,16 +1,16 @@
 package dev.detsim.workload;
 
-import dev.detsim.Integration;
+import dev.detsim.core.access.WorldAccess;
 
 /** Reports the operations of one client that throw or time out, for the record of symptoms. Until the system has answered, it may still be starting. */
 final class ClientSymptoms {
-    private final Integration world;
+    private final WorldAccess world;
     private final Tally tally;
     private String kind = "";
     private boolean hasSucceeded;
     private int timeouts;
 
-    ClientSymptoms(Integration world, Tally tally) {
+    ClientSymptoms(WorldAccess world, Tally tally) {
         this.world = world;
         this.tally = tally;
     }

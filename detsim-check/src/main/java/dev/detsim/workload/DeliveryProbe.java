@@ -3,6 +3,7 @@ package dev.detsim.workload;
 import dev.detsim.check.Operation;
 import dev.detsim.check.Outcome;
 import dev.detsim.check.QueueOp;
+import dev.detsim.core.access.WorldAccess;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -22,7 +23,7 @@ record DeliveryProbe(WorkloadRun<QueueWorkload.Client, QueueOp, List<Long>> work
             var sender = workload.clients.stream().filter(client -> !own.contains(client)).findFirst();
             long start = workload.now();
             if (sender.isPresent() && !delivers(sender.get(), own)) {
-                workload.sim.integration().staysBehind(server.name(),
+                WorldAccess.of(workload.sim).staysBehind(server.name(),
                         "for %d ms, its clients received no message that %s sent"
                                 .formatted(TimeUnit.NANOSECONDS.toMillis(workload.now() - start), sender.get().name));
             }

@@ -6,6 +6,7 @@ import dev.detsim.check.History;
 import dev.detsim.check.Operation;
 import dev.detsim.check.Outcome;
 import dev.detsim.check.QueueOp;
+import dev.detsim.core.access.WorldAccess;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -47,7 +48,7 @@ final class Effects {
     /** Counts how the calls of each operation have ended, because a model that throws too makes any exception legal. */
     static void countResults(History<String, Object> history, Sim sim) {
         // Reading the history in the simulation would add scheduling points. No client is running, so no thread holds its monitor.
-        HistoryAccess.outside(sim.integration(), () -> countersOf(history)).forEach(counter -> sim.count(counter, 1));
+        HistoryAccess.outside(WorldAccess.of(sim), () -> countersOf(history)).forEach(counter -> sim.count(counter, 1));
     }
 
     private static List<String> countersOf(History<String, Object> history) {

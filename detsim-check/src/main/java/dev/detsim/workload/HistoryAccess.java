@@ -1,6 +1,6 @@
 package dev.detsim.workload;
 
-import dev.detsim.Integration;
+import dev.detsim.core.access.WorldAccess;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
@@ -11,11 +11,11 @@ import java.util.function.Supplier;
  */
 final class HistoryAccess {
     private final Object history;
-    private final Integration world;
+    private final WorldAccess world;
     /** Used only outside the simulation, where it adds no scheduling points. */
     private int readers;
 
-    HistoryAccess(Object history, Integration world) {
+    HistoryAccess(Object history, WorldAccess world) {
         this.history = history;
         this.world = world;
     }
@@ -48,7 +48,7 @@ final class HistoryAccess {
         return outside(world, call);
     }
 
-    static <T> T outside(Integration world, Callable<T> call) {
+    static <T> T outside(WorldAccess world, Callable<T> call) {
         try {
             return world.call(call);
         } catch (Exception e) {

@@ -3,6 +3,7 @@ package dev.detsim.workload;
 import dev.detsim.Fault;
 import dev.detsim.Node;
 import dev.detsim.check.Anomaly;
+import dev.detsim.core.access.WorldAccess;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -46,7 +47,7 @@ final class MinorityPhase<C extends WorkloadClient, I, O> {
         if (failure.kind() == MinorityFailure.Kind.PAUSE) {
             lastTurns.run(); // A client on a paused node could not finish its turn.
         }
-        var broken = run.sim.integration().timeOutBrokenConnections();
+        var broken = WorldAccess.of(run.sim).timeOutBrokenConnections();
         Fault fault = failure.inject(run.sim, run.workload.options);
         long began = run.now();
         long failureEnd = run.endOfWait(Math.max(SHORTEST_FAILURE, run.workload.options.recovery.toNanos()));
@@ -58,7 +59,7 @@ final class MinorityPhase<C extends WorkloadClient, I, O> {
         isOver = true;
         run.await(probes);
         judge(first.waiting, first.lagging, broken);
-        run.sim.integration().throttleRecovery(run.sim.now(), Duration.ofNanos(failureEnd));
+        WorldAccess.of(run.sim).throttleRecovery(run.sim.now(), Duration.ofNanos(failureEnd));
         TimeUnit.NANOSECONDS.sleep(failureEnd - run.now());
         Round second = round(start, run.newDeadline());
         judge(second.waiting, second.lagging, broken);

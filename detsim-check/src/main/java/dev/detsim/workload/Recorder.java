@@ -1,10 +1,10 @@
 package dev.detsim.workload;
 
-import dev.detsim.Integration;
-import dev.detsim.Integration.Phase;
 import dev.detsim.Node;
 import dev.detsim.check.History;
 import dev.detsim.check.Invocation;
+import dev.detsim.core.access.WorldAccess;
+import dev.detsim.core.access.WorldAccess.Phase;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -22,7 +22,7 @@ final class Recorder<I, O> {
     private final History<I, O> history;
     private final HistoryAccess access;
     private final Predicate<? super Exception> neverHappened;
-    private final Integration world;
+    private final WorldAccess world;
     private final Suspects suspects;
     private final ClientSymptoms symptoms;
 
@@ -33,7 +33,7 @@ final class Recorder<I, O> {
         history = run.history;
         access = run.access;
         neverHappened = run.workload.options.neverHappened;
-        world = run.sim.integration();
+        world = WorldAccess.of(run.sim);
     }
 
     /** Performs an operation, and returns its result. */

@@ -1,8 +1,8 @@
 package dev.detsim.workload;
 
-import dev.detsim.Integration;
-import dev.detsim.Integration.Phase;
 import dev.detsim.check.Anomaly;
+import dev.detsim.core.access.WorldAccess;
+import dev.detsim.core.access.WorldAccess.Phase;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +10,7 @@ import java.util.TreeMap;
 
 /** Remembers which task has performed each operation of the history, and tells shrinking which tasks show a failure. */
 final class Suspects {
-    private final Integration world;
+    private final WorldAccess world;
     /** The names of the tasks, by the numbers of their operations. */
     private final Map<Integer, String> tasks = new TreeMap<>();
     /** The latest task of each client. */
@@ -18,7 +18,7 @@ final class Suspects {
     /** For each client and kind of task, the first one after its last success, the earliest first. */
     private final Map<List<String>, String> unfinished = new LinkedHashMap<>();
 
-    Suspects(Integration world) {
+    Suspects(WorldAccess world) {
         this.world = world;
     }
 

@@ -1,6 +1,6 @@
 package dev.detsim.workload;
 
-import dev.detsim.Integration.Outage;
+import dev.detsim.core.access.WorldAccess.Outage;
 import java.util.Optional;
 import java.util.function.Supplier;
 

@@ -3,6 +3,7 @@ package dev.detsim.workload;
 import dev.detsim.Sim;
 import dev.detsim.check.Anomaly;
 import dev.detsim.check.History;
+import dev.detsim.core.access.WorldAccess;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -71,13 +72,13 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
         options = workload.options;
         // The clocks of the nodes can be wrong.
         history = new History<>(() -> Instant.EPOCH.plus(sim.now()));
-        access = new HistoryAccess(history, sim.integration());
+        access = new HistoryAccess(history, WorldAccess.of(sim));
         servers = new Servers<>(workload, () -> access.read(history::operations));
-        suspects = new Suspects(sim.integration());
+        suspects = new Suspects(WorldAccess.of(sim));
         assertions = new FailedAssertions(suspects::blameLatest);
         tally = new Tally(options.neededSuccesses());
         long seedOfRun = sim.seed() + ((long) options.episode << 40);
-        int number = workload.scenarios() > 0 ? sim.integration().scenario(workload.scenarios()) : 0;
+        int number = workload.scenarios() > 0 ? WorldAccess.of(sim).scenario(workload.scenarios()) : 0;
         scenario = number == 0 ? null : new Scenario(seedOfRun, number, options);
         seed = scenario == null ? seedOfRun : scenario.seed;
     }
@@ -85,12 +86,12 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
     History<I, O> run() throws Exception {
         createClients();
         var times = new Timetable(options, now(), workload.isLocal() ? Optional::empty
-                : sim.integration().allowLongOutage(options.duration, options.recovery, options.hasFixedDuration));
+                : WorldAccess.of(sim).allowLongOutage(options.duration, options.recovery, options.hasFixedDuration));
         var turns = start(client -> client.takeTurns(times));
         TimeUnit.NANOSECONDS.sleep(options.duration.toNanos());
         TimeUnit.NANOSECONDS.sleep(times.end() - now());
         var minority = options.breaksMinority
-                ? MinorityFailure.of(seed, options.servers, sim.integration().areCrashesEnabled())
+                ? MinorityFailure.of(seed, options.servers, WorldAccess.of(sim).areCrashesEnabled())
                 : Optional.<MinorityFailure>empty();
         sim.heal();
         LongSupplier nextDeadline =
@@ -101,13 +102,13 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
                             new MinorityPhase<>(this, minority.get()).run(() -> await(turns), nextDeadline));
         }
         Supplier<List<String>> broken =
-                options.servers.isEmpty() ? sim.integration().timeOutBrokenConnections() : List::of;
+                options.servers.isEmpty() ? WorldAccess.of(sim).timeOutBrokenConnections() : List::of;
         await(turns);
         long deadline = nextDeadline.getAsLong();
         var anomalies = recoverAndCheck(deadline);
         if (!options.servers.isEmpty()) {
-            boolean mayHelp = sim.integration().hasBrokenConnections();
-            broken = sim.integration().timeOutBrokenConnections();
+            boolean mayHelp = WorldAccess.of(sim).hasBrokenConnections();
+            broken = WorldAccess.of(sim).timeOutBrokenConnections();
             anomalies = mayHelp ? afterTcpTimeouts(anomalies) : anomalies;
         }
         if (anomalies.isEmpty() && waiting.isEmpty() && !options.servers.isEmpty() && workload.probeServers(this)) {
@@ -115,7 +116,7 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
         }
         if (anomalies.isEmpty() && waiting.isEmpty() && workload.forbidsRedelivery()) {
             // The wait must not use up the time that the rest of the test needs.
-            long end = Math.min(deadline, sim.integration().timeLimit().toNanos() / 4 + times.added());
+            long end = Math.min(deadline, WorldAccess.of(sim).timeLimit().toNanos() / 4 + times.added());
             await(start(client -> client.watch(end)));
             anomalies = finalCheck(newDeadline());
         }
@@ -142,7 +143,7 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
     /** The first and the last tenth of the time run at full speed. Either is enough for a system whose timeouts are generous. */
     private List<Anomaly> recoverAndCheck(long deadline) throws Exception {
         var margin = options.recovery.dividedBy(MARGIN_DIVISOR);
-        sim.integration().throttleRecovery(sim.now().plus(margin), Duration.ofNanos(deadline).minus(margin));
+        WorldAccess.of(sim).throttleRecovery(sim.now().plus(margin), Duration.ofNanos(deadline).minus(margin));
         try {
             if (!workload.isLocal() || !tally.isEnough()) {
                 tally.startRecovery();
@@ -150,7 +151,7 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
             }
             return finalCheck(deadline);
         } finally {
-            sim.integration().throttleRecovery(Duration.ZERO, Duration.ZERO);
+            WorldAccess.of(sim).throttleRecovery(Duration.ZERO, Duration.ZERO);
         }
     }
 
@@ -165,7 +166,7 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
                 + options.recovery.toMillis() + " ms after the faults";
         var after = recoverAndCheck(newDeadline());
         if (after.isEmpty() && waiting.isEmpty()) {
-            sim.integration().rescuedByTcp(behind.isEmpty() ? options.servers.get(0).name() : behind.get(0), problem);
+            WorldAccess.of(sim).rescuedByTcp(behind.isEmpty() ? options.servers.get(0).name() : behind.get(0), problem);
         }
         return after;
     }
@@ -197,7 +198,7 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
 
     private void createClients() throws Exception {
         for (var node : options.nodes) {
-            if (!sim.integration().hasMain(node)) {
+            if (!WorldAccess.of(sim).hasMain(node)) {
                 node.main(() -> new CountDownLatch(1).await()).start();
             }
         }
@@ -252,7 +253,7 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
      * of the time that the test has left.
      */
     private List<Anomaly> withLastingLoss(List<Anomaly> first, long deadline) throws Exception {
-        long end = Math.min(deadline, now() + (sim.integration().timeLimit().toNanos() - now()) / 2);
+        long end = Math.min(deadline, now() + (WorldAccess.of(sim).timeLimit().toNanos() - now()) / 2);
         var certain = new LinkedHashMap<String, Anomaly>();
         var latest = first;
         for (long pause = FIRST_PAUSE;; pause *= 2) {
@@ -340,7 +341,7 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
 
     /** Returns the end of an optional wait that begins now. It takes at most a quarter of the time that the test has left. */
     long endOfWait(long nanos) {
-        return now() + Math.min(nanos, (sim.integration().timeLimit().toNanos() - now()) / 4);
+        return now() + Math.min(nanos, (WorldAccess.of(sim).timeLimit().toNanos() - now()) / 4);
     }
 
     long newDeadline() {

@@ -68,14 +68,6 @@ public @interface Simulation {
     Delays delays() default Delays.RANDOM;
 
     /**
-     * The former name of {@link #delays}. It is an error to give the two attributes different values, unless one has its default.
-     *
-     * @deprecated Use {@link #delays}.
-     */
-    @Deprecated
-    dev.detsim.HoldUps holdUps() default dev.detsim.HoldUps.DRAWN;
-
-    /**
      * How detsim treats data races.
      *
      * <ul>

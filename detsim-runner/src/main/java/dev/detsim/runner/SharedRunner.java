@@ -1,8 +1,8 @@
 package dev.detsim.runner;
 
 import dev.detsim.runner.option.Settings;
+import dev.detsim.runner.plan.Surroundings;
 import dev.detsim.runner.session.SubjectRunner;
-import dev.detsim.runner.trial.Surroundings;
 import org.jspecify.annotations.Nullable;
 
 /**

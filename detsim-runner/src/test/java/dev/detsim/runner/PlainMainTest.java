@@ -16,8 +16,9 @@ import org.junit.jupiter.api.Test;
 
 /** Sweeps from a {@code main} method, in a JVM that has only detsim and its dependencies on the class path. */
 class PlainMainTest {
+    /** This module's classes need Gson, which its jar contains. */
     private static final Pattern NEEDED =
-            Pattern.compile("(classes|test-classes|detsim-.*|opentest4j-.*|byte-buddy-agent-.*)");
+            Pattern.compile("(classes|test-classes|detsim-.*|gson-.*|opentest4j-.*|byte-buddy-agent-.*)");
 
     @Tag("slow")
     @Test

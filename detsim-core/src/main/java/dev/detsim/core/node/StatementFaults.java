@@ -1,7 +1,7 @@
 package dev.detsim.core.node;
 
 import dev.detsim.Fault;
-import dev.detsim.Integration.SlowStatements;
+import dev.detsim.core.access.WorldAccess.SlowStatements;
 import dev.detsim.core.time.Clock;
 import dev.detsim.core.time.Span;
 import dev.detsim.core.trace.CounterNames;

@@ -3,7 +3,7 @@ package dev.detsim.core.plan;
 import dev.detsim.Delays;
 import dev.detsim.DiskSpeed;
 import dev.detsim.core.time.StartDate;
-import java.math.BigDecimal;
+import dev.detsim.core.trace.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,14 +17,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Reads the text of a plan, line by line; see {@link PlanText}. It converts all older formats to the current model and keeps every line, so no
- * other class depends on the format of a plan.
- */
+/** Reads the text of a plan, line by line; see {@link PlanText}. */
 final class PlanReader {
     /** The latest format. */
     static final int FORMAT = 9;
-    private static final int FIRST_WITH_FAILURE = 6;
     /** Of seconds. */
     static final String NUMBER = "(\\d{1,20}(?:\\.\\d{1,20})?)";
     private static final Pattern TIME_LIMIT = Pattern.compile("time-limit " + NUMBER + "s");
@@ -46,8 +42,6 @@ final class PlanReader {
     private static final Pattern ONCE =
             Pattern.compile("(seed|test|date|processors|time-limit|disks|operations|faults|switches|delays|schedule"
                     + "|cut|failure|format|option \\S+|speed \\S+|delay at \\d+)(?= |$)");
-    private static final Pattern FORMERLY_RANDOM =
-            Pattern.compile("^(processors|disks|operations|faults|switches|delays|schedule) drawn$");
     /** White space, byte-order marks (concatenated files contain them), and what a text file cannot hold: NUL and unpaired surrogates. */
     private static final Pattern SPACES = Pattern.compile("(?U)[\\s\uFEFF\\x00\\p{Cs}]+");
     /** The number of the line that has said something that is said once. */
@@ -65,8 +59,6 @@ final class PlanReader {
     private Optional<Delays> often = Optional.empty();
     private Optional<SwitchRates> switches = Optional.empty();
     private RunPlan plan = RunPlan.of(0).onProcessors(RunPlan.USUAL_PROCESSORS);
-    /** Plans of the first format have no line that says so. */
-    private int format = 1;
 
     /** What is left to the seed, or given line by line. */
     private static final class Listing<T> {
@@ -99,7 +91,7 @@ final class PlanReader {
 
     RunPlan read(String text) {
         try {
-            return withHeadline(withOptions(readLines(text)), text);
+            return readLines(text);
         } catch (OutOfMemoryError e) {
             // The message needs memory too.
             turns.items.clear();
@@ -112,37 +104,20 @@ final class PlanReader {
         }
     }
 
-    /** Format 1 does not record options. */
-    private RunPlan withOptions(RunPlan read) {
-        return format == 1 ? read.with(read.settings().with(PlanSettings.Option.OTHERS, "inherited"))
-                : read;
-    }
-
-    /** An older corpus plan states its failure in a comment above its trace hash. */
-    private RunPlan withHeadline(RunPlan read, String text) {
-        List<String> comments = text.lines().takeWhile(line -> isForPeople(line.strip()))
-                .filter(line -> line.startsWith("#")).toList();
-        return format >= FIRST_WITH_FAILURE || read.failure().isPresent()
-                || PlanText.hash(String.join("\n", comments)).isEmpty() ? read
-                        : read.stating(comments.stream().takeWhile(line -> PlanText.hash(line).isEmpty())
-                                .flatMap(line -> StatedFailure.inHeadline(line).stream()).findFirst());
-    }
-
     /** Keeps no line, because the plan of a long run has millions. */
     private RunPlan readLines(String text) {
-        Iterator<String> lines = text.lines().iterator();
+        Iterator<String> lines = OlderPlans.upgrade(text).iterator();
         boolean isEmpty = true;
         for (int number = 1; lines.hasNext(); number++) {
-            String written = spaced(lines.next());
-            isEmpty &= isForPeople(written);
+            String line = lines.next();
+            isEmpty &= isForPeople(line);
             try {
-                String line = withCurrentKeywords(written);
                 sayOnce(line, number);
                 take(line);
             } catch (IllegalArgumentException e) {
                 // Without a cause, which would be printed whole.
                 throw new IllegalArgumentException("line " + number + " of the plan ["
-                        + EditedText.excerpt(written) + "]: " + e.getMessage());
+                        + EditedText.excerpt(line) + "]: " + e.getMessage());
             }
         }
         if (isEmpty) {
@@ -169,13 +144,7 @@ final class PlanReader {
         return name;
     }
 
-    /** Replaces the keywords that earlier releases wrote. Names of tests, nodes and operations stay as they are. */
-    private static String withCurrentKeywords(String line) {
-        String renamed = line.startsWith("hold-up") ? line.replaceFirst("^hold-up(s?)(?= |$)", "delay$1") : line;
-        return renamed.endsWith(" drawn") ? FORMERLY_RANDOM.matcher(renamed).replaceFirst("$1 random") : renamed;
-    }
-
-    private static boolean isForPeople(String line) {
+    static boolean isForPeople(String line) {
         return line.isEmpty() || line.startsWith("#");
     }
 
@@ -194,7 +163,7 @@ final class PlanReader {
             case "" -> {
                 // for people only
             }
-            case "format" -> format = format(line, FORMAT);
+            case "format" -> format(line, FORMAT);
             case "option" -> plan = plan.with(plan.settings().read(line));
             case "failure" -> plan = plan.stating(Optional.of(StatedFailure.parse(line)));
             case "seed" -> plan = plan.seeded(seed(line));
@@ -314,11 +283,7 @@ final class PlanReader {
 
     /** What is smaller than a nanosecond does not count. */
     static long nanos(String seconds) {
-        BigDecimal nanos = new BigDecimal(seconds).movePointRight(9);
-        if (nanos.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
-            throw tooLong();
-        }
-        return nanos.longValue();
+        return Durations.parse(seconds + "s").orElseThrow(PlanReader::tooLong).toNanos();
     }
 
     static IllegalArgumentException tooLong() {

@@ -6,7 +6,6 @@ import dev.detsim.FaultKind;
 import dev.detsim.RunResult;
 import java.util.HashSet;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -19,7 +18,7 @@ import java.util.stream.Collectors;
  * A plan as text that people read and edit, one thing a line:
  *
  * <pre>
- * format 6
+ * format 9
  * option races stale
  * seed 42
  * test com.example.CacheTest.evicts
@@ -59,8 +58,7 @@ import java.util.stream.Collectors;
  * {@code none} or {@code always} there. {@code switches accesses 8 starts 4 others 16 with plain memory} has points before accesses to
  * plain memory, too. {@code disks random}, {@code processors random} and {@code switches random} also leave the choice to the seed; see
  * {@link DiskSpeed} and {@link SwitchRates} for the numbers. Empty lines, and those that begin with {@code #}, are left out.
- * Older plans have {@code hold-up}, {@code hold-ups} and {@code drawn} for {@code delay}, {@code delays} and {@code random}.
- * Their delays have a {@link Hint} in place of a position.
+ * {@link OlderPlans} upgrades the earlier formats.
  */
 public final class PlanText {
     static final String RANDOM = "random";
@@ -97,7 +95,7 @@ public final class PlanText {
 
     /** The text of a plan. */
     public static String of(RunPlan plan) {
-        StringBuilder text = new StringBuilder("format " + format(plan) + "\n" + plan.settings().text());
+        StringBuilder text = new StringBuilder("format " + PlanReader.FORMAT + "\n" + plan.settings().text());
         String test = test(plan.test());
         text.append("seed ").append(plan.seed()).append(test.isEmpty() ? "" : "\ntest " + test)
                 .append(plan.failure().map(shown -> "\nfailure " + shown).orElse(""))
@@ -109,22 +107,6 @@ public final class PlanText {
         plan.faults().ifPresent(all -> all.forEach(e -> text.append(line(e)).append('\n')));
         append(plan.threads(), text);
         return text.toString();
-    }
-
-    /** Returns the earliest format that has all lines of the plan, so that older releases can still read most plans. */
-    private static int format(RunPlan plan) {
-        List<FaultEvent> faults = plan.faults().orElse(List.of());
-        if (faults.stream().anyMatch(fault -> fault.kind() == FaultKind.ROLLING_RESTART)) {
-            return 9;
-        }
-        if (plan.settings().get(PlanSettings.Option.TARGETS).or(() -> plan.settings().get(PlanSettings.Option.AFTER))
-                .isPresent()
-                || faults.stream().anyMatch(fault -> fault.kind() == FaultKind.SLOW_STATEMENT)) {
-            return 8;
-        }
-        return plan.threads().cut().isPresent() || plan.settings().get(PlanSettings.Option.LOCALE).isPresent()
-                || !DiskStates.of(plan).isEmpty()
-                || faults.stream().anyMatch(fault -> fault.counting() != FaultEvent.Counting.EFFECT) ? 7 : 6;
     }
 
     /** Nothing if there is no list: most tests have none. */

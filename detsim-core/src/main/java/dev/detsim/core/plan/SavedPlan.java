@@ -48,13 +48,8 @@ public record SavedPlan(RunPlan plan, OptionalLong hash, Origin origin) {
         Optional<Origin> checked = text.lines().map(WRITTEN::matcher).filter(Matcher::lookingAt).findFirst()
                 .map(written -> written.group(1).equals(checksum(text)) ? Origin.UNCHANGED : Origin.EDITED);
         return new SavedPlan(plan, hash,
-                checked.orElse(hash.isPresent() || isRecorded(plan, text) ? Origin.UNCHECKED : Origin.HANDWRITTEN));
-    }
-
-    /** The first release wrote no hash. Its plans list every choice, and have a keyword that was deprecated since. */
-    private static boolean isRecorded(RunPlan plan, String text) {
-        return plan.faults().isPresent() && plan.threads().switches().isPresent() && !plan.threads().speeds().isEmpty()
-                && text.contains("\ndisks ") && text.contains("\nhold-ups listed");
+                checked.orElse(
+                        hash.isPresent() || OlderPlans.isRecorded(plan, text) ? Origin.UNCHECKED : Origin.HANDWRITTEN));
     }
 
     /** Returns the checksum of the lines that decide the run. */

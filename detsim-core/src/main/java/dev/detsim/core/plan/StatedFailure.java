@@ -1,11 +1,9 @@
 package dev.detsim.core.plan;
 
 import dev.detsim.DeadlockError;
-import dev.detsim.InvariantViolation;
 import dev.detsim.RunResult;
 import dev.detsim.StuckError;
 import dev.detsim.TimeLimitError;
-import dev.detsim.UncaughtError;
 import dev.detsim.core.secret.Secrets;
 import dev.detsim.core.trace.Location;
 import dev.detsim.core.trace.ProgramFrames;
@@ -28,25 +26,12 @@ public record StatedFailure(String type, String method, String message) {
     private static final String ABORTED = "org.opentest4j.TestAbortedException";
     /** Kotlin allows spaces in the name of a method, but no colon. */
     private static final Pattern LINE = Pattern.compile("failure ([^\\s:]+)(?: in ([^:]*[^\\s:]))?(?: ?: ?(.*))?");
-    private static final Pattern HEADLINE =
-            Pattern.compile("([\\w$.]*(?:[.$][A-Z]\\w*|Error|Exception|Failure))(?:: ?(.*))?");
     /** The name of the thread depends on the schedule. */
     private static final Pattern UNCAUGHT = Pattern.compile("^uncaught exception in thread .*? of node \\S+: ");
 
     /** The messages of these errors describe the run, and their stack traces do not show the bug. */
     private static final List<String> KNOWN_BY_TYPE =
             List.of(DeadlockError.class.getName(), TimeLimitError.class.getName(), StuckError.class.getName());
-    /** A headline leaves out the class of detsim's own errors. These are the beginnings that their messages have had. */
-    private static final List<OwnError> OWN_ERRORS = List.of(new OwnError(DeadlockError.class, "deadlock: "),
-            new OwnError(TimeLimitError.class, "the time limit of "),
-            new OwnError(TimeLimitError.class, "the test did not finish within "),
-            new OwnError(StuckError.class, "no scheduling point was reached "),
-            new OwnError(StuckError.class, "a thread is stuck: "),
-            new OwnError(UncaughtError.class, "uncaught exception in thread "),
-            new OwnError(InvariantViolation.class, "invariant ["));
-
-    private record OwnError(Class<?> type, String beginning) {
-    }
 
     /** An exception that stands in for one from another JVM. */
     public interface StandIn {
@@ -90,20 +75,11 @@ public record StatedFailure(String type, String method, String message) {
         return new StatedFailure(parts.group(1), group(parts, 2), group(parts, 3));
     }
 
-    /** Returns the failure in the comment with which a corpus plan begins; empty for any other comment. */
-    static Optional<StatedFailure> inHeadline(String comment) {
-        String text = PlanReader.spaced(comment.substring(1)).replaceFirst(" …$", "");
-        return OWN_ERRORS.stream().filter(own -> text.startsWith(own.beginning)).findFirst()
-                .map(own -> shortened(own.type.getName(), "", text))
-                .or(() -> Optional.of(HEADLINE.matcher(text)).filter(Matcher::matches)
-                        .map(parts -> shortened(parts.group(1), "", group(parts, 2))));
-    }
-
     private static String group(Matcher parts, int number) {
         return Optional.ofNullable(parts.group(number)).orElse("");
     }
 
-    private static StatedFailure shortened(String type, String method, String text) {
+    static StatedFailure shortened(String type, String method, String text) {
         return KNOWN_BY_TYPE.contains(type) ? new StatedFailure(type, "", "")
                 : new StatedFailure(type, method, MessagePattern.beginning(UNCAUGHT.matcher(text).replaceFirst("")));
     }

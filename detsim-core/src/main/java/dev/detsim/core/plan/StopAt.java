@@ -1,8 +1,7 @@
 package dev.detsim.core.plan;
 
-import java.math.BigDecimal;
+import dev.detsim.core.trace.Durations;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -18,30 +17,13 @@ public record StopAt(String text, long step, long nanos, int port) {
     public static final String EXPECTED =
             "a step such as 1207, or a virtual time such as 250ms, 1.25s, 2m or 1h";
     private static final Pattern STEP = Pattern.compile("[1-9]\\d{0,17}");
-    private static final Pattern TIME = Pattern.compile("(\\d{1,7}(?:\\.\\d{1,9})?) ?(ms|[smh])");
 
     /** The one that a text says; empty if it says none. */
     public static Optional<StopAt> parse(String text) {
         if (STEP.matcher(text).matches()) {
             return Optional.of(new StopAt("step " + text, Long.parseLong(text), Long.MAX_VALUE, 0));
         }
-        return Optional.of(TIME.matcher(text)).filter(Matcher::matches)
-                .map(time -> new StopAt(text, Long.MAX_VALUE, nanos(time.group(1), time.group(2)), 0));
-    }
-
-    /** The last there could be, if it is later than that. */
-    private static long nanos(String number, String unit) {
-        return new BigDecimal(number).multiply(BigDecimal.valueOf(nanos(unit))).min(BigDecimal.valueOf(Long.MAX_VALUE))
-                .longValue();
-    }
-
-    private static long nanos(String unit) {
-        return switch (unit) {
-            case "ms" -> 1_000_000;
-            case "s" -> 1_000_000_000;
-            case "m" -> 60_000_000_000L;
-            default -> 3_600_000_000_000L;
-        };
+        return Durations.parse(text).map(time -> new StopAt(text, Long.MAX_VALUE, time.toNanos(), 0));
     }
 
     /** The same in a JVM that listens at this port. */

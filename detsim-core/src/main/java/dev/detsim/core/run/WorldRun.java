@@ -6,6 +6,7 @@ import dev.detsim.RunResult;
 import dev.detsim.Sim;
 import dev.detsim.SimBody;
 import dev.detsim.StuckError;
+import dev.detsim.core.access.WorldAccess;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
@@ -75,7 +76,7 @@ final class WorldRun {
     }
 
     private static void refuseOpenTelemetry(Sim sim) {
-        throw sim.integration().refuse("OpenTelemetry's Java agent",
+        throw WorldAccess.of(sim).refuse("OpenTelemetry's Java agent",
                 "start the JVM without it, or with -Dotel.javaagent.enabled=false");
     }
 

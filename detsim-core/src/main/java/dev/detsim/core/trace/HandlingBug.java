@@ -20,7 +20,7 @@ public record HandlingBug(HandlingOracle oracle, boolean isStrong, StackTraceEle
         return Location.method(place);
     }
 
-    /** Returns a text that is equal for all occurrences of the bug. */
+    /** Returns a text that is equal for all occurrences of the bug, and for overloads of its method. */
     public String identity() {
         // Whether the caller learns of a missing effect depends on the call that fails.
         HandlingOracle group = oracle == HandlingOracle.ACKNOWLEDGED ? HandlingOracle.PARTIAL : oracle;

@@ -249,7 +249,7 @@ public sealed interface Payload {
 
     /** An event of the operation with this number in the history of a workload. */
     record ClientOperation(int number, String client, Stage stage, String description) implements Payload {
-        /** What has happened to the operation. The constants are those of {@code Integration.Phase}. */
+        /** What has happened to the operation. The constants are those of {@code WorldAccess.Phase}. */
         public enum Stage {
             INVOKED, OK, FAILED, UNKNOWN, ANOMALY
         }

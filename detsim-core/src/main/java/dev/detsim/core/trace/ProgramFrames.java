@@ -57,6 +57,19 @@ public final class ProgramFrames {
         return isCreatedIn(thrown, "dev.detsim.workload.Tally");
     }
 
+    /** Returns whether detsim has thrown an exception because a system has not answered or caught up in time. */
+    public static boolean isMissedDeadline(Throwable thrown) {
+        return isTooFewOperations(thrown)
+                || Stream.of("dev.detsim.workload.MinorityPhase", "dev.detsim.core.node.NodeWaits",
+                        "dev.detsim.core.run.Goal").anyMatch(type -> isCreatedIn(thrown, type));
+    }
+
+    /** Returns whether a checker of histories has thrown an exception. */
+    public static boolean isOfChecker(Throwable thrown) {
+        return Stream.of(thrown.getStackTrace()).limit(1)
+                .anyMatch(frame -> frame.getClassName().startsWith("dev.detsim.check."));
+    }
+
     /** Returns whether an exception lists the anomalies that a checker has found. */
     public static boolean isAnomaly(Throwable thrown) {
         return isCreatedIn(thrown, "dev.detsim.check.Anomaly");

@@ -5,6 +5,7 @@ import dev.detsim.FaultKind;
 import dev.detsim.Faults;
 import dev.detsim.Node;
 import dev.detsim.Sim;
+import dev.detsim.core.access.WorldAccess;
 import dev.detsim.core.driver.DriverContext;
 import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.plan.RunPlan;
@@ -77,7 +78,7 @@ public final class Containers {
         running.add(node);
         hasNewNode |= !isInTest;
         sim.count(CounterNames.CONTAINERS, 1);
-        notices.forEach(sim.integration()::warn);
+        notices.forEach(WorldAccess.of(sim)::warn);
         retarget();
     }
 
@@ -95,7 +96,7 @@ public final class Containers {
 
     /** Fails the run by something that is not simulated, and returns the error to throw. A plain JUnit test then runs unsimulated. */
     public EscapeError refuse(String what, String instead) {
-        return sim.integration().refuse(what, instead);
+        return WorldAccess.of(sim).refuse(what, instead);
     }
 
     /** Marks the start of a test method, after the {@linkplain ContainerTimes pause} for containers that the set-up has started. */

@@ -3,10 +3,10 @@ package dev.detsim.core.world;
 import static java.util.Objects.requireNonNull;
 
 import dev.detsim.EscapeError;
-import dev.detsim.Integration;
-import dev.detsim.Integration.Phase;
 import dev.detsim.Node;
 import dev.detsim.UncaughtError;
+import dev.detsim.core.access.WorldAccess;
+import dev.detsim.core.access.WorldAccess.Phase;
 import dev.detsim.core.driver.Host;
 import dev.detsim.core.driver.InstalledDrivers;
 import dev.detsim.core.node.SimNode;
@@ -37,8 +37,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The implementation of {@link Integration}. */
-final class WorldIntegration implements Integration {
+/** The implementation of {@link WorldAccess}. */
+final class WorldIntegration implements WorldAccess {
     private final Threads threads;
     private final EventLog events;
     private final RunLog log;
@@ -70,7 +70,7 @@ final class WorldIntegration implements Integration {
 
     @Override
     public <T> T call(Callable<T> call) throws Exception {
-        threads.checkInside("Integration");
+        threads.checkInside("WorldAccess");
         DetsimMode.enterReal();
         calls.incrementAndGet();
         DetsimCarrier.current().integrationCalls++;
@@ -86,44 +86,44 @@ final class WorldIntegration implements Integration {
 
     @Override
     public void addToHash(long value) {
-        threads.checkInside("Integration");
+        threads.checkInside("WorldAccess");
         log.fold(Kind.PROCESS, value);
     }
 
     @Override
     public long nanoTime() {
-        threads.checkInside("Integration");
+        threads.checkInside("WorldAccess");
         return DetsimTimeHooks.nanoTime();
     }
 
     @Override
     public void awaitClockJump() {
-        threads.checkInside("Integration");
+        threads.checkInside("WorldAccess");
         requireNonNull(threads.running()).watchClock();
         LockSupport.park();
     }
 
     @Override
     public void print(String text) {
-        threads.checkInside("Integration");
+        threads.checkInside("WorldAccess");
         SharedOutput.ofProcess().print(text);
     }
 
     @Override
     public void warn(String sentence) {
-        threads.checkInside("Integration");
+        threads.checkInside("WorldAccess");
         log.count(CounterNames.CONTAINER_NOTICE + sentence, 1);
     }
 
     @Override
     public EscapeError refuse(String what, String instead) {
-        threads.checkInside("Integration");
+        threads.checkInside("WorldAccess");
         return escapes.fail(new EscapeError(what, instead, false));
     }
 
     @Override
     public void fail(Throwable exception) {
-        threads.checkInside("Integration");
+        threads.checkInside("WorldAccess");
         SimThread thread = requireNonNull(threads.running());
         if (!thread.dead) {
             outcome.fail(new UncaughtError(thread.process.host().name(), thread.name(), exception));
@@ -156,19 +156,19 @@ final class WorldIntegration implements Integration {
 
     @Override
     public void suspect(List<String> operations) {
-        threads.checkInside("Integration");
+        threads.checkInside("WorldAccess");
         suspects = operations.stream().map(PlanText::test).distinct().toList();
     }
 
     @Override
     public void performs(String operation) {
-        threads.checkInside("Integration");
+        threads.checkInside("WorldAccess");
         handovers.ifPresent(own -> own.performs(requireNonNull(threads.running()), PlanText.test(operation)));
     }
 
     @Override
     public int scenario(int count) {
-        threads.checkInside("Integration");
+        threads.checkInside("WorldAccess");
         return effects.scenario(count);
     }
 
@@ -178,7 +178,7 @@ final class WorldIntegration implements Integration {
 
     @Override
     public void timedOut(String operation, Thread thread) {
-        threads.checkInside("Integration");
+        threads.checkInside("WorldAccess");
         if (events.isTraced()) {
             new Stalls(threads, events).timedOut(operation, thread);
         }
@@ -245,7 +245,7 @@ final class WorldIntegration implements Integration {
     }
 
     private void add(String type, String text, boolean isHighlighted) {
-        threads.checkInside("Integration");
+        threads.checkInside("WorldAccess");
         if (type == null || type.isBlank() || text == null) {
             throw new IllegalArgumentException(
                     "event of type [" + type + "] with text [" + text
@@ -258,7 +258,7 @@ final class WorldIntegration implements Integration {
 
     @Override
     public void operation(int number, String client, Phase phase, Supplier<String> text) {
-        threads.checkInside("Integration");
+        threads.checkInside("WorldAccess");
         SimThread thread = requireNonNull(threads.running());
         if (events.isRecording()) {
             DetsimMode.enterReal();
@@ -287,14 +287,14 @@ final class WorldIntegration implements Integration {
 
     @Override
     public Supplier<Optional<Outage>> allowLongOutage(Duration duration, Duration recovery, boolean isDurationSet) {
-        threads.checkInside("Integration");
+        threads.checkInside("WorldAccess");
         effects.outages.workloadStarts(duration.toNanos(), recovery.toNanos(), isDurationSet);
         return effects.outages::latest;
     }
 
     @Override
     public Supplier<List<String>> timeOutBrokenConnections() {
-        threads.checkInside("Integration");
+        threads.checkInside("WorldAccess");
         var network = drivers.network();
         if (network == null) {
             return List::of;

@@ -21,14 +21,14 @@ class FaultPositionsTest {
             @ForAll boolean isDiskError) {
         var plan = RunPlan.of(0).struck(List.of(FaultEvent
                 .beforeOperation(isDiskError ? FaultKind.DISK_ERROR : FaultKind.RESET, "n1", operation, nanos)));
-        assertThat(PlanText.of(plan)).startsWith("format 7\n");
+        assertThat(PlanText.of(plan)).startsWith("format 9\n");
         assertThat(PlanText.parse(PlanText.of(plan))).isEqualTo(plan);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"fault power-off n1,n2 at 1.5s fsync 1 for 0.2s", "option diskstates 3.0.1,0"})
     void theOtherLinesAreKept(String line) {
-        assertThat(PlanText.of(PlanText.parse(HEAD + line))).startsWith("format 7\n").contains("\n" + line + "\n");
+        assertThat(PlanText.of(PlanText.parse(HEAD + line))).startsWith("format 9\n").contains("\n" + line + "\n");
     }
 
     @ParameterizedTest

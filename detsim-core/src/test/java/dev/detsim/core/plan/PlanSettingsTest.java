@@ -25,13 +25,13 @@ class PlanSettingsTest {
         assertThat(old.settings().inheritsOptions()).isTrue();
         assertThat(PlanText.parse(PlanText.of(old))).isEqualTo(old);
         assertThat(PlanText.parse("format 2\nseed 3").settings().inheritsOptions()).isFalse();
-        assertThat(PlanText.of(RunPlan.of(3))).startsWith("format 6\nseed 3\n");
+        assertThat(PlanText.of(RunPlan.of(3))).startsWith("format 9\nseed 3\n");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"option targets containers", "fault slow-statement db at 1s for 2s of 25%"})
-    void containerTargetsAndSlowStatementsNeedFormat8(String line) {
-        assertThat(PlanText.of(PlanText.parse("format 8\nfaults listed\n" + line))).startsWith("format 8\n")
+    void containerTargetsAndSlowStatementsOfFormat8AreKept(String line) {
+        assertThat(PlanText.of(PlanText.parse("format 8\nfaults listed\n" + line))).startsWith("format 9\n")
                 .contains("\n" + line + "\n");
     }
 

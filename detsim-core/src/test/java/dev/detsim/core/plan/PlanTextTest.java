@@ -50,7 +50,7 @@ class PlanTextTest {
     @Test
     void isWhatAPersonCanEdit() {
         assertThat(PlanText.of(PLAN)).isEqualTo("""
-                format 6
+                format 9
                 seed -7
                 test a test
                 date 2028-02-29T23:59:50.250Z

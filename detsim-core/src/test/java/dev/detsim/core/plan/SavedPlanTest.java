@@ -34,7 +34,7 @@ class SavedPlanTest {
         String headline = "# java.lang.Error: full\n";
 
         assertThat(PlanText.parse(headline + WRITTEN).failure()).isEmpty();
-        assertThat(PlanText.parse(headline + WRITTEN.replace("format 6", "format 5")).failure()).isPresent();
+        assertThat(PlanText.parse(headline + WRITTEN.replace("format 9", "format 5")).failure()).isPresent();
     }
 
     @Test

@@ -17,14 +17,13 @@ class StopAtTextTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1.25s, 1250000000", "7 ms, 7000000", "0.000162146s, 162146", "2m, 120000000000",
-        "9999999h, 9223372036854775807"})
+    @CsvSource({"1.25s, 1250000000", "7 ms, 7000000", "0.000162146s, 162146", "2m, 120000000000"})
     void aNumberWithAUnitIsATime(String text, long nanos) {
         assertThat(StopAt.parse(text)).contains(new StopAt(text, NEVER, nanos, 0));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "0", "-1", "1,207", "1.25", "s", "1.s", "5 seconds", "9999999999999999999"})
+    @ValueSource(strings = {"", "0", "-1", "1,207", "1.25", "s", "1.s", "5 seconds", "9999999999999999999", "9999999h"})
     void allElseIsAMistake(String text) {
         assertThat(StopAt.parse(text)).isEmpty();
     }

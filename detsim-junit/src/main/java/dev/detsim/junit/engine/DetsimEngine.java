@@ -3,6 +3,7 @@ package dev.detsim.junit.engine;
 import dev.detsim.junit.extension.Requirements;
 import dev.detsim.runner.launch.TestHost;
 import dev.detsim.runner.launch.TestHosts;
+import dev.detsim.runner.names.StoredOptions;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +73,10 @@ public final class DetsimEngine implements TestEngine {
     /** Returns all configuration parameters. */
     public static Map<String, String> parameters(ConfigurationParameters parameters) {
         var values = new TreeMap<String, String>();
-        parameters.keySet().forEach(key -> parameters.get(key).ifPresent(value -> values.put(key, value)));
+        var stored = new TreeMap<String, String>();
+        parameters.keySet().forEach(key -> parameters.get(key)
+                .ifPresent(value -> (value.equals(System.getProperty(key)) ? values : stored).put(key, value)));
+        StoredOptions.upgrade(stored).forEach(values::putIfAbsent);
         return values;
     }
 }

@@ -65,7 +65,7 @@ public final class KeptPlans {
         }
         var corpus = options.get("detsim.corpus").map(Path::of).orElse(DEFAULT_CORPUS);
         boolean isShard = options.get("detsim.results").isPresent()
-                && options.get("detsim.shard").or(() -> options.get("detsim.unit")).filter("merge"::equalsIgnoreCase)
+                && options.get("detsim.shard").filter("merge"::equalsIgnoreCase)
                         .isEmpty();
         if (isShard || options.get("detsim.seed").isPresent() || !Files.isDirectory(corpus)) {
             return List.of();

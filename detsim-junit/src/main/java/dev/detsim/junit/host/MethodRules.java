@@ -2,11 +2,11 @@ package dev.detsim.junit.host;
 
 import dev.detsim.core.race.RaceRules;
 import dev.detsim.core.symptom.SymptomRules;
+import dev.detsim.core.trace.Durations;
 import dev.detsim.junit.Simulation;
 import dev.detsim.junit.engine.Annotations;
 import dev.detsim.junit.engine.Jupiter;
 import dev.detsim.junit.engine.SimulatedTest;
-import dev.detsim.runner.option.Durations;
 import dev.detsim.runner.option.Form;
 import dev.detsim.runner.option.Searches;
 import java.lang.reflect.Method;

@@ -18,12 +18,12 @@ import dev.detsim.junit.extension.CoverageCheck;
 import dev.detsim.junit.extension.InputSurvey;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings;
+import dev.detsim.runner.plan.Defaults;
+import dev.detsim.runner.plan.PropertyRules;
+import dev.detsim.runner.plan.Surroundings;
 import dev.detsim.runner.sweep.Seeds;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.sweep.Tally;
-import dev.detsim.runner.trial.Defaults;
-import dev.detsim.runner.trial.PropertyRules;
-import dev.detsim.runner.trial.Surroundings;
 import java.util.Map;
 import java.util.Optional;
 

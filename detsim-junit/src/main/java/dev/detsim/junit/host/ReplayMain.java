@@ -1,10 +1,9 @@
 package dev.detsim.junit.host;
 
-import dev.detsim.junit.Simulation;
 import dev.detsim.junit.engine.SimulatedTest;
 import dev.detsim.runner.jvm.ReplayOrder;
 import dev.detsim.runner.launch.TestHost;
-import dev.detsim.runner.trial.Surroundings;
+import dev.detsim.runner.plan.Surroundings;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,8 +1,8 @@
 package dev.detsim.junit.suite;
 
+import dev.detsim.runner.coverage.Check;
+import dev.detsim.runner.finding.KnownFailure;
 import dev.detsim.runner.search.TestIndex;
-import dev.detsim.runner.verdict.Check;
-import dev.detsim.runner.verdict.KnownFailure;
 import dev.detsim.runner.verdict.TestOutcome;
 import dev.detsim.runner.verdict.TestRecord;
 import dev.detsim.runner.verdict.TestResult;

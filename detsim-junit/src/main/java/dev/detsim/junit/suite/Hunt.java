@@ -2,10 +2,12 @@ package dev.detsim.junit.suite;
 
 import dev.detsim.Simulator;
 import dev.detsim.core.race.RaceRules;
+import dev.detsim.runner.coverage.Check;
 import dev.detsim.runner.jvm.PlainJvm;
-import dev.detsim.runner.phase.OrderPhase;
+import dev.detsim.runner.plan.Defaults;
 import dev.detsim.runner.report.FailureCategory;
 import dev.detsim.runner.report.HuntTable;
+import dev.detsim.runner.search.OrderReplay;
 import dev.detsim.runner.search.TestIndex;
 import dev.detsim.runner.session.SubjectRunner;
 import dev.detsim.runner.session.TestSession;
@@ -13,8 +15,6 @@ import dev.detsim.runner.session.TimeBudget;
 import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.sweep.RealClocks;
 import dev.detsim.runner.sweep.Tally;
-import dev.detsim.runner.trial.Defaults;
-import dev.detsim.runner.verdict.Check;
 import dev.detsim.runner.verdict.TestRecord;
 import dev.detsim.runner.verdict.TestResult;
 import java.time.Duration;
@@ -90,7 +90,7 @@ final class Hunt {
         }
         for (var seen : order.takeFailingRuns(suite)) {
             if (!hasFailed(session.soFar().records(), seen.suite().tests())) {
-                session.runInOrder(seen.suite(), ENDLESS, new OrderPhase(1, Optional.of(seen.probe())));
+                session.runInOrder(seen.suite(), ENDLESS, new OrderReplay(1, Optional.of(seen.probe())));
             }
         }
     }
@@ -98,7 +98,7 @@ final class Hunt {
     /** One of these tests may reset the state on which the later ones depend, so those that pass run again without it. */
     private void runInOrder(TestSession session, SuiteClass suite) {
         var record = session.runInOrder(suite, ENDLESS,
-                new OrderPhase(suite.orderDependence().isPresent() ? SEEDS_TO_SEE : SEEDS_OF_RACE, Optional.empty()));
+                new OrderReplay(suite.orderDependence().isPresent() ? SEEDS_TO_SEE : SEEDS_OF_RACE, Optional.empty()));
         var rest = suite.tests().stream().filter(test -> !hasFailed(List.of(record), List.of(test))).toList();
         if (!rest.isEmpty() && rest.size() < suite.tests().size()) {
             runInOrder(session, suite.selecting(rest));
@@ -106,7 +106,7 @@ final class Hunt {
     }
 
     private static boolean hasFailed(List<TestRecord> records, List<String> tests) {
-        return records.stream().flatMap(record -> record.findings().stream())
+        return records.stream().flatMap(record -> record.findings().failingRuns().stream())
                 .flatMap(finding -> finding.failures().keySet().stream())
                 .anyMatch(id -> tests.stream().anyMatch(test -> TestIndex.areRelated(id, test)));
     }

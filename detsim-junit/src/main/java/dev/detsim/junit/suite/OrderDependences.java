@@ -2,21 +2,21 @@ package dev.detsim.junit.suite;
 
 import dev.detsim.EscapeError;
 import dev.detsim.RunResult;
+import dev.detsim.runner.coverage.Check;
+import dev.detsim.runner.coverage.Coverage;
+import dev.detsim.runner.coverage.StopReason;
 import dev.detsim.runner.executor.Refusals;
-import dev.detsim.runner.identity.FailureIdentity;
-import dev.detsim.runner.phase.OrderPhase;
+import dev.detsim.runner.finding.FailureIdentity;
+import dev.detsim.runner.plan.Defaults;
 import dev.detsim.runner.search.Dependence;
+import dev.detsim.runner.search.OrderReplay;
 import dev.detsim.runner.search.OrderSearch;
 import dev.detsim.runner.search.TestIndex;
 import dev.detsim.runner.search.TestRuns;
 import dev.detsim.runner.session.Probes;
 import dev.detsim.runner.session.SubjectRunner;
 import dev.detsim.runner.sweep.FailureKind;
-import dev.detsim.runner.sweep.StopReason;
 import dev.detsim.runner.sweep.Tally;
-import dev.detsim.runner.trial.Defaults;
-import dev.detsim.runner.verdict.Check;
-import dev.detsim.runner.verdict.Coverage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -50,11 +50,11 @@ final class OrderDependences implements TestRuns {
     private final Map<List<Object>, Failed> failingRuns = new LinkedHashMap<>();
     private StopReason status = StopReason.COMPLETE;
 
-    private record Failed(String name, List<String> before, OrderPhase.Probe probe) {
+    private record Failed(String name, List<String> before, OrderReplay.Probe probe) {
     }
 
     /** A run of the search, and the subject that has the same order up to the failed test. */
-    record FailingRun(SuiteClass suite, OrderPhase.Probe probe) {
+    record FailingRun(SuiteClass suite, OrderReplay.Probe probe) {
     }
 
     OrderDependences(List<SuiteClass> classes, SubjectRunner runner, Defaults defaults) {
@@ -113,12 +113,12 @@ final class OrderDependences implements TestRuns {
                         || Refusals.reason(subject, thrown).isPresent())
                 .isEmpty())
                 .forEach(test -> note(subject.names(), test.getKey(),
-                        new OrderPhase.Probe(probe.plan(), probe.run().of(test.getKey()))));
+                        new OrderReplay.Probe(probe.plan(), probe.run().of(test.getKey()))));
         return probe.run();
     }
 
     /** Keeps the shortest order for each way in which a test has failed. */
-    private void note(List<String> order, String id, OrderPhase.Probe probe) {
+    private void note(List<String> order, String id, OrderReplay.Probe probe) {
         if (Tally.hasFailed(probe.run())) {
             var affected = index.names(test -> TestIndex.areRelated(id, test));
             order.stream().filter(affected::contains).findFirst()

@@ -101,9 +101,9 @@ class FileNamesTest {
     @Test
     void eachTestKeepsItsOwnResults() {
         bench.parameters
-                .putAll(Map.of("detsim.units", "1", "detsim.unit", "0", "detsim.results", directory.toString()));
+                .putAll(Map.of("detsim.shards", "1", "detsim.shard", "0", "detsim.results", directory.toString()));
         bench.run(selectClass(Names.class));
-        bench.parameters.put("detsim.unit", "merge");
+        bench.parameters.put("detsim.shard", "merge");
         var failures = bench.run(selectClass(Names.class)).testEvents().failed().list();
         assertThat(failures).hasSize(TESTS).allMatch(event -> event.toString().contains("seed 0 failed: "));
     }

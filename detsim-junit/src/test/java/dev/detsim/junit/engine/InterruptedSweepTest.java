@@ -75,7 +75,8 @@ class InterruptedSweepTest {
     }
 
     private void assertBothFailuresAreKnown() throws IOException {
-        assertThat(report).contains(UNFINISHED, "\"failed\": [\"" + TEST + "\"]", "\"seed\": 7", "\"seed\": 8");
+        assertThat(report).contains(UNFINISHED, "\"seed\": 7", "\"seed\": 8")
+                .containsIgnoringWhitespaces("\"failed\": [\"" + TEST + "\"]");
         assertThat(TestReportsTest.mistakes(TestReportsTest.strict(), report)).isEmpty();
         assertThat(console).contains("seed 7 failed: ", "seed 8 failed: ");
     }
@@ -93,12 +94,12 @@ class InterruptedSweepTest {
     @Tag("slow")
     @Test
     void theReportOfAUnitStaysUnfinishedUntilTheMerge() throws IOException {
-        bench.parameters.putAll(Map.of("detsim.units", "1", "detsim.unit", "0", "detsim.results",
+        bench.parameters.putAll(Map.of("detsim.shards", "1", "detsim.shard", "0", "detsim.results",
                 directory.resolve("results").toString()));
         run("failsFromSevenOn");
         assertBothFailuresAreKnown();
         assertThat(read()).contains(UNFINISHED);
-        bench.parameters.put("detsim.unit", "merge");
+        bench.parameters.put("detsim.shard", "merge");
         run("failsFromSevenOn");
         assertThat(read()).doesNotContain(UNFINISHED).contains("\"seed\": 9");
     }

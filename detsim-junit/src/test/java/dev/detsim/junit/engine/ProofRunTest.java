@@ -93,6 +93,6 @@ class ProofRunTest {
         bench.parameters.put("detsim.prove", directory.resolve("report.json").toString());
         assertThat(bench.run(selectClass(Changed.class)).testEvents().failed().list()).singleElement().asString()
                 .contains(
-                        "expected a report written by detsim.report, but the file is invalid (line 1: expected a value");
+                        "expected a report written by detsim.report, but the file is invalid (expected valid JSON at line 1");
     }
 }

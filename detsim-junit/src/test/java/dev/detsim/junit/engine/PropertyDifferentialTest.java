@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.detsim.junit.host.ReplayMain;
 import dev.detsim.junit.host.SimulationHost;
 import dev.detsim.runner.jvm.SeedProcesses;
-import dev.detsim.runner.trial.Surroundings;
+import dev.detsim.runner.plan.Surroundings;
 import dev.detsim.tests.composed.PropertyModes;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

@@ -4,7 +4,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMetho
 
 import dev.detsim.junit.host.ReplayMain;
 import dev.detsim.junit.host.SimulationHost;
-import dev.detsim.runner.trial.Surroundings;
+import dev.detsim.runner.plan.Surroundings;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The file of {@code detsim.report}. */
 class TestReportsTest {
     private static final Path SCHEMA =
-            Path.of("../detsim-runner/src/main/resources/dev/detsim/runner/report-1.schema.json");
+            Path.of("../detsim-runner/src/main/resources/dev/detsim/runner/report-2.schema.json");
     @TempDir
     private Path directory;
 
@@ -39,7 +39,8 @@ class TestReportsTest {
         return report.replaceFirst("(\"detsim\": )\"[^\"]+\"", "$1\"#\"")
                 .replaceAll("(?<=\"module\": \")[^\"]*(?=detsim-junit)", "")
                 .replaceAll("(\"began\": )\"[^\"]+\"", "$1\"#\"").replaceAll("(\"seconds\": )[0-9.]+", "$1#")
-                .replaceAll("(\"(detsim.report|fingerprint|report)\": )\"[^\"\\\\]*+(\\\\.[^\"\\\\]*+)*+\"", "$1\"#\"")
+                .replaceAll("(\"(detsim.report|fingerprint|report|plan)\": )\"[^\"\\\\]*+(\\\\.[^\"\\\\]*+)*+\"",
+                        "$1\"#\"")
                 .replaceAll("(\"at\": \\[)\\s*(\"[^\"]+\")[^]]*", "$1$2")
                 // A sweep's warnings name the classes that other tests of this JVM have loaded.
                 .replaceAll(
@@ -66,17 +67,10 @@ class TestReportsTest {
         assertThat(mistakes(strict(), report)).isEmpty();
     }
 
-    /** What somebody kept is read by the tools of today. */
-    @Test
-    void theSchemaAllowsWhatItAlwaysHas() throws IOException {
-        var kept = Path.of("../verification/runner-tests/src/test/resources/kept/format-1/report.json");
-        assertThat(mistakes(Files.readString(SCHEMA), Files.readString(kept))).isEmpty();
-    }
-
     @Test
     void theSchemaFindsWhatIsMissingAndWhatItDoesNotDescribe() throws IOException {
         var report = report("failsFromSevenOn");
-        assertThat(mistakes(strict(), report.replace("\"seed\": 7", "\"sead\": 7"))).hasSize(2);
+        assertThat(mistakes(strict(), report.replace("\"seed\": 7", "\"sead\": 7"))).hasSize(4);
         assertThat(mistakes(Files.readString(SCHEMA), report.replace("\"failed\"", "\"broken\""))).isNotEmpty();
     }
 

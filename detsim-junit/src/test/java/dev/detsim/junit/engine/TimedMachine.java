@@ -6,7 +6,7 @@ import dev.detsim.core.plan.RunPlan;
 import dev.detsim.junit.host.ReplayMain;
 import dev.detsim.junit.host.SimulationHost;
 import dev.detsim.runner.jvm.Replays;
-import dev.detsim.runner.trial.Surroundings;
+import dev.detsim.runner.plan.Surroundings;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

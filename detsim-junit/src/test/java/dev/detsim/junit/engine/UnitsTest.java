@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
 import dev.detsim.RunResult;
-import dev.detsim.runner.json.JsonReader;
+import dev.detsim.runner.json.Json;
 import dev.detsim.tests.junit.Samples;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,7 +75,7 @@ class UnitsTest {
     void eachJobRecordsItsEventsAsJsonLines() throws IOException {
         new Job("1").run("failsFromSevenOn");
         var events = Files.readAllLines(parent.resolve("results/shard-1.jsonl")).stream()
-                .map(line -> (Map<?, ?>) JsonReader.read(line)).toList();
+                .map(line -> (Map<?, ?>) Json.read(line)).toList();
         assertThat(events).extracting(event -> event.get("shard") + " " + event.get("status") + " " + event.get("seed"))
                 .containsExactly("1 seed-failed 7", "1 done null");
         assertThat(events)
@@ -134,11 +134,11 @@ class UnitsTest {
     }
 
     @Test
-    void shardsMergeWhicheverNamesTheirJobsUsed() {
+    void shardsMergeWhicheverWayTheirJobsGotTheOptions() {
         IntStream.range(0, 4).forEach(shard -> {
             var job = whole();
-            job.bench.environment.putAll(Map.of("DETSIM_UNITS", "4", "DETSIM_UNIT", Integer.toString(shard),
-                    "DETSIM_RESULTS", parent.resolve("results").toString(), "DETSIM_HOLD_UPS", "drawn"));
+            job.bench.environment.putAll(Map.of("DETSIM_SHARDS", "4", "DETSIM_SHARD", Integer.toString(shard),
+                    "DETSIM_RESULTS", parent.resolve("results").toString(), "DETSIM_DELAYS", "random"));
             assertThat(job.run("passes")).isEmpty();
         });
         var merged = new Job("merge");

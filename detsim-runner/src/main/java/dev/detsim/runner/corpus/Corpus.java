@@ -197,7 +197,7 @@ public final class Corpus {
         }
     }
 
-    /** Compares the parsed plans, so that comments, deprecated keywords and the wording of the failure make no difference. */
+    /** Compares the parsed plans, so that comments, older keywords and the wording of the failure make no difference. */
     private static boolean isSamePlan(String kept, String added) {
         try {
             return PlanText.parse(kept).stating(Optional.empty())

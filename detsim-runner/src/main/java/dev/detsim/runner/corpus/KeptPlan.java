@@ -1,19 +1,20 @@
 package dev.detsim.runner.corpus;
 
+import dev.detsim.ErrorHandlingError;
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.PlanText;
+import dev.detsim.core.trace.HandlingBug;
 import dev.detsim.runner.command.Shell;
-import dev.detsim.runner.identity.FailureIdentity;
-import dev.detsim.runner.identity.HandlingFailures;
+import dev.detsim.runner.finding.FailureIdentity;
+import dev.detsim.runner.finding.Occurrence;
 import dev.detsim.runner.jvm.Replays;
 import dev.detsim.runner.option.Mode;
+import dev.detsim.runner.plan.Trial;
 import dev.detsim.runner.report.Explanation;
 import dev.detsim.runner.report.Failure;
 import dev.detsim.runner.report.FailureFiles;
 import dev.detsim.runner.report.Plain;
 import dev.detsim.runner.shrink.Reduction;
-import dev.detsim.runner.trial.Trial;
-import dev.detsim.runner.verdict.Finding;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -31,8 +32,8 @@ public final class KeptPlan {
      *
      * @param unshrunk the plan to save if there is no minimal one
      */
-    public static Explanation offer(Trial trial, Finding finding, Explanation explanation, String unshrunk) {
-        if (trial.settings().files().corpus().isPresent() || finding.origin() instanceof Finding.Saved
+    public static Explanation offer(Trial trial, Occurrence finding, Explanation explanation, String unshrunk) {
+        if (trial.settings().files().corpus().isPresent() || finding.origin() instanceof Occurrence.Saved
                 || explanation.first().steps() == 0) {
             return explanation;
         }
@@ -52,10 +53,9 @@ public final class KeptPlan {
     }
 
     /** One test can drive the main code into several bugs. */
-    private static String nameOf(Finding finding, Explanation explanation) {
+    private static String nameOf(Occurrence finding, Explanation explanation) {
         return finding.nameOf(explanation.test())
-                + explanation.first().failure().filter(_ -> HandlingFailures.ended(explanation.first()))
-                        .map(HandlingFailures::placeOf)
+                + explanation.first().failure().flatMap(ErrorHandlingError::bugOf).map(HandlingBug::place)
                         .map(place -> "." + place.getMethodName() + place.getLineNumber()).orElse("");
     }
 

@@ -2,21 +2,23 @@ package dev.detsim.runner.executor;
 
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.Limit;
+import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.plan.Printing;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.world.diagnostics.HeapWatch;
+import dev.detsim.runner.coverage.Check;
 import dev.detsim.runner.executor.LimitExperiment.Outcome;
-import dev.detsim.runner.identity.FailureKey;
+import dev.detsim.runner.finding.EntryId;
+import dev.detsim.runner.finding.FailureKey;
 import dev.detsim.runner.jvm.PlainJvm;
 import dev.detsim.runner.jvm.PlainJvm.Setup;
+import dev.detsim.runner.plan.Trial;
+import dev.detsim.runner.plan.UndisturbedRun;
 import dev.detsim.runner.sweep.FailureKind;
 import dev.detsim.runner.sweep.LostSeed;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.sweep.Sweep;
-import dev.detsim.runner.trial.Trial;
-import dev.detsim.runner.trial.UndisturbedRun;
-import dev.detsim.runner.verdict.Check;
 import dev.detsim.runner.verdict.Evidence;
 import dev.detsim.runner.verdict.Refusal;
 import java.time.Duration;
@@ -55,6 +57,7 @@ final class ControlRuns implements Controls {
     private final RunTarget target;
     private final Check check;
     private final Map<String, Boolean> canPass = new ConcurrentHashMap<>();
+    private final Map<Long, Set<EntryId>> undisturbed = new ConcurrentHashMap<>();
     private final Map<Failure, Optional<String>> limits = new HashMap<>();
     private final Map<Failure, Optional<String>> upgrades = new HashMap<>();
     private final Set<String> withHeldReferent = new HashSet<>();
@@ -83,6 +86,16 @@ final class ControlRuns implements Controls {
                         .anyMatch(run -> run.tests().containsKey(test) && run.of(test).passed()));
     }
 
+    /** A saved plan can also choose what a power failure loses. */
+    @Override
+    public Set<EntryId> undisturbedFailures(long seed) {
+        return undisturbed.computeIfAbsent(seed, _ -> {
+            var options = UndisturbedRun.of(options(seed));
+            var plan = options.plan().with(options.plan().settings().without(PlanSettings.Option.DISKSTATES));
+            return runs.context().triage().failuresIn(target.run(runs.limited(options.planned(plan))));
+        });
+    }
+
     /** A search fails a test with its own plans, so the cheap first look is at the seed without them. */
     @Override
     public synchronized Optional<String> limitBehind(RunResult run, String test) {
@@ -95,7 +108,7 @@ final class ControlRuns implements Controls {
             };
             var experiment = new LimitExperiment(seeds, Sweep.isStuck(run) || HeapWatch.isCauseOf(thrown));
             boolean isCandidate =
-                    check == Check.SEEDS ? experiment.passesWithoutLimits() : experiment.failsUndisturbed();
+                    check.isSweep() ? experiment.passesWithoutLimits() : experiment.failsUndisturbed();
             return (isCandidate ? experiment.cause() : Optional.<String>empty())
                     .or(() -> Optional.of(HELD_REFERENT).filter(_ -> awaitsHeldReferent(run, test, thrown)));
         }));

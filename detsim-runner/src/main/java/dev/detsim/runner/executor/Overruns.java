@@ -33,29 +33,55 @@ public final class Overruns {
     private static final int SMALLEST_PART = 20;
     private static final int LARGEST_PART = 3;
 
+    /** A case for an oracle is cut off after this real time, or after a multiple of the time that its test needs without an error. */
+    private static final Duration LEAST_TIME_OF_CASE = Duration.ofSeconds(5);
+    private static final int CASE_FACTOR = 5;
+    /** The further real time of a case in which a service has to catch up. */
+    private static final Duration TIME_TO_CATCH_UP = Duration.ofSeconds(20);
+    /** A run that lists the calls of a class or of a test gets one of so many parts of the remaining budget. */
+    private static final int CLASS_SHARES = 8;
+    private static final int TEST_SHARES = 24;
+
     private Overruns() {
     }
 
-    /** Returns the options of a run that starts now, given the real time of a usual run. A person may hold a run in a debugger. */
+    /** Returns the options of a run that starts now, given the real time of a usual run. */
     public static RunOptions limited(RunOptions options, Deadline deadline, Duration usual) {
-        if (!deadline.isSet() || Worlds.isDebugged()) {
+        if (!deadline.isSet()) {
             return options;
         }
         var real =
                 Collections.max(List.of(OVERRUN, deadline.remaining().plus(OVERRUN), usual.multipliedBy(USUAL_RUNS)));
-        return options.cutOffAfter(new CutOff(Deadline.NONE.remaining(), real));
+        return after(options, real);
     }
 
     /** Does the same for a run that may take only a part of the whole time: a twentieth, or up to a third if usual runs need that. */
     static RunOptions limitedToPart(RunOptions options, Deadline deadline, Duration usual) {
-        if (!deadline.isSet() || Worlds.isDebugged()) {
+        if (!deadline.isSet()) {
             return options;
         }
         long whole = deadline.length().toNanos();
         var part =
                 Duration.ofNanos(Math.clamp(USUAL_RUNS * usual.toNanos(), whole / SMALLEST_PART, whole / LARGEST_PART));
         var real = Collections.min(List.of(part, deadline.remaining().plus(OVERRUN)));
-        return options.cutOffAfter(new CutOff(Deadline.NONE.remaining(), Collections.max(List.of(OVERRUN, real))));
+        return after(options, Collections.max(List.of(OVERRUN, real)));
+    }
+
+    /** Returns the options of a case for an oracle. It is limited even without a budget, because an injected error can start an endless loop. */
+    public static RunOptions limitedCase(RunOptions options, Duration usual, boolean catchesUp) {
+        return after(options, Collections.max(List.of(LEAST_TIME_OF_CASE, usual.multipliedBy(CASE_FACTOR)))
+                .plus(catchesUp ? TIME_TO_CATCH_UP : Duration.ZERO));
+    }
+
+    /** Returns the options of a run that lists calls, so that a slow test cannot use up the time of all others. It gets at least {@code warmUp}. */
+    public static RunOptions limitedListing(RunOptions options, Deadline deadline, Duration warmUp, boolean isOfClass) {
+        return !deadline.isSet() ? options : after(options,
+                Collections.max(List.of(OVERRUN, warmUp, deadline.share(isOfClass ? CLASS_SHARES : TEST_SHARES))));
+    }
+
+    /** A person may hold a run in a debugger. */
+    private static RunOptions after(RunOptions options, Duration real) {
+        return Worlds.isDebugged() ? options : options.cutOffAfter(new CutOff(Deadline.NONE.remaining(), real));
     }
 
     /** Returns the name and the stack of the busiest thread, if a cut-off has ended the run. */

@@ -8,14 +8,14 @@ import dev.detsim.runner.jvm.ForkedClocks;
 import dev.detsim.runner.jvm.Forks;
 import dev.detsim.runner.jvm.SeedProcesses;
 import dev.detsim.runner.option.Settings;
+import dev.detsim.runner.plan.DebuggedRun;
+import dev.detsim.runner.plan.PlannedRun;
+import dev.detsim.runner.plan.RunFiles;
+import dev.detsim.runner.plan.Trial;
 import dev.detsim.runner.report.Summary;
 import dev.detsim.runner.report.WriteNotice;
 import dev.detsim.runner.sweep.RealClocks;
 import dev.detsim.runner.sweep.SeedRunner;
-import dev.detsim.runner.trial.DebuggedRun;
-import dev.detsim.runner.trial.PlannedRun;
-import dev.detsim.runner.trial.RunFiles;
-import dev.detsim.runner.trial.Trial;
 import java.util.Optional;
 
 /** The place where the runs of a trial happen: this JVM, forked JVMs, or a JVM with a debugger. */

@@ -2,10 +2,17 @@ package dev.detsim.runner.executor;
 
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.RunOptions;
-import dev.detsim.runner.identity.FailureIdentity;
+import dev.detsim.runner.coverage.Check;
+import dev.detsim.runner.coverage.Coverage;
+import dev.detsim.runner.coverage.StopReason;
+import dev.detsim.runner.finding.Bug;
+import dev.detsim.runner.finding.FailureIdentity;
+import dev.detsim.runner.finding.Occurrence;
+import dev.detsim.runner.finding.Triggers;
 import dev.detsim.runner.jvm.Conditions;
 import dev.detsim.runner.jvm.Forks;
 import dev.detsim.runner.jvm.SeedProcess;
+import dev.detsim.runner.plan.Trial;
 import dev.detsim.runner.report.Figures;
 import dev.detsim.runner.report.Plain;
 import dev.detsim.runner.report.Progress;
@@ -13,14 +20,9 @@ import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.sweep.OrderedPool;
 import dev.detsim.runner.sweep.RealClocks;
 import dev.detsim.runner.sweep.SeedRunner;
-import dev.detsim.runner.sweep.StopReason;
 import dev.detsim.runner.sweep.Sweep;
 import dev.detsim.runner.sweep.SweepResult;
-import dev.detsim.runner.trial.Trial;
-import dev.detsim.runner.verdict.Check;
-import dev.detsim.runner.verdict.Coverage;
 import dev.detsim.runner.verdict.Evidence;
-import dev.detsim.runner.verdict.Finding;
 import dev.detsim.runner.verdict.Refusal;
 import dev.detsim.runner.verdict.TestRecord;
 import java.time.Duration;
@@ -28,17 +30,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
-import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
-import org.opentest4j.TestAbortedException;
 
 /**
  * Executes the runs of one check. It owns their JVMs, the workers, the deadline and the progress lines. Each run is classified once by the
@@ -50,36 +47,16 @@ public final class Runs implements AutoCloseable {
 
     private final RunContext context;
     private final Trial trial;
-    private final State state;
+    private final SearchState state;
     private final RunTarget target;
     private final ControlRuns controls;
 
-    /** The state of a check, which may run several trials. */
-    private static final class State {
-        private final Check check;
-        private final Supplier<Deadline> deadline;
-        private final int earlierFailures;
-        private volatile StopReason stop = StopReason.COMPLETE;
-        private volatile Optional<String> refusal = Optional.empty();
-        /** The name of a run that was cut off. */
-        private volatile Optional<String> cutOff = Optional.empty();
-        /** The real time of the longest run without a cut-off time. */
-        private final AtomicLong longestNanos = new AtomicLong();
-        private @Nullable Deadline nextLine;
-
-        State(Check check, Supplier<Deadline> deadline, int earlierFailures) {
-            this.check = check;
-            this.deadline = deadline;
-            this.earlierFailures = earlierFailures;
-        }
-    }
-
     /** Creates the executor of a check. */
     public Runs(RunContext context, Trial trial, Check check, Supplier<Deadline> deadline) {
-        this(context, trial, new State(check, deadline, context.record().failures()), Integer.MAX_VALUE);
+        this(context, trial, new SearchState(check, deadline, context.record()), Integer.MAX_VALUE);
     }
 
-    private Runs(RunContext context, Trial trial, State state, int mostJvms) {
+    private Runs(RunContext context, Trial trial, SearchState state, int mostJvms) {
         this.context = context;
         this.trial = trial;
         this.state = state;
@@ -137,15 +114,37 @@ public final class Runs implements AutoCloseable {
      * Makes one run and records it. Any thread may call this method.
      *
      * @param order  the position of the run in its search
-     * @param origin describes how to repeat the run, and is called only if it has failed or has a likely bug
+     * @param origin describes how to repeat the run, and is called only if it has failed or has a notice
      */
-    public RunOutcome run(RunOptions options, int order, Function<RunResult, Finding.Origin> origin) {
+    public RunOutcome run(RunOptions options, int order, Function<RunResult, Occurrence.Origin> origin) {
         return add(tryOut(options), order, origin);
     }
 
     /** Makes a run without recording it: one that repeats a recorded failure, or one that the caller will {@link #add}. */
     public RunOutcome tryOut(RunOptions options) {
-        return classify(options, unclassified(options));
+        return tryOut(options, Triggers.NONE);
+    }
+
+    /** Does the same for a case whose baseline entry may depend on its faults. */
+    public RunOutcome tryOut(RunOptions options, Triggers triggers) {
+        return context.triage().classify(trial.subject(), options, unclassified(options), controls, triggers);
+    }
+
+    /** Makes a run of any trial for an oracle, whose result the search reads itself. The run is counted, and has no other effect on the test. */
+    public RunResult probe(Trial other, RunOptions options) {
+        try (var own = new RunTarget(other, context.jvms(), 1)) {
+            var run = own.run(options);
+            record().countRun(state.check);
+            if (run.tainted() && other.settings().execution().forks().isEmpty()) {
+                state.countLeftover();
+            }
+            return run;
+        }
+    }
+
+    /** Notes that a run has no result, because it did not end. The check then counts as cut off. */
+    public void addCutOff(String reason) {
+        state.cutOff = Optional.of(reason);
     }
 
     /** Does the same, and returns the result as the world has left it. */
@@ -163,7 +162,8 @@ public final class Runs implements AutoCloseable {
         if (!context.time().isBudgeted()) {
             return options;
         }
-        return state.check.limitsEachRun() ? Overruns.limitedToPart(options, deadline, Duration.ofNanos(usual))
+        return state.check.has(Check.Trait.LIMITS_EACH_RUN)
+                ? Overruns.limitedToPart(options, deadline, Duration.ofNanos(usual))
                 : Overruns.limited(options, deadline, Duration.ofNanos(usual));
     }
 
@@ -183,11 +183,12 @@ public final class Runs implements AutoCloseable {
      *
      * @return the run's name, and a line that says how to repeat it; empty unless it was cut off
      */
-    public Optional<String> reportCutOff(RunOutcome outcome, String name, Supplier<Optional<Finding.Origin>> origin) {
+    public Optional<String> reportCutOff(RunOutcome outcome, String name,
+            Supplier<Optional<Occurrence.Origin>> origin) {
         return outcome.cutOff().map(thread -> {
-            state.cutOff = Optional.of(name);
+            addCutOff(name + " did not end within detsim.budget");
             var run = outcome.run();
-            String repeat = origin.get().map(own -> new Finding(state.check, trial.subject(), 0, own, run, Map.of()))
+            String repeat = origin.get().map(own -> new Occurrence(state.check, trial.subject(), 0, own, run, Map.of()))
                     .map(finding -> "reproduce: " + context.log().commandFor(finding))
                     .orElse("To repeat it, run the search without detsim.budget");
             trial.warn(Plain.text("""
@@ -199,74 +200,64 @@ public final class Runs implements AutoCloseable {
     }
 
     /** Repeats the trial's only run with its files, for a report. Its output goes where that of a sweep would. */
-    public RunOutcome show() {
+    public RunOutcome show(Occurrence failed) {
         var options = trial.plan().options(trial.plan().seeds().at(0)).shown(target.printingOfSweep());
-        return classify(options, target.visible().run(options, trial.body()));
+        return context.triage().repeating(failed).classify(trial.subject(), options,
+                target.visible().run(options, trial.body()), controls, Triggers.NONE);
     }
 
     /** Classifies a run that was made in a special JVM. */
     public RunOutcome classify(RunOptions options, RunResult run) {
-        return context.triage().classify(trial.subject(), options, run, controls);
+        return context.triage().classify(trial.subject(), options, run, controls, Triggers.NONE);
     }
 
     /** Records the run of a seed. */
     public RunOutcome addSeed(RunOptions options, RunResult run) {
-        return add(classify(options, run), 0, _ -> new Finding.Seed(options.plan()));
+        return add(classify(options, run), 0, _ -> new Occurrence.Seed(options.plan()));
     }
 
     /** Records a classified run, unless it was only cut off, and returns it. The other parameters are those of {@link #run}. */
-    public RunOutcome add(RunOutcome outcome, int order, Function<RunResult, Finding.Origin> origin) {
-        if (outcome.cutOff().isPresent() && !state.check.limitsEachRun() && !isCanceled()) {
+    public RunOutcome add(RunOutcome outcome, int order, Function<RunResult, Occurrence.Origin> origin) {
+        if (outcome.cutOff().isPresent() && !state.check.has(Check.Trait.LIMITS_EACH_RUN) && !isCanceled()) {
             state.stop = StopReason.OUT_OF_TIME;
         }
         if (outcome.kind() == RunOutcome.Kind.CUT_OFF) {
             return outcome;
         }
         var run = outcome.run();
+        if (run.tainted() || Sweep.isStuck(run)) {
+            state.isHarmed = true;
+        }
         record().countRun(state.check);
-        addEvidence(outcome);
+        state.addEvidence(outcome);
         outcome.known().forEach(known -> record().add(state.check, known, 1));
         outcome.refused().values().stream().findFirst().ifPresent(reason -> refuse(outcome, reason));
-        if (state.check.isSearch()) {
+        if (state.check.has(Check.Trait.MEETS_CONDITIONS)) {
             run.counters().entrySet().stream().filter(counter -> counter.getValue() > 0).map(Map.Entry::getKey)
                     .forEach(context.counted()::add);
         }
         if (outcome.hasFailed()) {
-            var finding = new Finding(state.check, trial.subject(), order, origin.apply(run),
-                    record().failures() < Sweep.MOST_RECORDED ? run : Sweep.withoutEvents(run), outcome.failures());
-            record().add(finding);
+            var finding = new Occurrence(state.check, trial.subject(), order, origin.apply(run),
+                    record().failures() < Sweep.MOST_RECORDED ? run : Sweep.withoutEvents(run), outcome.failures(),
+                    outcome.missing());
+            record().findings().add(finding);
             context.log().add(finding);
-        } else if (!state.check.repeatsSeeds() && outcome.refused().isEmpty()) {
-            run.recording().symptoms().likelyBugs().forEach(bug -> record().add(bug,
-                    () -> new Finding(state.check, trial.subject(), order, origin.apply(run), Sweep.withoutEvents(run),
+        } else if (!state.check.has(Check.Trait.REPEATS_SEEDS) && outcome.refused().isEmpty()) {
+            run.recording().symptoms().likelyBugs().forEach(bug -> record().findings().addNotice(new Bug.Observed(bug),
+                    () -> new Occurrence(state.check, trial.subject(), order, origin.apply(run),
+                            Sweep.withoutEvents(run),
                             Map.of())));
         }
-        if (state.check.hasTypicalRuns() && outcome.kind() == RunOutcome.Kind.PASSED) {
+        if (state.check.has(Check.Trait.RUNS_SEEDS) && outcome.kind() == RunOutcome.Kind.PASSED) {
             record().passingSeeds().add(run);
         }
         return outcome;
     }
 
-    private void addEvidence(RunOutcome outcome) {
-        var run = outcome.run();
-        record().add(TestRecord.WHOLE, evidence(Optional.empty(), run.seed(), run.failure()));
-        run.tests().forEach((id, test) -> {
-            if (!outcome.ignored().contains(id)) {
-                record().add(id, evidence(Optional.of(test.about()), run.seed(), test.failure()));
-            }
-        });
-    }
-
-    private Evidence evidence(Optional<Record> about, long seed, Optional<Throwable> thrown) {
-        boolean isSweep = state.check == Check.SEEDS;
-        return new Evidence(about, isSweep, isSweep && thrown.isEmpty() ? OptionalLong.of(seed) : OptionalLong.empty(),
-                thrown.filter(TestAbortedException.class::isInstance));
-    }
-
     /** Only the sweep decides that a test runs without simulation. In any other check, a refusal makes that check incomplete. */
     private void refuse(RunOutcome outcome, String reason) {
         state.refusal = Optional.of(reason);
-        if (state.check == Check.SEEDS) {
+        if (state.check.isSweep()) {
             var tests = outcome.refused().keySet().stream().filter(test -> reason.equals(outcome.refused().get(test)))
                     .collect(Collectors.toSet());
             record().add(new Refusal(reason, Refusals.part(trial.subject(), tests), controls.kindOf(reason)));
@@ -283,14 +274,9 @@ public final class Runs implements AutoCloseable {
      * Calls {@code part} in parallel for the indexes below {@code count}, until one returns false or the check {@link #isOver}. A part before
      * the one that returned false is never left out.
      *
-     * @param progress gives the text of a progress line for the number of finished parts
+     * @param progress prints a progress line for the number of finished parts
      */
-    public void forEach(int count, IntPredicate part, IntFunction<String> progress) {
-        forEachShowing(count, part, done -> trial.say(progress.apply(done)));
-    }
-
-    /** Does the same for parts of several subjects. {@code progress} prints the line. */
-    public void forEachShowing(int count, IntPredicate part, IntConsumer progress) {
+    public void forEach(int count, IntPredicate part, IntConsumer progress) {
         var last = new AtomicInteger(count);
         try (var pool = new OrderedPool<>(count, trial.plan().parallel(), index -> {
             if (index <= last.get() && (isOver() || !part.test(index))) {
@@ -358,19 +344,34 @@ public final class Runs implements AutoCloseable {
         return state.stop != StopReason.COMPLETE;
     }
 
+    /** Returns whether a run has hung or left a thread behind, so that no further case should start. */
+    public boolean isHarmed() {
+        return state.isHarmed;
+    }
+
+    /** Returns the number of the check's failures. */
+    public int failures() {
+        return state.failures();
+    }
+
     /** Returns whether the check has found a failure. */
     public boolean hasFailed() {
-        return record().failures() > state.earlierFailures;
+        return failures() > 0;
+    }
+
+    /** Notes how much of its work the check has done, from which the closing table estimates a sufficient budget. */
+    public void addProgress(long done, long all) {
+        record().addProgress(state.check, (double) Math.max(1, done) / (double) Math.max(1, all));
+    }
+
+    /** Notes how far a shard has come with its part of the check. */
+    public void addShard(Coverage part) {
+        state.add(part);
     }
 
     /** Returns the coverage of the check, from what has happened to its runs. */
     public Coverage coverage() {
-        if (state.cutOff.isPresent() && !hasFailed() && state.stop != StopReason.CANCELED) {
-            return coverage(StopReason.CUT_OFF, state.cutOff.get() + " did not end within detsim.budget");
-        }
-        var status = hasFailed() && state.stop != StopReason.CANCELED ? StopReason.FAILED
-                : state.refusal.isPresent() && !wasStopped() ? StopReason.REFUSED : state.stop;
-        return new Coverage(state.check, status, count(), state.refusal.filter(_ -> status == StopReason.REFUSED));
+        return state.coverage();
     }
 
     /** Returns the coverage of a check that knows why it is incomplete. */

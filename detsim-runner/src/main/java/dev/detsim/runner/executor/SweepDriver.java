@@ -1,6 +1,8 @@
 package dev.detsim.runner.executor;
 
 import dev.detsim.RunResult;
+import dev.detsim.runner.coverage.StopReason;
+import dev.detsim.runner.finding.Occurrence;
 import dev.detsim.runner.report.HashFile;
 import dev.detsim.runner.report.Progress;
 import dev.detsim.runner.sweep.Deadline;
@@ -9,13 +11,11 @@ import dev.detsim.runner.sweep.Listener;
 import dev.detsim.runner.sweep.LostSeed;
 import dev.detsim.runner.sweep.RealClocks;
 import dev.detsim.runner.sweep.SeedRunner;
-import dev.detsim.runner.sweep.StopReason;
 import dev.detsim.runner.sweep.Sweep;
 import dev.detsim.runner.sweep.SweepPlan;
 import dev.detsim.runner.sweep.SweepResult;
 import dev.detsim.runner.sweep.Tally;
 import dev.detsim.runner.sweep.TimeShare;
-import dev.detsim.runner.verdict.Finding;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -83,7 +83,7 @@ final class SweepDriver implements Sweep.Control, Listener {
         }
         var options = runs.trial().plan().options(run.seed());
         var outcome = runs.addSeed(options, run);
-        runs.reportCutOff(outcome, "seed " + run.seed(), () -> Optional.of(new Finding.Seed(options.plan())));
+        runs.reportCutOff(outcome, "seed " + run.seed(), () -> Optional.of(new Occurrence.Seed(options.plan())));
         if (outcome.kind() == RunOutcome.Kind.KNOWN && Tally.isAborted(outcome.run())) {
             known++;
         }

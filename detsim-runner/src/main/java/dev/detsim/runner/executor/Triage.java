@@ -12,19 +12,22 @@ import dev.detsim.core.symptom.Symptoms;
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.HandlingBug;
 import dev.detsim.core.trace.Recording;
-import dev.detsim.runner.baseline.Baseline;
-import dev.detsim.runner.baseline.BaselineEntry;
 import dev.detsim.runner.field.FailurePaths;
-import dev.detsim.runner.identity.FailureIdentity;
-import dev.detsim.runner.identity.FailurePart;
-import dev.detsim.runner.identity.HandlingFailures;
+import dev.detsim.runner.finding.Baseline;
+import dev.detsim.runner.finding.BaselineEntry;
+import dev.detsim.runner.finding.EntryId;
+import dev.detsim.runner.finding.FailureIdentity;
+import dev.detsim.runner.finding.FailurePart;
+import dev.detsim.runner.finding.FailureProfile;
+import dev.detsim.runner.finding.KnownFailure;
+import dev.detsim.runner.finding.Occurrence;
+import dev.detsim.runner.finding.Triggers;
 import dev.detsim.runner.sweep.DataRaceError;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.sweep.Sweep;
-import dev.detsim.runner.verdict.Finding;
-import dev.detsim.runner.verdict.KnownFailure;
 import dev.detsim.runner.verdict.TestRecord;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -32,13 +35,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.opentest4j.TestAbortedException;
 
 /**
  * Classifies runs. It holds all the rules by which a failure does not count:
  *
  * <ul>
- * <li>The baseline excuses it, and every exception that it suppresses.
+ * <li>The baseline excuses it, and every exception that it suppresses, under the {@linkplain EntryId conditions} that it has needed.
  * <li>It is a refusal, or comes after one in the same run and may be its consequence.
  * <li>{@linkplain Controls Experiments} show that a limit of the simulation or an upgrade causes it. That counts as a refusal.
  * <li>It is the error with which a budget has {@linkplain Overruns cut off} the run.
@@ -51,35 +56,27 @@ import org.opentest4j.TestAbortedException;
  */
 public record Triage(Subject selection, Baseline baseline, FailureIdentity identity) {
     /** Classifies a run of a subject. */
-    public RunOutcome classify(Subject subject, RunOptions options, RunResult run, Controls controls) {
-        return new Run(this, subject, run, controls).outcome(options);
+    public RunOutcome classify(Subject subject, RunOptions options, RunResult run, Controls controls,
+            Triggers triggers) {
+        return new Run(this, subject, run, controls, triggers).outcome(options);
     }
 
-    /** Returns the parts of a test's failure that the baseline does not excuse; none if no entry can excuse it. */
-    public List<FailurePart> missingParts(Finding finding, String test) {
-        var thrown = finding.failureOf(test);
-        var name = HandlingFailures.ownerOf(thrown, finding.nameOf(test));
-        return !canBeExcused(finding.run()) ? List.of()
-                : identity.parts(name, test, thrown, finding.symptomsOf(test)).stream()
-                        .filter(part -> excusing(name, thrown, part).isEmpty()).toList();
+    /** Returns the rules for repeating a failing run. Its triggers are unknown then, so no entry for one of its failures applies. */
+    Triage repeating(Occurrence failed) {
+        return new Triage(selection, baseline.without(entry -> failed.missing().stream()
+                .anyMatch(part -> entry.id().filter(id -> id.failure().equals(part.id().failure())).isPresent())),
+                identity);
     }
 
     /** Returns whether the baseline knows a bug in error handling. */
     public boolean excuses(HandlingBug bug) {
-        var error = new ErrorHandlingError(bug.message(), bug.place());
-        String owner = HandlingFailures.ownerOf(error, "");
-        return identity.parts(owner, TestRecord.WHOLE, error, Symptoms.NONE).stream()
-                .noneMatch(part -> excusing(owner, error, part).isEmpty());
+        var error = new ErrorHandlingError(bug);
+        return identity.parts("", TestRecord.WHOLE, error, Symptoms.NONE).stream()
+                .noneMatch(part -> excusing(error, part).isEmpty());
     }
 
-    /** Returns the entries that would excuse those parts. */
-    public List<BaselineEntry> missingEntries(Finding finding, String test) {
-        return missingParts(finding, test).stream().map(FailurePart::entry).toList();
-    }
-
-    private List<BaselineEntry> excusing(String test, Throwable thrown, FailurePart part) {
-        return baseline.entriesFor(test).stream().filter(entry -> FailureIdentity.excuses(entry, thrown, part))
-                .toList();
+    private List<BaselineEntry> excusing(Throwable thrown, FailurePart part) {
+        return baseline.entriesFor(part.entry().test()).stream().filter(entry -> entry.excuses(thrown, part)).toList();
     }
 
     /** More runs like these would end their JVMs, wait for the watchdog or leave threads behind. A failure of the agent hides the run's own. */
@@ -91,6 +88,18 @@ public record Triage(Subject selection, Baseline baseline, FailureIdentity ident
         return run.counters().containsKey(CounterNames.AGENT_FAILED);
     }
 
+    /** Returns the identifiers of all that has failed in a run, as if it needed nothing. */
+    Set<EntryId> failuresIn(RunResult run) {
+        var thrown = new HashMap<String, List<Throwable>>();
+        run.tests().forEach((id, test) -> thrown.put(id, test.failure().stream().toList()));
+        thrown.put(TestRecord.WHOLE,
+                Stream.concat(run.failure().stream(), UnknownBugs.of(run).stream().map(UnknownBugs::errorOf)).toList());
+        return thrown.entrySet().stream().flatMap(test -> test.getValue().stream()
+                .flatMap(own -> identity.parts("", test.getKey(), own, run.of(test.getKey()).recording().symptoms())
+                        .stream()))
+                .map(FailurePart::id).collect(Collectors.toSet());
+    }
+
     /** The classification of one run. */
     private static final class Run {
         private final Triage rules;
@@ -98,13 +107,16 @@ public record Triage(Subject selection, Baseline baseline, FailureIdentity ident
         private final RunResult raw;
         private final Optional<String> cutOff;
         private final Controls controls;
+        private final Triggers triggers;
+        private final List<FailurePart> missing = new ArrayList<>();
         private final Map<String, Throwable> failures = new LinkedHashMap<>();
         private final Set<KnownFailure> known = new LinkedHashSet<>();
         private final Map<String, String> refused = new LinkedHashMap<>();
         private final Set<String> ignored = new HashSet<>();
         private boolean hasForgiven;
 
-        Run(Triage rules, Subject subject, RunResult raw, Controls controls) {
+        Run(Triage rules, Subject subject, RunResult raw, Controls controls, Triggers triggers) {
+            this.triggers = triggers;
             this.rules = rules;
             this.subject = subject;
             this.raw = Overruns.withoutVerdict(raw);
@@ -142,7 +154,8 @@ public record Triage(Subject selection, Baseline baseline, FailureIdentity ident
             var run = new RunResult(raw.seed(), failure, raw.steps(), raw.nanos(), raw.hash(), recording,
                     raw.counters(),
                     raw.leftovers(), raw.races(), tests, raw.missingServers());
-            return new RunOutcome(kind(), run, failures, known, refused, ignored, hasForgiven || !known.isEmpty(),
+            return new RunOutcome(kind(), run, failures, known, missing, refused, ignored,
+                    hasForgiven || !known.isEmpty(),
                     cutOff);
         }
 
@@ -202,30 +215,45 @@ public record Triage(Subject selection, Baseline baseline, FailureIdentity ident
         }
 
         private Throwable excused(String id, Throwable thrown) {
-            String name = HandlingFailures.ownerOf(thrown, name(id));
-            boolean isKnown = canBeExcused(raw) && !rules.baseline.entriesFor(name).isEmpty();
+            var parts = canBeExcused(raw) && rules.baseline.isGiven() ? partsOf(id, thrown) : List.<FailurePart>of();
             var excused = new LinkedHashMap<BaselineEntry, List<FailurePart>>();
-            for (var part : isKnown ? rules.identity.parts(name, id, thrown, raw.of(id).recording().symptoms())
-                    : List.<FailurePart>of()) {
-                var entries = rules.excusing(name, thrown, part);
+            int before = missing.size();
+            for (var part : parts) {
+                var entries = rules.excusing(thrown, part);
                 entries.forEach(entry -> excused.computeIfAbsent(entry, _ -> new ArrayList<>()).add(part));
-                isKnown &= !entries.isEmpty();
+                if (entries.isEmpty()) {
+                    missing.add(part);
+                }
             }
-            excused.forEach((entry, parts) -> known.add(knownFailure(entry, id, parts)));
-            if (isKnown) {
+            excused.forEach((entry, own) -> known.add(KnownFailure.of(entry, id, own)));
+            if (!parts.isEmpty() && missing.size() == before) {
                 return new TestAbortedException("a known failure from detsim.baseline: " + StatedFailure.of(thrown));
             }
             failures.put(id, thrown);
             return thrown;
         }
 
-        private static KnownFailure knownFailure(BaselineEntry entry, String test, List<FailurePart> parts) {
-            var broad = parts.stream().filter(part -> !entry.id().equals(part.entry().id())).toList();
-            return new KnownFailure(entry.toString(), test, parts.stream().map(FailurePart::id).distinct().toList(),
-                    !broad.isEmpty(),
-                    broad.stream().filter(_ -> entry.id().isPresent()).map(part -> part.entry().toString()).toList(),
-                    parts.stream().filter(part -> !part.isShownBy(entry)).map(FailurePart::message).distinct()
-                            .toList());
+        /** Adds what each part has needed. A data race and a bug in error handling are the same in any run. */
+        private List<FailurePart> partsOf(String id, Throwable thrown) {
+            var parts = rules.identity.parts(name(id), id, thrown, raw.of(id).recording().symptoms());
+            if (thrown instanceof DataRaceError || thrown instanceof ErrorHandlingError) {
+                return parts;
+            } else if (!triggers.placed().isEmpty()
+                    && rules.identity.profile(raw.of(id)).basis() == FailureProfile.Basis.TRIGGER) {
+                return parts.stream().map(part -> part.after(triggers, raw.of(id))).toList();
+            }
+            var anyway = controls.undisturbedFailures(raw.seed());
+            return parts.stream()
+                    .map(part -> anyway.contains(part.id()) ? part : part.as(disturbed(part))).toList();
+        }
+
+        /** A saved case takes the conditions of the entry that its search has printed. */
+        private EntryId disturbed(FailurePart part) {
+            return rules.baseline.entriesFor(part.entry().test()).stream().flatMap(entry -> entry.id().stream())
+                    .filter(id -> triggers.areLost() && id.failure().equals(part.id().failure())
+                            && !id.needs().isEmpty())
+                    .findFirst()
+                    .orElseGet(() -> part.id().needing(EntryId.DISTURBED));
         }
 
         private String name(String id) {

@@ -1,6 +1,6 @@
 package dev.detsim.runner.executor;
 
-import dev.detsim.runner.identity.FailureKey;
+import dev.detsim.runner.finding.FailureKey;
 import dev.detsim.runner.jvm.PlainJvm.Setup;
 import java.util.List;
 import java.util.Map;

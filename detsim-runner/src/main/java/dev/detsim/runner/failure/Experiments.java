@@ -8,21 +8,21 @@ import dev.detsim.runner.compare.Divergence;
 import dev.detsim.runner.compare.Outlines;
 import dev.detsim.runner.executor.RunContext;
 import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.finding.Occurrence;
 import dev.detsim.runner.jvm.Conditions;
 import dev.detsim.runner.jvm.PlainJvm;
 import dev.detsim.runner.jvm.ProcessDied;
 import dev.detsim.runner.jvm.SeedProcess;
 import dev.detsim.runner.jvm.SpareJvm;
+import dev.detsim.runner.plan.PlanFile;
+import dev.detsim.runner.plan.Sides;
+import dev.detsim.runner.plan.Trial;
 import dev.detsim.runner.report.Stage;
 import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.sweep.LostSeed;
 import dev.detsim.runner.sweep.PassingRuns;
 import dev.detsim.runner.sweep.Seeds;
 import dev.detsim.runner.sweep.Subject;
-import dev.detsim.runner.trial.PlanFile;
-import dev.detsim.runner.trial.Sides;
-import dev.detsim.runner.trial.Trial;
-import dev.detsim.runner.verdict.Finding;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -196,11 +196,11 @@ final class Experiments implements AutoCloseable {
     }
 
     /** Repeats the finding of a search as a sweep would have run it, whatever time is left. */
-    RunResult repeat(Finding finding) {
+    RunResult repeat(Occurrence finding) {
         var _ = stages.timeLeft();
         var one = trial.with(trial.plan().with(Seeds.of(List.of(finding.run().seed())), 1));
         try (var runs = new Runs(context, one, finding.check(), () -> Deadline.NONE)) {
-            return runs.show().run();
+            return runs.show(finding).run();
         }
     }
 

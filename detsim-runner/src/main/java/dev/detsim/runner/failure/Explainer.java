@@ -1,10 +1,13 @@
 package dev.detsim.runner.failure;
 
+import dev.detsim.ErrorHandlingError;
 import dev.detsim.RunResult;
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.runner.executor.RunContext;
-import dev.detsim.runner.identity.HandlingFailures;
+import dev.detsim.runner.finding.Occurrence;
 import dev.detsim.runner.option.Mode;
+import dev.detsim.runner.plan.RunFiles;
+import dev.detsim.runner.plan.Trial;
 import dev.detsim.runner.report.DetailedRun;
 import dev.detsim.runner.report.Explanation;
 import dev.detsim.runner.report.Rarity;
@@ -17,10 +20,7 @@ import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.sweep.PassingRuns;
 import dev.detsim.runner.sweep.Tally;
-import dev.detsim.runner.trial.RunFiles;
-import dev.detsim.runner.trial.Trial;
 import dev.detsim.runner.verdict.Evidence;
-import dev.detsim.runner.verdict.Finding;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -47,7 +47,7 @@ public final class Explainer implements AutoCloseable {
      * @param files  the files that the user has asked for
      * @param isLate whether a budget leaves no time to repeat the run
      */
-    public record Request(Finding finding, Trial trial, List<String> tests, Optional<List<RunResult>> others,
+    public record Request(Occurrence finding, Trial trial, List<String> tests, Optional<List<RunResult>> others,
             RunFiles files, boolean isLate) {
     }
 
@@ -81,7 +81,7 @@ public final class Explainer implements AutoCloseable {
             return Optional.of(reports(test).withoutExperiments(known.get()));
         }
         var replay = replay(test);
-        if (HandlingFailures.ended(run)) {
+        if (run.failure().flatMap(ErrorHandlingError::bugOf).isPresent()) {
             // One error is minimal already, and the failure's message names its cause.
             whyNotShrunk(test, replay).ifPresent(stages::add);
             return Optional.of(reports(test).write(new Explanation(reports(test).failure(), id,

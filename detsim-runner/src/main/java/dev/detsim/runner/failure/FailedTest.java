@@ -3,9 +3,9 @@ package dev.detsim.runner.failure;
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.Printing;
 import dev.detsim.core.plan.RunOptions;
-import dev.detsim.runner.identity.FailureIdentity;
+import dev.detsim.runner.finding.FailureIdentity;
+import dev.detsim.runner.plan.Trial;
 import dev.detsim.runner.sweep.Subject;
-import dev.detsim.runner.trial.Trial;
 import dev.detsim.runner.verdict.TestRecord;
 
 /**

@@ -1,14 +1,14 @@
 package dev.detsim.runner.failure;
 
 import dev.detsim.RunResult;
-import dev.detsim.runner.identity.FailureIdentity;
+import dev.detsim.runner.finding.FailureIdentity;
+import dev.detsim.runner.plan.Trial;
 import dev.detsim.runner.report.Explanation;
 import dev.detsim.runner.report.SharedReport;
 import dev.detsim.runner.shrink.RacingPair;
 import dev.detsim.runner.summary.CommonCause;
 import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.summary.Diagnosis.Category;
-import dev.detsim.runner.trial.Trial;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package dev.detsim.runner.failure;
 
-import dev.detsim.runner.identity.FailureKey;
+import dev.detsim.runner.finding.FailureKey;
 import dev.detsim.runner.jvm.PlainJvm;
 import dev.detsim.runner.jvm.PlainJvm.Setup;
 import dev.detsim.runner.summary.Diagnosis;

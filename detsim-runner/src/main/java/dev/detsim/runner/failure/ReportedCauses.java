@@ -1,6 +1,6 @@
 package dev.detsim.runner.failure;
 
-import dev.detsim.runner.identity.FailureIdentity;
+import dev.detsim.runner.finding.FailureIdentity;
 import dev.detsim.runner.report.SharedReport;
 import dev.detsim.runner.summary.CommonCause;
 import dev.detsim.runner.summary.Diagnosis;

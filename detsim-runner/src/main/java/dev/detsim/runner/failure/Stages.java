@@ -1,6 +1,7 @@
 package dev.detsim.runner.failure;
 
 import dev.detsim.core.plan.CutOff;
+import dev.detsim.runner.plan.Trial;
 import dev.detsim.runner.report.Figures;
 import dev.detsim.runner.report.Stage;
 import dev.detsim.runner.report.StageGap;
@@ -8,7 +9,6 @@ import dev.detsim.runner.report.StageGap.Reason;
 import dev.detsim.runner.shrink.NoResultException;
 import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.sweep.TimeShare;
-import dev.detsim.runner.trial.Trial;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

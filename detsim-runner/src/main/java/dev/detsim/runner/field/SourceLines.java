@@ -1,6 +1,7 @@
 package dev.detsim.runner.field;
 
 import dev.detsim.core.plan.StatedFailure;
+import dev.detsim.core.trace.Location;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeModel;
@@ -12,6 +13,7 @@ import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LineNumber;
 import java.lang.classfile.instruction.LoadInstruction;
+import java.lang.reflect.AccessFlag;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +53,21 @@ public final class SourceLines {
                 .forEach(code -> collectMonitors(code, statements));
         return identify(new StackTraceElement(frame.getClassName(), frame.getMethodName(), frame.getFileName(),
                 statements.getOrDefault(frame.getLineNumber(), frame.getLineNumber())));
+    }
+
+    /** Returns the parameter types of the overload whose code has a frame's line, or contains the lambda that has it; empty if that is unknown. */
+    public String parametersAt(StackTraceElement frame) {
+        var own = Location.original(frame);
+        var method = name(own.getClassName(), own.getMethodName());
+        var byLine = new TreeMap<Integer, String>();
+        classes.find(own.getClassName()).stream().flatMap(type -> type.methods().stream())
+                .filter(each -> !each.flags().has(AccessFlag.SYNTHETIC)
+                        && name(own.getClassName(), each.methodName().stringValue()).equals(method))
+                .forEach(each -> each.code().stream().flatMap(CodeModel::elementStream)
+                        .filter(LineNumber.class::isInstance)
+                        .forEach(line -> byLine.putIfAbsent(((LineNumber) line).line(),
+                                each.methodType().stringValue().replaceFirst("\\).*", ")"))));
+        return Optional.ofNullable(byLine.floorEntry(own.getLineNumber())).map(Map.Entry::getValue).orElse("");
     }
 
     /** Maps the first line of each block to the line of its statement; for directly nested blocks, to that of the outermost. */

@@ -1,10 +1,10 @@
 package dev.detsim.runner.fix;
 
 import dev.detsim.ErrorHandlingError;
-import dev.detsim.runner.baseline.BaselineEntry;
-import dev.detsim.runner.identity.FailureIdentity;
+import dev.detsim.runner.finding.BaselineEntry;
+import dev.detsim.runner.finding.FailureIdentity;
 import dev.detsim.runner.option.Knob;
-import dev.detsim.runner.trial.PlanFile;
+import dev.detsim.runner.plan.PlanFile;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +41,7 @@ public record Before(String subject, SeedCounts seeds, Map<Long, Optional<Instan
     public record SeedCounts(long ran, long planned, long next, long failures) {
     }
 
-    /** A failed test, the class of its exception, and the identifiers of its baseline entries. Older reports have no identifiers. */
+    /** A failed test, the class of its exception, and the identifiers of its baseline entries. Those of an older report are left out, because new entries have others. */
     public record Symptom(String test, String exception, List<?> ids) {
     }
 
@@ -52,17 +52,19 @@ public record Before(String subject, SeedCounts seeds, Map<Long, Optional<Instan
         var plans = new LinkedHashSet<String>();
         var symptoms = new HashSet<Symptom>();
         for (var test : tests) {
-            if (!(test.get("seeds") instanceof Map<?, ?> && test.get("failures") instanceof List<?> failures)) {
-                throw new IllegalArgumentException("a test has no [seeds] or [failures] member");
+            if (!(test.get("seeds") instanceof Map<?, ?> && test.get("findings") instanceof List<?> findings)) {
+                throw new IllegalArgumentException("a test has no [seeds] or [findings] member");
             }
             members(test.get("knobs")).forEach((name, value) -> options.put(name.toString(), String.valueOf(value)));
-            failures.stream().map(Before::members).forEach(failure -> {
-                plan(failure, options).ifPresentOrElse(plans::add, () -> failed.put(number(failure.get("seed")),
-                        Optional.ofNullable(failure.get("date")).map(date -> Instant.parse(date.toString()))));
-                symptoms.add(new Symptom(String.valueOf(test.get("test")),
-                        String.valueOf(members(failure.get("cause")).get("exception")),
-                        failure.get("ids") instanceof List<?> ids ? ids : List.of()));
-            });
+            for (var finding : findings.stream().map(Before::members).toList()) {
+                list(finding.get("failingRuns")).stream().map(Before::members).forEach(failure -> {
+                    plan(failure, options).ifPresentOrElse(plans::add, () -> failed.put(number(failure.get("seed")),
+                            Optional.ofNullable(failure.get("date")).map(date -> Instant.parse(date.toString()))));
+                    symptoms.add(new Symptom(String.valueOf(test.get("test")),
+                            String.valueOf(members(failure.get("cause")).get("exception")),
+                            finding.containsKey("upgraded") ? List.of() : list(failure.get("ids"))));
+                });
+            }
         }
         var seeds =
                 new SeedCounts(most(tests, "ran"), isOfPlan(options) ? 0 : most(tests, "planned"), most(tests, "next"),
@@ -89,6 +91,10 @@ public record Before(String subject, SeedCounts seeds, Map<Long, Optional<Instan
 
     private static Map<?, ?> members(@Nullable Object value) {
         return value instanceof Map<?, ?> map ? map : Map.of();
+    }
+
+    private static List<?> list(@Nullable Object value) {
+        return value instanceof List<?> list ? list : List.of();
     }
 
     private static long most(List<Map<String, Object>> tests, String member) {

@@ -1,9 +1,11 @@
 package dev.detsim.runner.jvm;
 
+import dev.detsim.ErrorHandlingError;
 import dev.detsim.EscapeError;
 import dev.detsim.core.plan.StatedFailure;
 import dev.detsim.core.run.TrimmedFrames;
 import dev.detsim.core.trace.ExceptionGraph;
+import dev.detsim.core.trace.HandlingBug;
 import dev.detsim.runner.sweep.FailureKind;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,6 +35,14 @@ record Thrown(List<Entry> entries) implements Codec.Form {
         @Override
         public Throwable restore(List<Throwable> earlier) {
             return error;
+        }
+    }
+
+    /** A bug in error handling, from which its error is made again. */
+    record Mishandled(HandlingBug bug) implements Entry {
+        @Override
+        public Throwable restore(List<Throwable> earlier) {
+            return new ErrorHandlingError(bug);
         }
     }
 
@@ -101,6 +111,10 @@ record Thrown(List<Entry> entries) implements Codec.Form {
     /** The exceptions of a chain have most frames in common. Equal frames become one object, which is written only once. */
     private static Entry entry(ExceptionGraph.Node node, Map<StackTraceElement, StackTraceElement> frames) {
         var thrown = node.thrown();
+        var bug = ErrorHandlingError.bugOf(thrown);
+        if (bug.isPresent()) {
+            return new Mishandled(bug.get());
+        }
         return thrown instanceof EscapeError error ? new Refused(error)
                 : new Described(Texts.of(thrown),
                         Stream.of(thrown.getStackTrace()).map(frame -> frames.computeIfAbsent(frame, _ -> frame))

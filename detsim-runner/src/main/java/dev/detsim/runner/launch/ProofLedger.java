@@ -1,10 +1,8 @@
 package dev.detsim.runner.launch;
 
+import dev.detsim.runner.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URLDecoder;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -12,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The failures in the report of {@code detsim.prove}, and which of them have been checked. Several JVMs append to one file. Its owner reads
@@ -42,18 +39,6 @@ public record ProofLedger(List<Entry> entries) {
      * @param advice the probable reason if the failure stays unchecked, and what to do
      */
     public record Entry(State state, String module, String test, String advice) {
-        private String line() {
-            return Stream.of(state.name(), module, test, advice)
-                    .map(field -> URLEncoder.encode(field, StandardCharsets.UTF_8))
-                    .collect(Collectors.joining(" "));
-        }
-
-        private static Entry parse(String line) {
-            var fields = Stream.of(line.split(" ", -1)).map(field -> URLDecoder.decode(field, StandardCharsets.UTF_8))
-                    .toList();
-            return new Entry(State.valueOf(fields.get(0)), fields.get(1), fields.get(2), fields.get(3));
-        }
-
         private List<String> key() {
             return List.of(module, test);
         }
@@ -66,7 +51,7 @@ public record ProofLedger(List<Entry> entries) {
             if (file != null) {
                 // Each line is one write, so that the lines of parallel JVMs do not mix.
                 for (var entry : entries) {
-                    Files.writeString(Path.of(file), entry.line() + "\n", StandardOpenOption.CREATE,
+                    Files.writeString(Path.of(file), Json.encode(entry) + "\n", StandardOpenOption.CREATE,
                             StandardOpenOption.APPEND);
                 }
             }
@@ -89,12 +74,12 @@ public record ProofLedger(List<Entry> entries) {
 
     /** Reads the result of {@link #lines}. */
     public static ProofLedger parse(List<String> lines) {
-        return new ProofLedger(lines.stream().map(Entry::parse).toList());
+        return new ProofLedger(lines.stream().map(line -> Json.decode(line, Entry.class)).toList());
     }
 
     /** Returns each entry as a line of text. */
     public List<String> lines() {
-        return entries.stream().map(Entry::line).toList();
+        return entries.stream().map(Json::encode).toList();
     }
 
     /** Returns whether any failure has been checked. */

@@ -26,9 +26,6 @@ public final class NameCheck {
                     outputTo hashes report prove command fingerprint"""
                     .split(" "))
             .map("detsim."::concat).toList();
-    /** The current key for each deprecated one. */
-    public static final Map<String, String> RENAMED =
-            Map.of("detsim.holdUps", "detsim.delays", "detsim.units", "detsim.shards", "detsim.unit", "detsim.shard");
 
     /** The system properties that the agent and the server modules read. */
     private static final Set<String> PROPERTIES =
@@ -70,11 +67,7 @@ public final class NameCheck {
 
     /** Returns whether a name is any accepted spelling of an option. */
     public static boolean isOption(String name) {
-        return keys().anyMatch(key -> OptionNames.areSame(name, key));
-    }
-
-    private static Stream<String> keys() {
-        return Stream.concat(KEYS.stream(), RENAMED.keySet().stream());
+        return KEYS.stream().anyMatch(key -> OptionNames.areSame(name, key));
     }
 
     private static Optional<String> error(String typed, String value, UnaryOperator<String> spelling) {
@@ -103,11 +96,12 @@ public final class NameCheck {
         return known.stream().filter(right -> OptionNames.areSame(name, right)).findFirst();
     }
 
-    /** A misspelled deprecated name leads to the current name. */
+    /** A former name leads to the current name. */
     private static Optional<String> suggestion(String name, UnaryOperator<String> spelling) {
         var current = new TreeMap<String, String>();
         Stream.concat(PROPERTIES.stream(), VARIABLES.stream()).forEach(other -> current.put(other, other));
-        keys().forEach(key -> current.put(spelling.apply(key), spelling.apply(RENAMED.getOrDefault(key, key))));
+        KEYS.forEach(key -> current.put(spelling.apply(key), spelling.apply(key)));
+        StoredOptions.RENAMED.forEach((former, key) -> current.put(spelling.apply(former), spelling.apply(key)));
         return Spelling.nearest(name, "detsim.", current.keySet()).map(current::get);
     }
 

@@ -1,6 +1,5 @@
 package dev.detsim.runner.option;
 
-import dev.detsim.core.plan.EditedText;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -30,9 +29,6 @@ final class Contradictions {
             "%s is [%s], but %s is not set: expected both the number of shards and a directory for their results, such as"
                     + " detsim.shards=20 and detsim.results=/shared/sweep-1";
 
-    private static final String RENAMED =
-            "%1$s is [%2$s] and %3$s is [%4$s]: expected one value, because %3$s is the deprecated name of %1$s; remove %3$s";
-
     private Contradictions() {
     }
 
@@ -42,13 +38,6 @@ final class Contradictions {
                 oneFile(knobs, Knob.PROVE, Knob.REPORT, "report"), proof(knobs), units(knobs),
                 twoWays(knobs, isHere))
                 .flatMap(messages -> messages);
-    }
-
-    /** Returns an error if an option has different values under its current and its deprecated name. */
-    static Optional<String> ofNames(Setting current, Setting deprecated) {
-        return current.canonicalText().equals(deprecated.canonicalText()) ? Optional.empty()
-                : Optional.of(RENAMED.formatted(current.name(), EditedText.excerpt(current.text()), deprecated.name(),
-                        EditedText.excerpt(deprecated.text())));
     }
 
     private static Stream<String> oneFile(Knobs knobs, Knob read, Knob written, String what) {

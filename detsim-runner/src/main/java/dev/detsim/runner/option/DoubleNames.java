@@ -14,9 +14,9 @@ final class DoubleNames {
     }
 
     static List<String> warnings(KnobSource source) {
-        return Stream.of(Knob.values()).flatMap(knob -> knob.keys().stream()).flatMap(key -> Stream.concat(
-                twice(source.names(), key, name -> source.parameters().apply(name).orElse("")),
-                twice(source.environment().keySet(), Knob.variable(key),
+        return Stream.of(Knob.values()).flatMap(knob -> Stream.concat(
+                twice(source.names(), knob.key(), name -> source.parameters().apply(name).orElse("")),
+                twice(source.environment().keySet(), knob.variable(),
                         name -> source.environment().getOrDefault(name, ""))))
                 .toList();
     }

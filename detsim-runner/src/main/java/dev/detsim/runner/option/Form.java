@@ -7,6 +7,7 @@ import dev.detsim.core.plan.StopAt;
 import dev.detsim.core.race.RaceRules;
 import dev.detsim.core.symptom.SymptomRules;
 import dev.detsim.core.time.StartDate;
+import dev.detsim.core.trace.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -47,8 +48,8 @@ public enum Form {
     FLAG("true or false", "true", List.of("true", "false")::contains),
     /** How what nodes print is shown. */
     OUTPUT("plain or prefixed", "prefixed", List.of("plain", "prefixed")::contains),
-    /** How often delays are injected; {@code drawn} is the deprecated word for {@code random}. */
-    DELAYS("none, random or always", "none", List.of("none", "random", "drawn", "always")::contains),
+    /** How often delays are injected. */
+    DELAYS("none, random or always", "none", List.of("none", "random", "always")::contains),
     /** What a data race does. */
     RACES(RaceRules.EXPECTED, "fail", text -> RaceRules.parse(text).isPresent()),
     /** What a likely bug does. */
@@ -116,11 +117,6 @@ public enum Form {
         var word = text.toLowerCase(Locale.ROOT);
         var flag = YES.contains(word) ? "true" : NO.contains(word) ? "false" : word;
         return accepts(word) ? word : accepts(flag) ? flag : text;
-    }
-
-    /** Returns the current word for a deprecated value, and any other value unchanged. */
-    public String canonical(String text) {
-        return this == DELAYS && text.equals("drawn") ? Knobs.RANDOM : text;
     }
 
     private static boolean isWithin(String text, long least, long most) {

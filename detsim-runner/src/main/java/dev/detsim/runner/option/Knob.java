@@ -2,9 +2,6 @@ package dev.detsim.runner.option;
 
 import dev.detsim.runner.names.NameCheck;
 import dev.detsim.runner.names.OptionNames;
-import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * A setting that can be changed from outside. It is one name: a configuration parameter of the JUnit Platform, which
@@ -182,18 +179,7 @@ public enum Knob {
 
     /** The variable in the environment: {@code DETSIM_TIME_LIMIT} for {@code detsim.timeLimit}. */
     public String variable() {
-        return variable(key);
-    }
-
-    /** Returns the environment variable for a current or deprecated key. */
-    public static String variable(String key) {
         return OptionNames.variable(key);
-    }
-
-    /** Returns all keys that set this option: the current one, followed by the deprecated one if it was renamed. */
-    public List<String> keys() {
-        return Stream.concat(Stream.of(key), NameCheck.RENAMED.entrySet().stream()
-                .filter(old -> old.getValue().equals(key)).map(Map.Entry::getKey)).toList();
     }
 
     /** Whether a property or variable of this name sets a knob, in whatever spelling. */

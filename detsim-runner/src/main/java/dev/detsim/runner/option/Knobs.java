@@ -1,5 +1,6 @@
 package dev.detsim.runner.option;
 
+import dev.detsim.core.trace.Durations;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
  *
  * @param settings what was set from outside, in the order of {@link Knob}
  * @param warnings a warning for each option that has different values under two spellings
- * @param nameErrors an error for each misspelled or misplaced name, and for each option whose current and deprecated names have different values
+ * @param nameErrors an error for each misspelled or misplaced name
  */
 public record Knobs(List<Setting> settings, List<String> warnings, List<String> nameErrors) {
     static final String RANDOM = "random";
@@ -25,10 +26,8 @@ public record Knobs(List<Setting> settings, List<String> warnings, List<String> 
 
     /** Reads all knobs; {@link #mistakes} says which cannot be used. */
     public static Knobs read(KnobSource source) {
-        var given = Arrays.stream(Knob.values()).map(source::settings).filter(all -> !all.isEmpty()).toList();
-        var conflicts = given.stream().flatMap(all -> Contradictions.ofNames(all.getFirst(), all.getLast()).stream());
-        return new Knobs(given.stream().map(List::getFirst).toList(), DoubleNames.warnings(source),
-                Stream.concat(source.nameErrors().stream(), conflicts).toList());
+        return new Knobs(Arrays.stream(Knob.values()).flatMap(knob -> source.setting(knob).stream()).toList(),
+                DoubleNames.warnings(source), source.nameErrors());
     }
 
     /** One message for each value that is not of its knob's form, and for each error in a name. */

@@ -1,5 +1,6 @@
 package dev.detsim.runner.option;
 
+import dev.detsim.core.trace.Durations;
 import java.time.Duration;
 import java.util.Optional;
 

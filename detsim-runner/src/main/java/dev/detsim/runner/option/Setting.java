@@ -1,7 +1,6 @@
 package dev.detsim.runner.option;
 
 import dev.detsim.core.plan.EditedText;
-import dev.detsim.runner.names.OptionNames;
 
 /**
  * A knob that was set from outside.
@@ -20,18 +19,8 @@ public record Setting(Knob knob, String text, String name) {
                 name, EditedText.excerpt(text), knob.form().expectedHere(), name, knob.form().example());
     }
 
-    /** Returns the key under which the option was set, which may be its deprecated key. */
-    public String givenKey() {
-        return knob.keys().stream().filter(key -> OptionNames.areSame(name, key)).findFirst().orElse(knob.key());
-    }
-
-    /** Returns the value in its current spelling. */
-    String canonicalText() {
-        return knob.form().canonical(text);
-    }
-
     @Override
     public String toString() {
-        return knob.key() + "=" + canonicalText();
+        return knob.key() + "=" + text;
     }
 }

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 
 /**
  * The options of a test run, parsed. Code outside this package decides by these values, never by an option's text.
@@ -123,8 +122,7 @@ public record Settings(Mode mode, Overrides overrides, Execution execution, Outp
                 Knob.FAULT_RATE,
                 Knob.PROCESSORS,
                 Knob.TIME_LIMIT, Knob.WATCHDOG, Knob.DATE)) {
-            var text = option.keys().stream().flatMap(key -> Stream.ofNullable(earlier.get(key)))
-                    .filter(value -> !value.equals(Knobs.OFF)).findFirst();
+            var text = Optional.ofNullable(earlier.get(option.key())).filter(value -> !value.equals(Knobs.OFF));
             all = text.isPresent() && given.text(option).isEmpty() ? all.with(option, text.get()) : all;
         }
         if (!all.mistakes().isEmpty()) {

@@ -102,6 +102,6 @@ record SettingsParser(Knobs given) {
 
     /** Returns the name of the enum constant for an option's value. */
     private Optional<String> constant(Knob option) {
-        return given.text(option).map(option.form()::canonical).map(word -> word.toUpperCase(Locale.ROOT));
+        return given.text(option).map(word -> word.toUpperCase(Locale.ROOT));
     }
 }

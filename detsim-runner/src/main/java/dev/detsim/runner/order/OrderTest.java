@@ -79,7 +79,7 @@ public final class OrderTest {
      */
     public static Optional<Path> write(Class<?> type, List<String> before, TestReport test, Path steps) {
         var method = test.test().substring(test.test().lastIndexOf('.') + 1);
-        return test.failures().stream().findFirst()
+        return test.firstFailure()
                 .filter(failure -> test.test().equals(type.getName() + "." + method) && Turns.isAll(failure.events())
                         && failure.seconds().compareTo(MOST_SECONDS) < 0)
                 .flatMap(failure -> new OrderTest(type, Stream.concat(before.stream(), Stream.of(method)).toList(),

@@ -1,7 +1,7 @@
 package dev.detsim.runner.report;
 
 import dev.detsim.RunResult;
-import dev.detsim.runner.identity.FailureIdentity;
+import dev.detsim.runner.finding.FailureIdentity;
 import dev.detsim.runner.sweep.Subject;
 import java.util.LinkedHashMap;
 import java.util.List;

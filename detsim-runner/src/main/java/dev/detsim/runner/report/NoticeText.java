@@ -2,16 +2,16 @@ package dev.detsim.runner.report;
 
 import dev.detsim.core.symptom.SymptomRules;
 import dev.detsim.core.trace.Durations;
-import dev.detsim.runner.verdict.Check;
-import dev.detsim.runner.verdict.Finding;
-import dev.detsim.runner.verdict.Notice;
+import dev.detsim.runner.finding.Bug;
+import dev.detsim.runner.finding.Finding;
+import dev.detsim.runner.finding.Occurrence;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The lines that list the likely bugs of a test which have failed no run. */
+/** The lines that list the notices of a test. */
 public final class NoticeText {
     private static final int MOST = 10;
 
@@ -19,10 +19,11 @@ public final class NoticeText {
     }
 
     /** Returns the lines for at least one notice. {@code command} gives the command that repeats the run of a notice. */
-    public static String of(String test, List<Notice> notices, SymptomRules rules, Function<Finding, String> command) {
+    public static String of(String test, List<Finding> notices, SymptomRules rules,
+            Function<Occurrence, String> command) {
         var text = new StringJoiner("\n");
         text.add("detsim: %s: %s, although %s failed no run:".formatted(test,
-                Figures.count(notices.size(), "likely bug"),
+                Figures.count(notices.size(), "notice"),
                 notices.size() == 1 ? "it has" : "they have"));
         notices.stream().limit(MOST)
                 .forEach(notice -> text.add(lines(notice) + "\n    reproduce: " + command.apply(notice.first())));
@@ -36,11 +37,11 @@ public final class NoticeText {
         return Plain.text(text.toString());
     }
 
-    private static String lines(Notice notice) {
-        var bug = notice.bug();
+    private static String lines(Finding notice) {
+        var bug = notice.bug().asNotice().orElseThrow();
         var details = Stream.concat(bug.description().lines().skip(1),
                 bug.thrown().map(SymptomSection::exception).stream().flatMap(String::lines).limit(1));
-        String when = notice.first().check() == Check.ERROR_HANDLING ? "a weak finding"
+        String when = notice.bug().kind() != Bug.Kind.SYMPTOM ? notice.bug().kind().toString()
                 : "%s, first in seed %d at %s".formatted(Figures.count(notice.runs(), "run"),
                         notice.first().run().seed(),
                         Durations.text(bug.origin().nanos()));
@@ -50,8 +51,9 @@ public final class NoticeText {
     }
 
     /** Returns a notice in one line, for the closing table. */
-    public static String brief(Notice notice) {
-        return Plain.text(notice.bug().description().lines().findFirst().orElse("")
-                + notice.bug().thrown().map(thrown -> ": " + thrown.type()).orElse(""));
+    public static String brief(Finding notice) {
+        var bug = notice.bug().asNotice().orElseThrow();
+        return Plain.text(bug.description().lines().findFirst().orElse("")
+                + bug.thrown().map(thrown -> ": " + thrown.type()).orElse(""));
     }
 }

@@ -1,11 +1,11 @@
 package dev.detsim.runner.report;
 
 import dev.detsim.core.plan.EditedText;
-import dev.detsim.runner.json.JsonReader;
-import dev.detsim.runner.json.JsonWriter;
+import dev.detsim.runner.json.Json;
 import dev.detsim.runner.report.TestReport.Verdict;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  */
 public final class ReportFile {
     /** What is written here can be read with the schema of this number, whatever members come to it later. */
-    static final int VERSION = 1;
+    static final int VERSION = 2;
     private static final String UNFINISHED = "unfinished";
     /** The tests of which this JVM has written something, and where. */
     private static final Set<String> OWN = ConcurrentHashMap.newKeySet();
@@ -88,12 +88,20 @@ public final class ReportFile {
         }
     }
 
-    /** The tests of a report, each with the members that the schema names. */
+    /** The tests of a report in any format, each with the members that the schema names. */
     @SuppressWarnings("unchecked") // "tests" is a list of objects in all versions
     public static List<Map<String, Object>> read(String text) {
-        if (JsonReader.read(text) instanceof Map<?, ?> report && report.containsKey("detsim")
+        if (Json.read(text) instanceof Map<?, ?> report && report.containsKey("detsim")
                 && report.get("tests") instanceof List<?> tests) {
-            return (List<Map<String, Object>>) tests;
+            int version = report.get("version") instanceof BigDecimal number ? number.intValue() : 1;
+            if (version > VERSION) {
+                throw new IllegalArgumentException(
+                        "it has format %d, and this version of detsim reads formats 1 to %d".formatted(version,
+                                VERSION));
+            } else if (tests.stream().allMatch(Map.class::isInstance)) {
+                var entries = (List<Map<String, Object>>) tests;
+                return version == VERSION ? entries : entries.stream().map(OlderReports::upgrade).toList();
+            }
         }
         throw new IllegalArgumentException("it has no list of tests");
     }
@@ -120,7 +128,7 @@ public final class ReportFile {
         }
         whole.put("failed", failed.distinct().toList());
         whole.put("tests", Stream.concat(kept.stream(), reports.stream()).toList());
-        return JsonWriter.write(whole) + "\n";
+        return Json.write(whole) + "\n";
     }
 
     private boolean isKept(Map<String, Object> test, List<TestReport> reports) {

@@ -1,10 +1,10 @@
 package dev.detsim.runner.report;
 
+import dev.detsim.ErrorHandlingError;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.LastValues;
 import dev.detsim.core.trace.TraceEvent;
 import dev.detsim.runner.cause.CausalChain.Row;
-import dev.detsim.runner.identity.HandlingFailures;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.sweep.LostSeed;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ final class ReportText {
     }
 
     private boolean isOfHandling() {
-        return HandlingFailures.ended(explanation.first());
+        return explanation.first().failure().flatMap(ErrorHandlingError::bugOf).isPresent();
     }
 
     /** Returns the lines of a finding in error handling, whose message is its explanation. */

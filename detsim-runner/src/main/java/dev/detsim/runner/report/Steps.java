@@ -103,7 +103,7 @@ final class Steps {
 
     /** The steps of a test as text for an issue; empty if none of its failures has any. */
     static Optional<String> issue(TestReport test) {
-        return test.failures().stream().findFirst().filter(failure -> !failure.steps().isEmpty())
+        return test.firstFailure().filter(failure -> !failure.steps().isEmpty())
                 .map(failure -> """
                         ## %s fails after these steps
 

@@ -7,7 +7,7 @@ import dev.detsim.core.symptom.Symptom;
 import dev.detsim.core.symptom.Symptoms;
 import dev.detsim.core.trace.CauseChain;
 import dev.detsim.core.trace.Location;
-import dev.detsim.runner.identity.FailureIdentity;
+import dev.detsim.runner.finding.FailureIdentity;
 import dev.detsim.runner.sweep.FailureKind;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -1,10 +1,8 @@
 package dev.detsim.runner.report;
 
-import dev.detsim.Race;
-import dev.detsim.runner.verdict.Coverage;
+import dev.detsim.runner.coverage.Coverage;
 import java.math.BigDecimal;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,25 +21,15 @@ import java.util.Optional;
  * @param seeds       under which seeds it ran
  * @param knobs       what was set from outside
  * @param fingerprint what its runs depend on besides
- * @param failures    the seeds that failed it, the first of them explained
- * @param races       data races that were looked for and found, whether it failed or not
+ * @param findings    its failures, followed by its notices
  * @param checks      how far each requested check has come
- * @param likelyBugs  the likely bugs that have failed no run
  * @param unfinished  true if its sweep has not come to its end; otherwise empty
  */
 public record TestReport(String test, String subject, String module, Verdict verdict, Optional<String> message,
         Instant began,
         BigDecimal seconds, Seeds seeds, Map<String, String> knobs, String fingerprint,
-        List<SeedReport> failures, Collection<Race> races, List<Coverage> checks, List<LikelyBugReport> likelyBugs,
+        List<FindingReport> findings, List<Coverage> checks,
         Optional<Boolean> unfinished) {
-    /** Creates a finished entry without checks. */
-    public TestReport(String test, String subject, String module, Verdict verdict, Optional<String> message,
-            Instant began, BigDecimal seconds, Seeds seeds, Map<String, String> knobs, String fingerprint,
-            List<SeedReport> failures, Collection<Race> races) {
-        this(test, subject, module, verdict, message, began, seconds, seeds, knobs, fingerprint, failures, races,
-                List.of(), List.of(), Optional.empty());
-    }
-
     /** How a test ended. */
     public enum Verdict {
         /** No seed has failed it. */
@@ -68,7 +56,12 @@ public record TestReport(String test, String subject, String module, Verdict ver
     /** Returns a copy that is marked as unfinished. */
     public TestReport asUnfinished() {
         return new TestReport(test, subject, module, verdict, message, began, seconds, seeds, knobs, fingerprint,
-                failures, races, checks, likelyBugs, Optional.of(true));
+                findings, checks, Optional.of(true));
+    }
+
+    /** Returns the failing run that was analyzed; empty if no run has failed. */
+    public Optional<SeedReport> firstFailure() {
+        return findings.stream().flatMap(finding -> finding.failingRuns().stream()).findFirst();
     }
 
     /** What failed it, in plain words that fit into an issue; empty if no seed has. */

@@ -1,30 +1,9 @@
 /**
- * The exhaustive searches: a fault before each operation, each disk state, and each schedule within a bound on
- * preemptions.
+ * The searches. A search proposes plans, and states its coverage. It starts no JVM and judges no test: {@link dev.detsim.runner.executor.Runs}
+ * executes each plan, and stores what it finds.
  *
- * <h2>Faults beyond the limit</h2>
- *
- * <p>If there are more cases than the limit allows, each code location gets an equal part, spread evenly over the run.
- * A location consists of two frames. The first is the innermost one outside the JDK. If that is in a library, the
- * second is the project's line that called the library, and otherwise the nearest caller outside the JDK.
- *
- * <p>With pairs, each first fault gets the limit divided by the number of first faults as its second faults, for each
- * of its disk states. Every location that is reached after the first fault gets at least one.
- *
- * <h2>The order of the cases by call site</h2>
- *
- * <p>The test runs without faults. If it calls {@code sim.faults}, up to eight of its seeds follow, and further seeds
- * get at most a quarter of the later runs and steps. {@code CallSiteAgenda} chooses the cases, and
- * {@code docs/contributing/benchmarks.md} states their order. Each call stack keeps three random samples of up to 24 calls: those without an earlier fault, other
- * calls of passing runs, and calls of failing runs. Each call is combined with each fault.
- *
- * <h2>Yields in the schedule search</h2>
- *
- * <p>A thread yields when it calls {@code Thread.yield} or {@code onSpinWait}, polls three times while no thread makes
- * progress, or computes for 50 µs. A switch to the longest-waiting thread is then no preemption, but a switch to any
- * other thread is. At the first three yields of each thread, the search also lets the thread keep running. If it has
- * kept running at all three, it continues for 2,500 scheduling points, which exhausts a bounded spin. Every other yield
- * switches threads.
+ * <p>A search that derives its cases from earlier runs implements {@link dev.detsim.runner.search.CaseSearch}, and gets its workers, limits,
+ * progress lines and shards from the {@link dev.detsim.runner.search.SearchLoop}.
  */
 @NullMarked
 package dev.detsim.runner.search;

@@ -1,32 +1,34 @@
 package dev.detsim.runner.session;
 
+import dev.detsim.ErrorHandlingError;
 import dev.detsim.EscapeError;
 import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.runner.corpus.KeptPlan;
+import dev.detsim.runner.coverage.Check;
 import dev.detsim.runner.executor.RunContext;
 import dev.detsim.runner.failure.Explainer;
 import dev.detsim.runner.failure.Grouping;
 import dev.detsim.runner.failure.ReportedFailure;
-import dev.detsim.runner.identity.FailureIdentity;
-import dev.detsim.runner.identity.FailureKey;
-import dev.detsim.runner.identity.FailurePart;
+import dev.detsim.runner.finding.EntryId;
+import dev.detsim.runner.finding.FailureIdentity;
+import dev.detsim.runner.finding.FailureKey;
+import dev.detsim.runner.finding.FailurePart;
+import dev.detsim.runner.finding.Occurrence;
 import dev.detsim.runner.launch.GradleWorker;
 import dev.detsim.runner.option.Mode;
+import dev.detsim.runner.plan.RunFiles;
+import dev.detsim.runner.plan.Trial;
 import dev.detsim.runner.report.Explanation;
 import dev.detsim.runner.report.Failure;
 import dev.detsim.runner.report.SeedReport;
-import dev.detsim.runner.search.FindingList;
+import dev.detsim.runner.search.exhaustive.FindingList;
 import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.summary.SummaryRow;
 import dev.detsim.runner.sweep.DataRaceError;
 import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.sweep.LostSeed;
 import dev.detsim.runner.sweep.Subject;
-import dev.detsim.runner.trial.RunFiles;
-import dev.detsim.runner.trial.Trial;
-import dev.detsim.runner.verdict.Check;
 import dev.detsim.runner.verdict.Evidence;
-import dev.detsim.runner.verdict.Finding;
 import dev.detsim.runner.verdict.TestRecord;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -47,9 +49,9 @@ final class FindingReports {
     private final Setup setup;
     private final RunContext context;
     private final Resources resources;
-    private final IdentityHashMap<Finding, Map<String, ReportedFailure>> reports = new IdentityHashMap<>();
+    private final IdentityHashMap<Occurrence, Map<String, ReportedFailure>> reports = new IdentityHashMap<>();
     /** The suffixes that keep the files of several reported plans with the same seed apart. */
-    private final IdentityHashMap<Finding, String> suffixes = new IdentityHashMap<>();
+    private final IdentityHashMap<Occurrence, String> suffixes = new IdentityHashMap<>();
 
     FindingReports(Setup setup, RunContext context, Resources resources) {
         this.setup = setup;
@@ -60,7 +62,7 @@ final class FindingReports {
     /** Reports the first failure of each test, and the first seed of each further failure. */
     void write() {
         var realTime = context.time().limits().overrun().get();
-        var findings = context.record().findings();
+        var findings = context.record().findings().failingRuns();
         var seen = new HashMap<String, Set<FailureKey>>();
         int further = 0;
         for (var finding : findings) {
@@ -68,7 +70,7 @@ final class FindingReports {
             var distinct = finding.failures().keySet().stream()
                     .filter(test -> seen.computeIfAbsent(test, _ -> new HashSet<>()).add(keyOf(finding, test)))
                     .toList();
-            var rank = context.record().rankOf(finding);
+            var rank = context.record().findings().rankOf(finding);
             if (rank.isPresent() && first.isEmpty()) {
                 if (reportsFurther(finding, rank.getAsInt())) {
                     write(request(finding, List.copyOf(finding.failures().keySet()), false, findings), first, realTime);
@@ -84,29 +86,29 @@ final class FindingReports {
     }
 
     /** The list of findings has the plans of those that get no report. */
-    private boolean reportsFurther(Finding finding, int rank) {
+    private boolean reportsFurther(Occurrence finding, int rank) {
         return !LostSeed.is(finding.run()) && (rank < FindingList.MOST_SHOWN
                 || (rank <= MOST_FURTHER && setup.trial().settings().overrides().wantsSeveralFailures()));
     }
 
     /** A search lists its further failures with their plans. A plain class continues after a failure without being asked to. */
-    private boolean reportsEachFailure(Finding finding) {
-        if (finding.check() == Check.ERROR_HANDLING) {
+    private boolean reportsEachFailure(Occurrence finding) {
+        if (finding.failures().values().stream().anyMatch(ErrorHandlingError.class::isInstance)) {
             return true;
         }
         return finding.isOfSweep() && !LostSeed.is(finding.run())
                 && (finding.run().tests().isEmpty() || setup.trial().settings().overrides().wantsSeveralFailures());
     }
 
-    private Explainer.Request request(Finding finding, List<String> tests, boolean isFirst, List<Finding> all) {
+    private Explainer.Request request(Occurrence finding, List<String> tests, boolean isFirst, List<Occurrence> all) {
         long namesakes = suffixes.keySet().stream().filter(other -> other.run().seed() == finding.run().seed()).count();
         suffixes.put(finding, namesakes == 0 ? "" : "-" + (namesakes + 1));
         var trial = trialOf(finding);
         var others = all.stream().filter(other -> other.isOfSweep() && other.run().seed() != finding.run().seed())
-                .map(Finding::run).toList();
+                .map(Occurrence::run).toList();
         return new Explainer.Request(finding, trial, tests, Optional.of(others).filter(_ -> isFirst),
                 reports.isEmpty() ? RunFiles.of(trial) : RunFiles.of(trial).onlyOutput(),
-                !isFirst && finding.check().limitsEachRun() && context.time().isBudgeted()
+                !isFirst && finding.check().has(Check.Trait.LIMITS_EACH_RUN) && context.time().isBudgeted()
                         && context.time().deadline().isOver());
     }
 
@@ -144,12 +146,12 @@ final class FindingReports {
         }
     }
 
-    private void publish(Finding finding, String test, TestRecord.Report report, List<String> first) {
+    private void publish(Occurrence finding, String test, TestRecord.Report report, List<String> first) {
         if (first.contains(test)) {
             context.record().explain(test, report);
             return;
         }
-        var rank = context.record().rankOf(finding);
+        var rank = context.record().findings().rankOf(finding);
         String name = rank.isPresent() ? "finding " + (rank.getAsInt() + 1) : "another failure";
         var file = Optional.ofNullable(reports.getOrDefault(finding, Map.of()).get(test))
                 .filter(_ -> rank.orElse(0) >= FindingList.MOST_SHOWN)
@@ -171,19 +173,19 @@ final class FindingReports {
 
     /** Returns whether a test has run with several seeds, and has had the same failure in all of them. */
     private boolean alwaysFails(String test) {
-        var failures = context.record().findings().stream()
+        var failures = context.record().findings().failingRuns().stream()
                 .filter(finding -> finding.isOfSweep() && finding.failures().containsKey(test))
                 .map(finding -> keyOf(finding, test)).toList();
         return failures.size() > 1 && Set.copyOf(failures).size() == 1
                 && context.record().evidence().getOrDefault(test, Evidence.NONE).passingSeed().isEmpty();
     }
 
-    private FailureKey keyOf(Finding finding, String test) {
+    private FailureKey keyOf(Occurrence finding, String test) {
         return setup.triage().identity().key(finding.failureOf(test), finding.symptomsOf(test));
     }
 
     /** Explains the two failures that look as if they should not count. */
-    private void sayWhyItCounts(Finding finding, String test) {
+    private void sayWhyItCounts(Occurrence finding, String test) {
         var thrown = finding.failureOf(test);
         if (thrown instanceof EscapeError refused && finding.subject().isOrdinary()) {
             setup.trial().say(
@@ -191,8 +193,8 @@ final class FindingReports {
                             .formatted(finding.run().seed(), refused.call()));
         }
         if (!setup.triage().baseline().entriesFor(finding.nameOf(test)).isEmpty()) {
-            setup.triage().missingParts(finding, test).stream().filter(FailurePart::isSuppressed)
-                    .map(FailurePart::entry)
+            finding.missing().stream().filter(FailurePart::isSuppressed).map(FailurePart::entry)
+                    .filter(entry -> entry.isFor(finding.nameOf(test)))
                     .filter(entry -> !FailureIdentity.matches(entry.symptom(), thrown))
                     .forEach(entry -> setup.trial()
                             .say("a suppressed exception is not in the baseline: " + entry.symptom()));
@@ -202,15 +204,14 @@ final class FindingReports {
     private Throwable races(Explainer.Request request) {
         var finding = request.finding();
         var trial = request.trial();
-        finding.run().races().forEach(context.record()::add);
         var explanation = Explanation.withoutRuns(trial.failure(finding.run(), List.of()), TestRecord.WHOLE,
                 "a data race needs no replay");
         return trial.reportWriter().ofRaces(
                 KeptPlan.offer(trial, finding, explanation, finding.planFor(TestRecord.WHOLE)),
-                context.record().races(), context.record().effectOfRaces());
+                context.record().findings().races(), context.record().effectOfRaces());
     }
 
-    private Throwable notReplayed(Finding finding, String test) {
+    private Throwable notReplayed(Occurrence finding, String test) {
         var error = Failure.notReplayed(
                 setup.fileOf(finding).map("the plan [%s]"::formatted).orElse("seed " + finding.run().seed()),
                 Failure.headline(finding.run().of(test)));
@@ -218,12 +219,12 @@ final class FindingReports {
         return error;
     }
 
-    private Trial trialOf(Finding finding) {
+    private Trial trialOf(Occurrence finding) {
         return setup.trialOf(finding, suffixes.getOrDefault(finding, ""));
     }
 
     /** Returns a test's failure for the JSON report, in an entry for this subject. */
-    SeedReport describe(Finding finding, String test, Subject listed) {
+    SeedReport describe(Occurrence finding, String test, Subject listed) {
         var trial = trialOf(finding);
         var writer = trial.reportWriter();
         var report = Optional.ofNullable(reports.getOrDefault(finding, Map.of()).get(test));
@@ -238,7 +239,8 @@ final class FindingReports {
                         && trial.plan().each().plan().settings().get(PlanSettings.Option.MEMORY).isPresent());
         var ids = setup.triage().identity()
                 .parts(finding.nameOf(test), test, finding.failureOf(test), finding.symptomsOf(test)).stream()
-                .flatMap(part -> Stream.concat(Stream.of(part.id()), part.olderIds().stream())).distinct().toList();
+                .flatMap(part -> Stream.concat(Stream.of(part.id()), part.broaderIds().stream().map(EntryId::parse)))
+                .map(EntryId::failure).distinct().toList();
         return data.foundBy(finding.check(), ids, !needsPlan ? Optional.empty()
                 : Optional.of(report.map(ReportedFailure::plan).orElseGet(() -> finding.planFor(test))));
     }

@@ -1,6 +1,6 @@
 package dev.detsim.runner.session;
 
-import dev.detsim.runner.baseline.Baseline;
+import dev.detsim.runner.finding.Baseline;
 import dev.detsim.runner.fix.EarlierReport;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings;
@@ -20,7 +20,7 @@ record Inputs(Instant now, Baseline baseline, Optional<EarlierReport> earlier) {
     static Inputs read(Settings settings, Instant created) {
         var mode = settings.mode();
         var baseline =
-                settings.files().baseline().filter(_ -> !mode.isReplay()).map(Baseline::read).orElse(Baseline.EMPTY);
+                settings.files().baseline().filter(_ -> !mode.isReplay()).map(Baseline::read).orElse(Baseline.NONE);
         var now = switch (mode) {
             case Mode.Shard shard -> Results.date(shard.sharding().directory().toString(), created);
             case Mode.Merge merge -> Results.date(merge.sharding().directory().toString(), created);

@@ -1,18 +1,19 @@
 package dev.detsim.runner.session;
 
 import dev.detsim.RunResult;
+import dev.detsim.runner.coverage.Check;
 import dev.detsim.runner.executor.Controls;
 import dev.detsim.runner.executor.FindingLog;
-import dev.detsim.runner.identity.FailureKey;
+import dev.detsim.runner.finding.FailureKey;
+import dev.detsim.runner.finding.Occurrence;
+import dev.detsim.runner.finding.Triggers;
 import dev.detsim.runner.launch.GradleWorker;
-import dev.detsim.runner.phase.Phase;
+import dev.detsim.runner.plan.Trial;
 import dev.detsim.runner.report.Failure;
 import dev.detsim.runner.report.Plain;
+import dev.detsim.runner.search.Search;
 import dev.detsim.runner.sweep.DataRaceError;
 import dev.detsim.runner.sweep.FirstSeeds;
-import dev.detsim.runner.trial.Trial;
-import dev.detsim.runner.verdict.Check;
-import dev.detsim.runner.verdict.Finding;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,9 +36,9 @@ final class LiveLog implements FindingLog {
 
     private final Setup setup;
     private final Trial trial;
-    private final List<Phase> phases;
+    private final List<Search> searches;
     private final Runnable save;
-    private final List<Finding> queue = new ArrayList<>();
+    private final List<Occurrence> queue = new ArrayList<>();
     private final Set<FailureKey> keys = new HashSet<>();
     private final Set<Long> announcedSeeds = new HashSet<>();
     private int named;
@@ -45,15 +46,15 @@ final class LiveLog implements FindingLog {
     private Instant nextBatch = Instant.MIN;
     private Optional<Duration> spent = Optional.empty();
 
-    LiveLog(Setup setup, List<Phase> phases, Runnable save) {
+    LiveLog(Setup setup, List<Search> searches, Runnable save) {
         this.setup = setup;
         this.trial = setup.trial();
-        this.phases = phases;
+        this.searches = searches;
         this.save = save;
     }
 
     @Override
-    public synchronized void add(Finding finding) {
+    public synchronized void add(Occurrence finding) {
         queue.add(finding);
         hasUnsaved = true;
     }
@@ -64,7 +65,7 @@ final class LiveLog implements FindingLog {
             save();
         }
         if (!queue.isEmpty()) {
-            queue.stream().filter(finding -> finding.order() <= upTo).sorted(Comparator.comparingInt(Finding::order))
+            queue.stream().filter(finding -> finding.order() <= upTo).sorted(Comparator.comparingInt(Occurrence::order))
                     .forEach(this::announce);
             queue.removeIf(finding -> finding.order() <= upTo);
         }
@@ -72,7 +73,7 @@ final class LiveLog implements FindingLog {
     }
 
     @Override
-    public synchronized String commandFor(Finding run) {
+    public synchronized String commandFor(Occurrence run) {
         var own = setup.trialOf(run, "");
         return own.reportWriter().commandWithAdvice(own.failure(run.run(), List.of()));
     }
@@ -80,9 +81,9 @@ final class LiveLog implements FindingLog {
     /** Prints the failure of a seed that has run before its subject's turn. That turn records it. */
     synchronized void announceEarly(RunResult run) {
         var options = trial.plan().options(run.seed());
-        var outcome = setup.triage().classify(trial.subject(), options, run, Controls.NONE);
+        var outcome = setup.triage().classify(trial.subject(), options, run, Controls.NONE, Triggers.NONE);
         if (outcome.hasFailed()) {
-            announce(new Finding(Check.SEEDS, trial.subject(), 0, new Finding.Seed(options.plan()), outcome.run(),
+            announce(new Occurrence(Check.SEEDS, trial.subject(), 0, new Occurrence.Seed(options.plan()), outcome.run(),
                     outcome.failures()));
         }
     }
@@ -110,13 +111,13 @@ final class LiveLog implements FindingLog {
     }
 
     /** The first finding with each failure gets its command. A single seed prints its own result, and the report on a data race follows at once. */
-    private void announce(Finding finding) {
-        if (phases.stream().anyMatch(phase -> phase.check() == finding.check() && phase.announce(finding))
-                || (trial.isSingleSeed() && finding.check() == Check.SEEDS)
+    private void announce(Occurrence finding) {
+        if (searches.stream().anyMatch(search -> search.check() == finding.check() && search.announce(finding))
+                || (trial.isSingleSeed() && finding.check().isSweep())
                 || finding.run().failure().orElse(null) instanceof DataRaceError) {
             return;
         }
-        boolean isFirst = finding.origin() instanceof Finding.Seed && named++ < MOST_NAMED;
+        boolean isFirst = finding.origin() instanceof Occurrence.Seed && named++ < MOST_NAMED;
         var lines = new ArrayList<String>();
         boolean isNew = false;
         for (String test : finding.failures().keySet()) {
@@ -125,12 +126,13 @@ final class LiveLog implements FindingLog {
                 isNew = true;
                 lines.add(headline(finding, run));
                 lines.addAll(
-                        finding.check() == Check.CALL_SITES ? Failure.causes(run).toList() : Failure.firstLines(run));
+                        finding.check().has(Check.Trait.LISTS_FINDINGS) ? Failure.causes(run).toList()
+                                : Failure.firstLines(run));
             } else if (isFirst && lines.isEmpty()) {
                 lines.add(headline(finding, run));
             }
         }
-        if (lines.isEmpty() || (finding.check() == Check.SEEDS && announcedSeeds.contains(finding.run().seed()))) {
+        if (lines.isEmpty() || (finding.check().isSweep() && announcedSeeds.contains(finding.run().seed()))) {
             return;
         }
         if (isNew) {
@@ -140,8 +142,8 @@ final class LiveLog implements FindingLog {
         trial.print(Plain.text(String.join("\n", lines)));
     }
 
-    private static String headline(Finding finding, RunResult run) {
-        return "detsim: " + (finding.origin() instanceof Finding.Seed ? Failure.inBrief(finding.subject(), run)
+    private static String headline(Occurrence finding, RunResult run) {
+        return "detsim: " + (finding.origin() instanceof Occurrence.Seed ? Failure.inBrief(finding.subject(), run)
                 : "%s: a run of the check [%s] failed: %s".formatted(finding.subject().spoken(), finding.check(),
                         Failure.headline(run)));
     }

@@ -1,24 +1,24 @@
 package dev.detsim.runner.session;
 
 import dev.detsim.core.plan.Printing;
+import dev.detsim.runner.coverage.Check;
 import dev.detsim.runner.executor.RunContext;
 import dev.detsim.runner.executor.RunTarget;
 import dev.detsim.runner.executor.Runs;
 import dev.detsim.runner.launch.Interrupts;
-import dev.detsim.runner.phase.OrderPhase;
+import dev.detsim.runner.plan.Defaults;
+import dev.detsim.runner.plan.UndisturbedRun;
 import dev.detsim.runner.report.Figures;
+import dev.detsim.runner.search.OrderReplay;
 import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.sweep.TimeShare;
-import dev.detsim.runner.trial.Defaults;
-import dev.detsim.runner.trial.UndisturbedRun;
-import dev.detsim.runner.verdict.Check;
 import dev.detsim.runner.verdict.TestRecord;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Makes the runs of the order search, which spans all classes. Each class adds its own failures to its record with an {@link OrderPhase}. */
+/** Makes the runs of the order search, which spans all classes. Each class adds its own failures to its record with an {@link OrderReplay}. */
 public final class Probes {
     private final SubjectRunner runner;
     private final Defaults defaults;
@@ -40,18 +40,18 @@ public final class Probes {
             runs.forEach(1, _ -> {
                 search.run();
                 return true;
-            }, _ -> Figures.count(count(), "run") + " so far");
+            }, _ -> setup.trial().say(Figures.count(count(), "run") + " so far"));
         }
     }
 
     /** Runs the seed with this index once, without output. It has no fault, delay or preemption unless it {@code isDisturbed}. */
-    public OrderPhase.Probe run(Subject subject, int index, boolean isDisturbed) {
+    public OrderReplay.Probe run(Subject subject, int index, boolean isDisturbed) {
         var trial = runner.setUp(subject, defaults).trial();
         var seed = trial.plan().options(trial.plan().seeds().at(0) + index).shown(Printing.NOTHING);
         var options = isDisturbed ? seed : UndisturbedRun.of(seed);
         count.incrementAndGet();
         try (var target = new RunTarget(trial, runner.resources().jvms(), 1)) {
-            return new OrderPhase.Probe(options.plan(), target.run(options));
+            return new OrderReplay.Probe(options.plan(), target.run(options));
         }
     }
 

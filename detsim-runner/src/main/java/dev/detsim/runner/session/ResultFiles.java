@@ -1,15 +1,15 @@
 package dev.detsim.runner.session;
 
 import dev.detsim.runner.corpus.Corpus;
+import dev.detsim.runner.coverage.Check;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings;
+import dev.detsim.runner.plan.Build;
+import dev.detsim.runner.plan.RunFiles;
 import dev.detsim.runner.report.ReportFile;
 import dev.detsim.runner.report.SeedReport;
 import dev.detsim.runner.report.TestReport;
 import dev.detsim.runner.sweep.Subject;
-import dev.detsim.runner.trial.Build;
-import dev.detsim.runner.trial.RunFiles;
-import dev.detsim.runner.verdict.Check;
 import dev.detsim.runner.verdict.Judge;
 import dev.detsim.runner.verdict.TestResult;
 import java.io.UncheckedIOException;
@@ -97,12 +97,12 @@ final class ResultFiles {
 
     /** Adds the plan of a test's first failure, shrunk if that has been done, unless the corpus has found that failure. */
     private Optional<Path> addPlan(TestResult.Verdict verdict, TestReport entry) {
-        if (corpus.isEmpty() || entry.failures().isEmpty() || verdict.check() == Check.CORPUS
-                || entry.failures().getFirst().step() == 0) {
+        if (corpus.isEmpty() || entry.firstFailure().isEmpty() || verdict.check().has(Check.Trait.RUNS_SAVED_PLANS)
+                || entry.firstFailure().get().step() == 0) {
             return Optional.empty();
         }
         var finding = verdict.findings().getFirst();
-        var failure = entry.failures().getFirst();
+        var failure = entry.firstFailure().get();
         return corpus.get().add(finding.subject(), entry.test(), failure,
                 failure.takes().map(SeedReport.Needs::plan).or(failure::plan)
                         .orElseGet(() -> finding.planFor(verdict.id())));

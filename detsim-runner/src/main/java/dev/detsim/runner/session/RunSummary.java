@@ -1,33 +1,28 @@
 package dev.detsim.runner.session;
 
-import dev.detsim.core.plan.EditedText;
 import dev.detsim.core.trace.HandlingOracle;
 import dev.detsim.core.trace.Location;
-import dev.detsim.runner.baseline.Baseline;
-import dev.detsim.runner.baseline.BaselineEntry;
-import dev.detsim.runner.corpus.TestNames;
-import dev.detsim.runner.executor.Triage;
-import dev.detsim.runner.identity.HandlingFailures;
-import dev.detsim.runner.phase.SeedPhase;
+import dev.detsim.runner.coverage.Check;
+import dev.detsim.runner.coverage.Coverage;
+import dev.detsim.runner.coverage.StopReason;
+import dev.detsim.runner.finding.Baseline;
+import dev.detsim.runner.finding.Bug;
+import dev.detsim.runner.finding.Finding;
+import dev.detsim.runner.finding.KnownFailure;
 import dev.detsim.runner.report.Figures;
 import dev.detsim.runner.report.NoticeText;
-import dev.detsim.runner.report.Plain;
+import dev.detsim.runner.search.SeedSearch;
 import dev.detsim.runner.summary.ClosingTable;
 import dev.detsim.runner.summary.CommonCause;
 import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.summary.SummaryRow;
 import dev.detsim.runner.summary.SummaryRow.Section;
-import dev.detsim.runner.sweep.StopReason;
 import dev.detsim.runner.sweep.Subject;
-import dev.detsim.runner.verdict.Check;
-import dev.detsim.runner.verdict.Coverage;
 import dev.detsim.runner.verdict.TestOutcome;
 import dev.detsim.runner.verdict.TestRecord;
 import dev.detsim.runner.verdict.TestResult;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,24 +34,16 @@ import java.util.stream.Stream;
 
 /** Collects the rows of the closing table during one test run. */
 public final class RunSummary {
-    /** Maximum number of failures of one test for which baseline entries are computed. */
-    private static final int MOST_FINDINGS = 1000;
-    /** Maximum number of messages that are shown for one entry of the baseline and one check. */
-    private static final int MOST_MESSAGES = 5;
 
     /** The factor by which an extrapolated time is raised, because the runs of a check differ. */
     private static final double MARGIN = 2;
 
-    private final Optional<Path> baselineFile;
-    private final Consumer<String> console;
+    private final Optional<BaselineRows> baseline;
     private final Set<String> simulated = new HashSet<>();
     private final Map<String, SummaryRow> rows = new LinkedHashMap<>();
-    /** The failures that each entry of the baseline has excused. */
-    private final Map<String, Set<String>> excused = new HashMap<>();
 
     RunSummary(Optional<Path> baselineFile, Consumer<String> console) {
-        this.baselineFile = baselineFile;
-        this.console = console;
+        baseline = baselineFile.map(file -> new BaselineRows(file, console));
     }
 
     /** Adds tests that run without simulation. */
@@ -70,12 +57,8 @@ public final class RunSummary {
     }
 
     /** Notes which tests of the baseline exist in this module. */
-    void checkNames(Baseline baseline, ClassLoader loader) {
-        var names = new TestNames(loader);
-        baseline.entries().stream().map(BaselineEntry::method).distinct().forEach(test -> put(names.missing(test)
-                .map(why -> new SummaryRow(Section.MISSING, EditedText.excerpt(test), 0,
-                        "warning: it is in %s, but %s".formatted(baselineFile.orElseThrow(), EditedText.excerpt(why))))
-                .orElseGet(() -> new SummaryRow(Section.PRESENT, test, 0, ""))));
+    void checkNames(Baseline entries, ClassLoader loader) {
+        baseline.ifPresent(own -> own.checkNames(entries, loader));
     }
 
     /** Adds a result. Tests that were skipped in every seed do not count as simulated. */
@@ -84,9 +67,13 @@ public final class RunSummary {
             if (verdict.isTest() && !(verdict.outcome() instanceof TestOutcome.Aborted)) {
                 simulated.add(idOf(verdict.source(), verdict.id()));
             }
-            verdict.findings().forEach(finding -> addHandling(finding.failureOf(verdict.id()), verdict.name()));
-            if (verdict.outcome().isFailed() && (verdict.findings().isEmpty() || !verdict.findings().stream().allMatch(
-                    finding -> HandlingFailures.oracleOf(finding.failureOf(verdict.id())).isPresent()))) {
+            var failures =
+                    result.records().stream().flatMap(record -> record.findings().failuresOf(verdict.id()).stream())
+                            .map(Finding::bug).toList();
+            failures.stream().filter(Bug.Handling.class::isInstance)
+                    .forEach(bug -> addHandling((Bug.Handling) bug, verdict.name()));
+            if (verdict.outcome().isFailed()
+                    && (failures.isEmpty() || !failures.stream().allMatch(Bug.Handling.class::isInstance))) {
                 var row = SummaryRow.failed(verdict.name(),
                         share(verdict.failingRuns(verdict.check()), verdict.source(), verdict.check()),
                         verdict.diagnosis()).in(verdict.group());
@@ -96,36 +83,37 @@ public final class RunSummary {
         }
         for (var run : runs) {
             run.swept().filter(_ -> run.time().isBudgeted()).ifPresent(sweep -> addSeeds(run, sweep));
-            run.record().races().forEach(race -> put(new SummaryRow(Section.RACE, race.memory(), 0,
+            run.record().findings().races().forEach(race -> put(new SummaryRow(Section.RACE, race.memory(), 0,
                     "%s and %s, in %s".formatted(race.first().place(), race.second().place(),
                             nameOf(run.record().subject())))));
             run.notices().stream().filter(_ -> !run.record().isShard())
-                    .forEach(notice -> rows.putIfAbsent(Section.NOTICE + notice.bug().form(),
-                            new SummaryRow(Section.NOTICE, notice.bug().names().getFirst(), 0,
+                    .forEach(notice -> rows.putIfAbsent(Section.NOTICE + notice.bug().identity(),
+                            new SummaryRow(Section.NOTICE, notice.bug().asNotice().orElseThrow().names().getFirst(), 0,
                                     NoticeText.brief(notice) + ", in " + nameOf(run.record().subject()))));
             addBudgetFactors(run);
-            if (baselineFile.isPresent() && !run.record().isShard()) {
-                addKnown(run.record());
-                addEntries(run.record(), run.setup().triage());
-            }
+            baseline.filter(_ -> !run.record().isShard()).ifPresent(own -> {
+                own.add(run.record(), run.setup().triage().baseline());
+                run.record().known().stream().map(KnownFailure::test)
+                        .filter(test -> !test.equals(TestRecord.WHOLE) || !run.record().subject().isOrdinary())
+                        .forEach(test -> simulated.add(idOf(run.record(), test)));
+            });
         }
     }
 
     /** Each bug in error handling has a row, because one test can show several. */
-    private void addHandling(Throwable thrown, String test) {
-        HandlingFailures.oracleOf(thrown).ifPresent(oracle -> {
-            var place = HandlingFailures.placeOf(thrown);
-            int rank = List.of(HandlingOracle.values()).indexOf(oracle);
-            rows.putIfAbsent(Section.FAILED + oracle.word() + place,
-                    SummaryRow
-                            .failed(test, Location.brief(place),
-                                    new Diagnosis(Diagnosis.Category.FAULT, rank, oracle.headline()))
-                            .in(Optional.of(new SummaryRow.Group(
-                                    new CommonCause(oracle.word() + place, Location.brief(place)), true))));
-        });
+    private void addHandling(Bug.Handling bug, String test) {
+        var oracle = bug.details().oracle();
+        var place = bug.details().place();
+        int rank = List.of(HandlingOracle.values()).indexOf(oracle);
+        rows.putIfAbsent(Section.FAILED + oracle.word() + place,
+                SummaryRow
+                        .failed(test, Location.brief(place),
+                                new Diagnosis(Diagnosis.Category.FAULT, rank, oracle.headline()))
+                        .in(Optional.of(new SummaryRow.Group(
+                                new CommonCause(oracle.word() + place, Location.brief(place)), true))));
     }
 
-    private void addSeeds(SubjectRun run, SeedPhase.Swept sweep) {
+    private void addSeeds(SubjectRun run, SeedSearch.Swept sweep) {
         long ran = run.record().runs(Check.SEEDS);
         int planned = sweep.trial().plan().seeds().count();
         var stop = sweep.result().earlyStop().orElse(ran == planned ? StopReason.COMPLETE : StopReason.FAILED);
@@ -141,9 +129,8 @@ public final class RunSummary {
 
     /** One order search serves all classes, and so does one search of error handling. */
     private void addIncomplete(TestRecord record, Coverage check) {
-        var name = check.check() == Check.TEST_ORDER
-                || (check.check() == Check.ERROR_HANDLING && record.subject().isOrdinary()) ? "all plain tests"
-                        : nameOf(record.subject());
+        var name = check.check().has(Check.Trait.SPANS_CLASSES) && record.subject().isOrdinary() ? "all plain tests"
+                : nameOf(record.subject());
         var section = check.status() == StopReason.OUT_OF_TIME ? Section.OUT_OF_TIME : Section.INCOMPLETE;
         rows.putIfAbsent(section + name + check.text(),
                 new SummaryRow(section, check.check().toString(), name, 0, check.text()));
@@ -170,80 +157,9 @@ public final class RunSummary {
                 new SummaryRow(Section.ENOUGH_BUDGET, check.toString(), "", seconds, ""));
     }
 
-    private void addKnown(TestRecord record) {
-        for (var check : Check.values()) {
-            var runs = new LinkedHashMap<String, Long>();
-            var outdated = new HashSet<String>();
-            record.known(check).forEach((known, count) -> {
-                runs.merge(known.entry(), count, Long::sum);
-                known.replacements().forEach(entry -> {
-                    outdated.add(known.entry());
-                    rows.putIfAbsent(Section.REPLACEMENT + entry.substring(entry.lastIndexOf(' ')),
-                            new SummaryRow(Section.REPLACEMENT, entry, 0, ""));
-                });
-                if (!known.test().equals(TestRecord.WHOLE) || !record.subject().isOrdinary()) {
-                    simulated.add(idOf(record, known.test()));
-                }
-                var failures = excused.computeIfAbsent(known.entry(), _ -> new HashSet<>());
-                int before = failures.size();
-                known.failures().forEach(failure -> failures.add(idOf(record, known.test()) + failure));
-                if (before < 2 && failures.size() >= 2 && known.isBroad()) {
-                    console.accept(
-                            ("detsim: warning: the entry [%s] of %s covers several failures, so it can hide a new bug. Remove it, and add"
-                                    + " the entries that detsim then prints")
-                                    .formatted(known.entry(), baselineFile.orElseThrow()));
-                }
-            });
-            runs.forEach((entry, count) -> put(new SummaryRow(Section.KNOWN, entry, 0,
-                    share(Math.min(count, record.runs(check)), record, check)
-                            + (outdated.contains(entry) ? "; outdated" : ""))));
-            addMessages(record, check);
-        }
-    }
-
-    /** An entry excuses its assertion with any value, so only the reader can tell whether another value is another bug. */
-    private void addMessages(TestRecord record, Check check) {
-        var byEntry = new LinkedHashMap<String, Map<String, Long>>();
-        record.known(check).forEach((known, count) -> known.messages().forEach(message -> byEntry
-                .computeIfAbsent(known.entry(), _ -> new LinkedHashMap<>()).merge(message, count, Long::sum)));
-        byEntry.forEach((entry, counts) -> {
-            var texts = new ArrayList<>(counts.entrySet().stream()
-                    .sorted(Map.Entry.<String, Long>comparingByValue().reversed()).limit(MOST_MESSAGES)
-                    .map(each -> share(Math.min(each.getValue(), record.runs(check)), record, check) + "  "
-                            + Plain.text(each.getKey()))
-                    .toList());
-            if (counts.size() > MOST_MESSAGES) {
-                texts.add("and " + Figures.count(counts.size() - MOST_MESSAGES, "other message"));
-            }
-            for (int index = 0; index < texts.size(); index++) {
-                String rank = entry + " " + check + index;
-                rows.putIfAbsent(Section.KNOWN_MESSAGE + rank, new SummaryRow(Section.KNOWN_MESSAGE, rank,
-                        entry.replaceFirst("\\s+::\\s.*", ""), 0, texts.get(index)));
-            }
-        });
-    }
-
-    /** Lists the entries that the baseline lacks, and those that a sweep could have matched. */
-    private void addEntries(TestRecord record, Triage triage) {
-        var counts = new HashMap<String, Integer>();
-        record.findings().forEach(finding -> finding.failures().keySet().forEach(test -> {
-            if (counts.merge(test, 1, Integer::sum) <= MOST_FINDINGS) {
-                triage.missingEntries(finding, test).forEach(entry -> rows
-                        .putIfAbsent(Section.NEW_ENTRY + entry.test() + entry.id(),
-                                new SummaryRow(Section.NEW_ENTRY, entry.toString(), 0, "")));
-            }
-        }));
-        record.evidence().forEach((test, evidence) -> {
-            if (evidence.isSwept() && record.runs(Check.SEEDS) > 1) {
-                triage.baseline().entriesFor(record.subject().nameOf(test, evidence.about()))
-                        .forEach(entry -> put(
-                                new SummaryRow(Section.STALE, entry.toString(), 0, share(0, record, Check.SEEDS))));
-            }
-        });
-    }
-
-    private static String share(long some, TestRecord record, Check check) {
-        return check == Check.SEEDS || check == Check.TEST_ORDER ? SummaryRow.share(some, record.runs(check))
+    /** Returns a text such as {@code 3 of 10 seeds}. */
+    static String share(long some, TestRecord record, Check check) {
+        return check.has(Check.Trait.ONLY_SEEDS) ? SummaryRow.share(some, record.runs(check))
                 : "%s of %s (%s)".formatted(Figures.count(some), Figures.count(record.runs(check), "run"), check);
     }
 
@@ -258,8 +174,6 @@ public final class RunSummary {
     /** Returns the table of everything so far. */
     ClosingTable table() {
         return new ClosingTable(Stream.concat(Stream.of(new SummaryRow(Section.SIMULATED, "", simulated.size(), "")),
-                rows.values().stream().filter(
-                        row -> row.section() != Section.STALE || !rows.containsKey(Section.KNOWN + row.subject())))
-                .toList());
+                Stream.concat(rows.values().stream(), baseline.stream().flatMap(BaselineRows::rows))).toList());
     }
 }

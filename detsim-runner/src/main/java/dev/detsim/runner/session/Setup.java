@@ -1,19 +1,25 @@
 package dev.detsim.runner.session;
 
 import dev.detsim.core.plan.RunPlan;
-import dev.detsim.runner.baseline.BaselineEntry;
+import dev.detsim.runner.coverage.Check;
 import dev.detsim.runner.executor.Triage;
+import dev.detsim.runner.finding.BaselineEntry;
+import dev.detsim.runner.finding.FailureIdentity;
+import dev.detsim.runner.finding.Occurrence;
 import dev.detsim.runner.fix.Before;
-import dev.detsim.runner.identity.FailureIdentity;
+import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings;
+import dev.detsim.runner.plan.CaseFiles;
+import dev.detsim.runner.plan.Planner;
+import dev.detsim.runner.plan.Surroundings;
+import dev.detsim.runner.plan.Trial;
+import dev.detsim.runner.search.ShardedSweep;
+import dev.detsim.runner.shard.SearchFiles;
+import dev.detsim.runner.shard.Unit;
 import dev.detsim.runner.sweep.Subject;
-import dev.detsim.runner.trial.CaseFiles;
-import dev.detsim.runner.trial.Planner;
-import dev.detsim.runner.trial.Surroundings;
-import dev.detsim.runner.trial.Trial;
-import dev.detsim.runner.verdict.Check;
-import dev.detsim.runner.verdict.Finding;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,15 +46,35 @@ record Setup(Planner planner, Trial trial, Triage triage, List<Before> earlier, 
                 new CaseFiles(trial));
     }
 
+    /** Returns the trial of another subject under the same options. */
+    Trial trialOf(Subject other) {
+        return planner.of(other).trial(trial.settings(), trial.around());
+    }
+
+    /** Returns the files through which shards share a search of some subjects; empty if this job runs all of it. */
+    Optional<SearchFiles> searchFiles(List<Subject> subjects) {
+        return switch (trial.settings().mode()) {
+            case Mode.Shard shard ->
+                Optional.of(searchFiles(subjects, shard.sharding(), Optional.of(SearchList.unit(shard, trial))));
+            case Mode.Merge merge -> Optional.of(searchFiles(subjects, merge.sharding(), Optional.empty()));
+            default -> Optional.empty();
+        };
+    }
+
+    private SearchFiles searchFiles(List<Subject> subjects, Mode.Sharding sharding, Optional<Unit> own) {
+        var first = Collections.min(subjects, Comparator.comparing(Subject::id));
+        return new ShardedSweep(trialOf(first), sharding.count(), sharding.directory(), triage.baseline())
+                .searchFiles(TestReports.module() + subjects.stream().map(Subject::id).sorted().toList(), own);
+    }
+
     /** Returns the file of a finding's plan; empty for a seed. */
-    Optional<Path> fileOf(Finding finding) {
+    Optional<Path> fileOf(Occurrence finding) {
         return switch (finding.origin()) {
-            case Finding.Seed _ -> Optional.empty();
-            case Finding.Case(String plan) when finding.check() == Check.ERROR_HANDLING -> Optional
-                    .of(new CaseFiles(planner.of(finding.subject()).trial(trial.settings(), trial.around()))
-                            .named(plan));
-            case Finding.Case(String plan) -> Optional.of(cases.of(plan));
-            case Finding.Saved saved -> Optional.of(Path.of(saved.file()));
+            case Occurrence.Seed _ -> Optional.empty();
+            case Occurrence.Case(String plan) when finding.check().has(Check.Trait.SPANS_CLASSES) ->
+                Optional.of(new CaseFiles(trialOf(finding.subject())).named(plan));
+            case Occurrence.Case(String plan) -> Optional.of(cases.of(plan));
+            case Occurrence.Saved saved -> Optional.of(Path.of(saved.file()));
         };
     }
 
@@ -57,17 +83,17 @@ record Setup(Planner planner, Trial trial, Triage triage, List<Before> earlier, 
      *
      * @param suffix is added to the names of its report files
      */
-    Trial trialOf(Finding finding, String suffix) {
+    Trial trialOf(Occurrence finding, String suffix) {
         var base = trial.withFileSuffix(suffix);
-        var own = finding.origin() instanceof Finding.Seed && finding.subject().equals(base.subject()) ? base
+        var own = finding.origin() instanceof Occurrence.Seed && finding.subject().equals(base.subject()) ? base
                 : planner.of(finding.subject())
                         .trial(fileOf(finding).map(base.settings()::replaying).orElse(base.settings()), base.around());
         return switch (finding.origin()) {
-            case Finding.Seed(RunPlan plan) when base.settings().mode().isReplay() -> own.with(plan);
-            case Finding.Seed(RunPlan plan) ->
+            case Occurrence.Seed(RunPlan plan) when base.settings().mode().isReplay() -> own.with(plan);
+            case Occurrence.Seed(RunPlan plan) ->
                 own.with(own.plan().dated(own.plan().dates().but(Map.of(plan.seed(), plan.date()))));
-            case Finding.Case _ -> own.withShrinking();
-            case Finding.Saved saved -> own.with(saved.variant());
+            case Occurrence.Case _ -> own.withShrinking();
+            case Occurrence.Saved saved -> own.with(saved.variant());
         };
     }
 

@@ -1,28 +1,28 @@
 package dev.detsim.runner.session;
 
 import dev.detsim.core.run.Worlds;
-import dev.detsim.core.symptom.Symptom;
 import dev.detsim.core.symptom.SymptomRules;
+import dev.detsim.runner.coverage.Check;
+import dev.detsim.runner.coverage.Coverage;
+import dev.detsim.runner.coverage.StopReason;
 import dev.detsim.runner.executor.LastWords;
 import dev.detsim.runner.executor.RunContext;
 import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.finding.Bug;
+import dev.detsim.runner.finding.Finding;
+import dev.detsim.runner.finding.Occurrence;
 import dev.detsim.runner.launch.GradleWorker;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings;
-import dev.detsim.runner.phase.Phase;
-import dev.detsim.runner.phase.SeedPhase;
+import dev.detsim.runner.plan.PlannedRun;
 import dev.detsim.runner.report.FailureGroup;
 import dev.detsim.runner.report.NoticeText;
 import dev.detsim.runner.report.Plain;
 import dev.detsim.runner.report.VisibleProperties;
+import dev.detsim.runner.search.Search;
+import dev.detsim.runner.search.SeedSearch;
 import dev.detsim.runner.sweep.Deadline;
-import dev.detsim.runner.sweep.StopReason;
 import dev.detsim.runner.sweep.TimeShare;
-import dev.detsim.runner.trial.PlannedRun;
-import dev.detsim.runner.verdict.Check;
-import dev.detsim.runner.verdict.Coverage;
-import dev.detsim.runner.verdict.Finding;
-import dev.detsim.runner.verdict.Notice;
 import dev.detsim.runner.verdict.Refusal;
 import dev.detsim.runner.verdict.TestRecord;
 import java.time.Instant;
@@ -34,10 +34,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Runs the phases of one subject in order, and then writes the reports on what they have found. */
+/** Runs the searches of one subject in order, and then writes the reports on what they have found. */
 final class SubjectRun {
     private final Setup setup;
-    private final List<Phase> phases;
+    private final List<Search> searches;
     private final TestRecord record;
     private final LiveLog log;
     private final RunContext context;
@@ -45,12 +45,12 @@ final class SubjectRun {
     private final Map<String, String> commands = new ConcurrentHashMap<>();
     private final Instant began = Instant.now();
 
-    SubjectRun(Setup setup, List<Phase> phases, TestRecord record, Resources resources, BooleanSupplier isCanceled,
+    SubjectRun(Setup setup, List<Search> searches, TestRecord record, Resources resources, BooleanSupplier isCanceled,
             TimeShare time) {
         this.setup = setup;
-        this.phases = phases;
+        this.searches = searches;
         this.record = record;
-        log = new LiveLog(setup, phases, () -> resources.results().saveInterim(this));
+        log = new LiveLog(setup, searches, () -> resources.results().saveInterim(this));
         log.skip(time.first());
         context = new RunContext(record, setup.triage(), resources.jvms(), log, isCanceled,
                 ConcurrentHashMap.newKeySet(), time);
@@ -59,48 +59,44 @@ final class SubjectRun {
 
     void run() {
         var trial = setup.trial();
-        var deadlines = new PhaseDeadlines(time(), trial.searches());
+        var deadlines = new SearchDeadlines(time(), trial.searches());
         trial.settings().output().fingerprint().flatMap(earlier -> trial.fingerprint().differenceFrom(earlier))
                 .ifPresent(difference -> trial.print("detsim: " + difference));
         Worlds.prefixOutput(trial.settings().output().nodes() == Settings.NodeOutput.PREFIXED);
-        for (var phase : phases) {
-            if (phase.isRequested()) {
-                record.request(phase.check());
+        for (var search : searches) {
+            if (search.isRequested()) {
+                record.request(search.check());
             } else {
-                record.requestByDefault(phase.check());
+                record.requestByDefault(search.check());
             }
         }
-        for (int index = 0; index < phases.size(); index++) {
-            var phase = phases.get(index);
-            var skipped = whySkipped(phase, record.checks().subList(0, index));
-            record.add(skipped.isPresent() ? new Coverage(phase.check(), StopReason.NOT_RUN, 0, skipped)
-                    : run(phase, deadlines.of(phase, phases.subList(index + 1, phases.size()))));
+        for (int index = 0; index < searches.size(); index++) {
+            var search = searches.get(index);
+            var skipped = whySkipped(search, record.checks().subList(0, index));
+            record.add(skipped.isPresent() ? new Coverage(search.check(), StopReason.NOT_RUN, 0, skipped)
+                    : run(search, deadlines.of(search, searches.subList(index + 1, searches.size()))));
         }
         if (!record.isShard()) {
             printNotices();
             reports.write();
             PlannedRun.sign(trial);
         }
-        phases.forEach(phase -> phase.conclude(record));
+        searches.forEach(search -> search.conclude(record));
         if (trial.settings().mode() instanceof Mode.SingleSeed && record.failures() == 0
                 && trial.settings().output().fingerprint().isEmpty()) {
             VisibleProperties.of(trial.around().system(), trial.subject().isOrdinary()).hint().ifPresent(trial::say);
         }
     }
 
-    /** Returns the likely bugs that have failed no run. An exit that is the cause of a finding has failed one. */
-    List<Notice> notices() {
-        var causes =
-                record.findings().stream().flatMap(finding -> finding.run().recording().symptoms().causes().stream())
-                        .map(Symptom::form).collect(Collectors.toSet());
-        return record.notices(symptomRules()).stream().filter(notice -> !causes.contains(notice.bug().form()))
-                .filter(notice -> record.refusal().isEmpty() || notice.first().check() == Check.ERROR_HANDLING)
-                .toList();
+    /** Returns the notices. The symptoms of a test that cannot be simulated mean nothing. */
+    List<Finding> notices() {
+        return record.findings().notices(symptomRules()).stream()
+                .filter(notice -> record.refusal().isEmpty() || notice.bug().kind() != Bug.Kind.SYMPTOM).toList();
     }
 
-    /** Returns the command that repeats the first run with a likely bug. It can write a plan, so all tests of a class share the result. */
-    String commandFor(Notice notice) {
-        return commands.computeIfAbsent(notice.bug().form(), _ -> {
+    /** Returns the command that repeats the first run with a notice. It can write a plan, so all tests of a class share the result. */
+    String commandFor(Finding notice) {
+        return commands.computeIfAbsent(notice.bug().identity(), _ -> {
             var trial = setup.trialOf(notice.first(), "");
             return trial.reportWriter().command(trial.failure(notice.first().run(), List.of()));
         });
@@ -119,11 +115,11 @@ final class SubjectRun {
         }
     }
 
-    private Coverage run(Phase phase, Supplier<Deadline> deadline) {
+    private Coverage run(Search search, Supplier<Deadline> deadline) {
         try (var _ = LastWords.of(this::printFailuresSoFar);
-                var runs = new Runs(context, setup.trial(), phase.check(), deadline)) {
-            var coverage = phase.run(runs);
-            if (coverage.isIncomplete() && phase.check() != Check.SEEDS && phase.check() != Check.ERROR_HANDLING
+                var runs = new Runs(context, setup.trial(), search.check(), deadline)) {
+            var coverage = search.run(runs);
+            if (coverage.isIncomplete() && search.warnsIfIncomplete()
                     && !runs.hasFailed()) {
                 setup.trial().warn(coverage.text());
             }
@@ -135,7 +131,8 @@ final class SubjectRun {
 
     /** Counts the failures of a check that the user has stopped. Their commands have been printed. */
     private void printFailuresSoFar() {
-        var failed = record.findings().stream().filter(Finding::isOfSweep).map(Finding::run).toList();
+        var failed =
+                record.findings().failingRuns().stream().filter(Occurrence::isOfSweep).map(Occurrence::run).toList();
         if (!failed.isEmpty()) {
             setup.trial()
                     .say(FailureGroup.of(record.subject(), failed).stream()
@@ -144,24 +141,24 @@ final class SubjectRun {
         }
     }
 
-    private Optional<String> whySkipped(Phase phase, List<Coverage> earlier) {
+    private Optional<String> whySkipped(Search search, List<Coverage> earlier) {
         if (earlier.stream().anyMatch(check -> check.status() == StopReason.CANCELED)) {
             return Optional.of("the test run was canceled");
-        } else if (record.failures() > 0 && !phase.runsAfterFailure(record)) {
+        } else if (record.failures() > 0 && !search.runsAfterFailure(record)) {
             return Optional.of("an earlier check has failed");
         } else if (record.refusal().isPresent()) {
             return record.refusal().map(Refusal::reason);
         }
-        boolean isUntested = earlier.stream().anyMatch(check -> check.check() == Check.SEEDS) && swept()
+        boolean isUntested = earlier.stream().anyMatch(check -> check.check().isSweep()) && swept()
                 .map(sweep -> sweep.result().testedNothing() && record.known(Check.SEEDS).isEmpty()
-                        && phase.check() != Check.CONDITIONS)
+                        && search.needsCompletedSeed())
                 .orElse(true);
         return isUntested ? Optional.of("no seed has completed the test") : Optional.empty();
     }
 
-    Optional<SeedPhase.Swept> swept() {
-        return phases.stream().filter(SeedPhase.class::isInstance).findFirst()
-                .flatMap(seeds -> ((SeedPhase) seeds).swept());
+    Optional<SeedSearch.Swept> swept() {
+        return searches.stream().filter(SeedSearch.class::isInstance).findFirst()
+                .flatMap(seeds -> ((SeedSearch) seeds).swept());
     }
 
     Setup setup() {

@@ -1,23 +1,23 @@
 package dev.detsim.runner.session;
 
-import dev.detsim.runner.identity.FailureKey;
+import dev.detsim.runner.coverage.Check;
+import dev.detsim.runner.coverage.StopReason;
+import dev.detsim.runner.finding.Finding;
+import dev.detsim.runner.finding.Occurrence;
 import dev.detsim.runner.option.Setting;
 import dev.detsim.runner.option.Settings;
-import dev.detsim.runner.phase.SeedPhase;
-import dev.detsim.runner.report.LikelyBugReport;
-import dev.detsim.runner.report.SeedReport;
+import dev.detsim.runner.plan.Build;
+import dev.detsim.runner.report.FindingReport;
 import dev.detsim.runner.report.TestReport;
-import dev.detsim.runner.sweep.StopReason;
+import dev.detsim.runner.search.SeedSearch;
 import dev.detsim.runner.sweep.Subject;
-import dev.detsim.runner.trial.Build;
-import dev.detsim.runner.verdict.Check;
-import dev.detsim.runner.verdict.Finding;
 import dev.detsim.runner.verdict.TestOutcome;
 import dev.detsim.runner.verdict.TestRecord;
 import dev.detsim.runner.verdict.TestResult;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 /**
  * Turns a {@link TestResult} into entries of the JSON report.
  *
- * @param runs the runs of the result's records; a record that failed before its first phase has none
+ * @param runs the runs of the result's records; a record that failed before its first search has none
  */
 record TestReports(Settings settings, List<SubjectRun> runs) {
     /** A flaky-test search finds thousands of failing seeds for a test that always fails. */
@@ -41,8 +41,8 @@ record TestReports(Settings settings, List<SubjectRun> runs) {
     TestReport withoutSeeds(String test, Subject subject, TestReport.Verdict verdict, String message) {
         return new TestReport(test, subject.qualified(), module(), verdict, Optional.of(message), Instant.now(),
                 BigDecimal.ZERO,
-                new TestReport.Seeds(0, Optional.empty(), 0, 0, 0), options(settings), "", List.of(), List.of(),
-                List.of(), likelyBugs(), Optional.empty());
+                new TestReport.Seeds(0, Optional.empty(), 0, 0, 0), options(settings), "", notices().toList(),
+                List.of(), Optional.empty());
     }
 
     /** Returns the entries for the tests that run without simulation, or for a class of which no test has run. */
@@ -69,7 +69,8 @@ record TestReports(Settings settings, List<SubjectRun> runs) {
                 verdict.findings().isEmpty() ? TestReport.Verdict.ABORTED : TestReport.Verdict.FAILED;
         };
         var message = verdict.outcome().thrown()
-                .filter(_ -> verdict.findings().isEmpty() || verdict.check() == Check.RACES).map(Throwable::toString);
+                .filter(_ -> verdict.findings().isEmpty() || verdict.check().has(Check.Trait.DETECTS_RACES))
+                .map(Throwable::toString);
         return runOf(record)
                 .map(run -> new TestReport(verdict.name(), record.subject().qualified(), module(), word, message,
                         run.began(),
@@ -77,20 +78,21 @@ record TestReports(Settings settings, List<SubjectRun> runs) {
                                 NANO_DIGITS),
                         seeds(verdict, run),
                         options(run.setup().trial().settings()), run.setup().trial().fingerprint().toString(),
-                        failures(verdict), record.races(),
-                        record.checks(), likelyBugs(),
+                        Stream.concat(failures(verdict).stream(), notices()).toList(), record.checks(),
                         record.checks().stream().filter(check -> check.status() == StopReason.CANCELED).findAny()
                                 .map(_ -> true)))
                 .orElseGet(() -> withoutSeeds(verdict.name(), record.subject(), word, message.orElse("")));
     }
 
-    /** A flaky-test search has several runs of one test, which can show the same likely bug. */
-    private List<LikelyBugReport> likelyBugs() {
-        var forms = new HashSet<String>();
-        return runs.stream().filter(run -> !run.record().isShard())
-                .flatMap(run -> run.notices().stream().filter(notice -> forms.add(notice.bug().form()))
-                        .map(notice -> LikelyBugReport.of(notice, run.commandFor(notice))))
-                .toList();
+    /** A flaky-test search has several runs of one test, which can show the same notice. */
+    private Stream<FindingReport> notices() {
+        var seen = new HashSet<String>();
+        return runs.stream().filter(run -> !run.record().isShard()).flatMap(run -> Stream.concat(
+                run.notices().stream().filter(notice -> seen.add(notice.bug().identity()))
+                        .map(notice -> FindingReport.ofNotice(notice, run.commandFor(notice))),
+                run.record().findings().dataRaces().stream()
+                        .filter(race -> !race.isFailure() && seen.add(race.bug().identity()))
+                        .map(FindingReport::ofRace)));
     }
 
     private Optional<SubjectRun> runOf(TestRecord record) {
@@ -98,8 +100,8 @@ record TestReports(Settings settings, List<SubjectRun> runs) {
     }
 
     private static TestReport.Seeds seeds(TestResult.Verdict verdict, SubjectRun run) {
-        var seeds = run.swept().map(SeedPhase.Swept::trial).orElse(run.setup().trial()).plan().seeds();
-        var check = verdict.check() == Check.EARLIER_FAILURES || verdict.check() == Check.TEST_ORDER ? verdict.check()
+        var seeds = run.swept().map(SeedSearch.Swept::trial).orElse(run.setup().trial()).plan().seeds();
+        var check = verdict.check().has(Check.Trait.COUNTS_SEEDS) ? verdict.check()
                 : Check.SEEDS;
         long ran = run.record().runs(check);
         var planned = Optional.of(seeds.count())
@@ -109,21 +111,27 @@ record TestReports(Settings settings, List<SubjectRun> runs) {
     }
 
     /** Lists each failing seed of a sweep, but only the first run of each failure that a search has found. */
-    private List<SeedReport> failures(TestResult.Verdict verdict) {
-        var keys = new HashSet<FailureKey>();
-        return runs.stream().sorted(Comparator.comparing(run -> run.record() != verdict.source()))
-                .flatMap(run -> run.record().findings().stream()
-                        .filter(finding -> finding.failures().containsKey(verdict.id()))
-                        .filter(finding -> keys
-                                .add(run.setup().triage().identity().key(finding.failureOf(verdict.id()),
-                                        finding.symptomsOf(verdict.id())))
-                                || (finding.origin() instanceof Finding.Seed
-                                        && finding.subject().equals(verdict.source().subject())
-                                        && (finding.check() == Check.SEEDS
-                                                || finding.check() == Check.EARLIER_FAILURES)))
-                        .limit(MOST_FAILURES)
-                        .map(finding -> run.reports().describe(finding, verdict.id(), verdict.source().subject())))
-                .limit(MOST_FAILURES).toList();
+    private List<FindingReport> failures(TestResult.Verdict verdict) {
+        var listed = verdict.source().subject();
+        var seen = new HashSet<String>();
+        var failures = new ArrayList<FindingReport>();
+        int room = MOST_FAILURES;
+        for (var run : runs.stream().sorted(Comparator.comparing(each -> each.record() != verdict.source())).toList()) {
+            for (var failure : run.record().findings().failuresOf(verdict.id())) {
+                if (failures.size() < MOST_FAILURES && seen.add(failure.bug().identity())) {
+                    var own = Stream
+                            .concat(Stream.of(failure.first()), failure.sightings().stream().skip(1)
+                                    .map(Finding.Sighting::run)
+                                    .filter(each -> each.origin() instanceof Occurrence.Seed
+                                            && each.subject().equals(listed) && each.check().has(Check.Trait.BASIC)))
+                            .limit(Math.max(1, room)).map(each -> run.reports().describe(each, verdict.id(), listed))
+                            .toList();
+                    room -= own.size();
+                    failures.add(FindingReport.ofFailure(failure, own));
+                }
+            }
+        }
+        return failures;
     }
 
     static String module() {
@@ -132,6 +140,7 @@ record TestReports(Settings settings, List<SubjectRun> runs) {
 
     private static Map<String, String> options(Settings settings) {
         return settings.given().settings().stream()
-                .collect(Collectors.toMap(Setting::givenKey, Setting::text, (one, _) -> one, TreeMap::new));
+                .collect(Collectors.toMap(setting -> setting.knob().key(), Setting::text, (one, _) -> one,
+                        TreeMap::new));
     }
 }

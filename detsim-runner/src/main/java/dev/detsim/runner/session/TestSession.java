@@ -1,21 +1,21 @@
 package dev.detsim.runner.session;
 
+import dev.detsim.runner.coverage.Check;
+import dev.detsim.runner.coverage.Coverage;
+import dev.detsim.runner.coverage.StopReason;
 import dev.detsim.runner.executor.SeedRules;
 import dev.detsim.runner.launch.BuildMemory;
 import dev.detsim.runner.launch.Interrupts;
 import dev.detsim.runner.launch.WorkLength;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings;
-import dev.detsim.runner.phase.OrderPhase;
-import dev.detsim.runner.phase.Phase;
+import dev.detsim.runner.plan.Defaults;
+import dev.detsim.runner.search.OrderReplay;
+import dev.detsim.runner.search.Search;
 import dev.detsim.runner.sweep.Deadline;
-import dev.detsim.runner.sweep.StopReason;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.sweep.Tally;
 import dev.detsim.runner.sweep.TimeShare;
-import dev.detsim.runner.trial.Defaults;
-import dev.detsim.runner.verdict.Check;
-import dev.detsim.runner.verdict.Coverage;
 import dev.detsim.runner.verdict.Judge;
 import dev.detsim.runner.verdict.Refusal;
 import dev.detsim.runner.verdict.TestRecord;
@@ -33,8 +33,6 @@ import java.util.function.Predicate;
  * end, the {@link Judge} turns them into the one result that all outputs get.
  */
 public final class TestSession {
-    private static final List<Check> BASIC_CHECKS = List.of(Check.CORPUS, Check.EARLIER_FAILURES, Check.SEEDS);
-
     private final SubjectRunner runner;
     private final Settings settings;
     private final Predicate<String> isSelected;
@@ -53,7 +51,7 @@ public final class TestSession {
     /** Runs one of so many subjects that are left to share the time budget. Its sweep ends early once it {@code isEnough}. */
     public void run(Subject subject, Defaults defaults, long left, Predicate<Tally> isEnough) {
         var mode = settings.mode();
-        Consumer<TimeShare> checks = time -> run(subject, defaults, phases(mode, SeedRules.until(isEnough)), time);
+        Consumer<TimeShare> checks = time -> run(subject, defaults, searches(mode, SeedRules.until(isEnough)), time);
         if (TimeBudget.appliesTo(settings)) {
             runner.resources().time().spend(subject, left, checks);
         } else {
@@ -65,7 +63,7 @@ public final class TestSession {
     public void runRest(Subject subject, Defaults defaults, long left) {
         var mode = settings.mode();
         if (mode instanceof Mode.Merge) {
-            run(subject, defaults, phases(new Mode.Sweep(), SeedRules.NONE), Deadline.NONE);
+            run(subject, defaults, searches(new Mode.Sweep(), SeedRules.NONE), Deadline.NONE);
         } else if (!(mode instanceof Mode.Shard || mode instanceof Mode.PlanReplay)) {
             run(subject, defaults, left, _ -> false);
         }
@@ -78,16 +76,16 @@ public final class TestSession {
     public void runOnce(Subject subject, Defaults defaults) {
         var mode = settings.mode() instanceof Mode.Merge ? new Mode.Sweep() : settings.mode();
         run(subject, defaults,
-                setup -> phases(mode, SeedRules.until(seen -> seen.seeds() > 0 && setup.earlier().isEmpty()))
-                        .apply(setup).stream().filter(phase -> BASIC_CHECKS.contains(phase.check())).toList(),
+                setup -> searches(mode, SeedRules.until(seen -> seen.seeds() > 0 && setup.earlier().isEmpty()))
+                        .apply(setup).stream().filter(search -> search.check().has(Check.Trait.BASIC)).toList(),
                 Deadline.NONE);
     }
 
     /** Runs only the saved plans of a subject, or the one plan that the options name. */
     public void runPlans(Subject subject, Defaults defaults) {
-        run(subject, defaults, settings.mode() instanceof Mode.PlanReplay ? phases(settings.mode(), SeedRules.NONE)
-                : setup -> phases(new Mode.Sweep(), SeedRules.NONE).apply(setup).stream()
-                        .filter(phase -> phase.check() == Check.CORPUS).toList(),
+        run(subject, defaults, settings.mode() instanceof Mode.PlanReplay ? searches(settings.mode(), SeedRules.NONE)
+                : setup -> searches(new Mode.Sweep(), SeedRules.NONE).apply(setup).stream()
+                        .filter(search -> search.check().has(Check.Trait.RUNS_SAVED_PLANS)).toList(),
                 Deadline.NONE);
     }
 
@@ -100,19 +98,19 @@ public final class TestSession {
         var known = BuildMemory.get(key);
         long least = known.isEmpty() ? 0 : Long.parseLong(known);
         run(subject, defaults,
-                phases(settings.mode(), SeedRules.until(isEnough).needing(seen -> seen.seeds() < least)),
+                searches(settings.mode(), SeedRules.until(isEnough).needing(seen -> seen.seeds() < least)),
                 deadline);
         long first = runs.getLast().setup().trial().plan().seeds().at(0);
         Judge.judge(List.of(records.getLast()), _ -> true).listed().stream()
-                .flatMap(test -> test.findings().stream().filter(finding -> finding.check() == Check.SEEDS).limit(1))
+                .flatMap(test -> test.findings().stream().filter(finding -> finding.check().isSweep()).limit(1))
                 .mapToLong(finding -> finding.run().seed() - first + 1).max()
                 .ifPresent(seeds -> BuildMemory.put(key, Long.toString(seeds)));
         return records.getLast();
     }
 
     /** Runs plain tests in an order that has failed, and returns their record. */
-    public TestRecord runInOrder(Subject subject, Defaults defaults, OrderPhase phase) {
-        run(subject, defaults, _ -> List.of(phase), Deadline.NONE);
+    public TestRecord runInOrder(Subject subject, Defaults defaults, OrderReplay search) {
+        run(subject, defaults, _ -> List.of(search), Deadline.NONE);
         return records.getLast();
     }
 
@@ -135,22 +133,22 @@ public final class TestSession {
         finish();
     }
 
-    private Function<Setup, List<Phase>> phases(Mode mode, SeedRules rules) {
-        return setup -> new Phases(setup, runner.corpus(), rules, runner.handling()).of(mode);
+    private Function<Setup, List<Search>> searches(Mode mode, SeedRules rules) {
+        return setup -> new SearchList(setup, runner.corpus(), rules, runner.handling()).of(mode);
     }
 
-    private void run(Subject subject, Defaults defaults, Function<Setup, List<Phase>> phases, Deadline deadline) {
-        run(subject, defaults, phases, TimeShare.until(deadline));
+    private void run(Subject subject, Defaults defaults, Function<Setup, List<Search>> searches, Deadline deadline) {
+        run(subject, defaults, searches, TimeShare.until(deadline));
     }
 
     /** An exception, such as that for an invalid plan, ends the session as a failure and is thrown. */
-    private void run(Subject subject, Defaults defaults, Function<Setup, List<Phase>> phases, TimeShare time) {
+    private void run(Subject subject, Defaults defaults, Function<Setup, List<Search>> searches, TimeShare time) {
         var record = open(subject);
         try (var interrupts = Interrupts.suspend()) {
             runner.resources().results().started(subject);
             time.first().throwError();
             var setup = runner.setUp(subject, defaults, settings);
-            runs.add(new SubjectRun(setup, phases.apply(setup), record, runner.resources(), isCanceled, time));
+            runs.add(new SubjectRun(setup, searches.apply(setup), record, runner.resources(), isCanceled, time));
             runs.getLast().run();
             announceRefusal(record);
             if (record.failures() == 0) {

@@ -11,12 +11,9 @@ import dev.detsim.core.trace.CauseChain;
 import dev.detsim.runner.sweep.RealClocks;
 import dev.detsim.runner.sweep.SeedRunner;
 import dev.detsim.runner.sweep.Seeds;
-import dev.detsim.runner.verdict.Check;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -35,7 +32,6 @@ public final class MergedUnits implements SeedRunner, RealClocks, AutoCloseable 
     private static final int MOST_NAMED = 20;
 
     private final Map<Integer, UnitFile> files = new TreeMap<>();
-    private final Map<Integer, List<StoredSearch>> searches = new TreeMap<>();
     private final Seeds seeds;
     private final int count;
     private UnitFile.@Nullable Runs runs;
@@ -55,7 +51,6 @@ public final class MergedUnits implements SeedRunner, RealClocks, AutoCloseable 
 
     private void add(int unit, UnitFile file, SweepName name) {
         file.name().checkAgainst(files.values().stream().map(UnitFile::name).findFirst().orElse(name), file.path());
-        file.searches().forEach(search -> searches.computeIfAbsent(unit, _ -> new ArrayList<>()).add(search));
         var before = files.put(unit, file);
         if (before != null) {
             before.difference(file).ifPresent(difference -> {
@@ -66,23 +61,6 @@ public final class MergedUnits implements SeedRunner, RealClocks, AutoCloseable 
                                 .formatted(unit, difference, before.path(), file.path()));
             });
         }
-    }
-
-    /** Returns each attempt of a shard at its part of the fault search with this name. Throws if there is none. */
-    public List<StoredSearch> searches(int shard, Check check, String name) {
-        var attempts =
-                searches.getOrDefault(shard, List.of()).stream().filter(stored -> stored.check() == check).toList();
-        if (attempts.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "detsim.results has no result of the fault search from shard [%1$d]: expected one from each of %2$d shards. Run shard %1$d again"
-                            .formatted(shard, count));
-        }
-        attempts.stream().filter(stored -> !stored.name().equals(name)).findFirst().ifPresent(other -> {
-            throw new IllegalArgumentException(
-                    ("shard %d has run the fault search [%s]: expected [%s]. Run all shards and the merge step with"
-                            + " the same code and options").formatted(shard, other.name(), name));
-        });
-        return attempts;
     }
 
     /** Passes each stored run that has not passed to an action, in the order of the shards. */

@@ -1,6 +1,6 @@
 package dev.detsim.runner.shard;
 
-import dev.detsim.runner.json.JsonWriter;
+import dev.detsim.runner.json.Json;
 import dev.detsim.runner.sweep.FileNames;
 import dev.detsim.runner.sweep.Subject;
 import java.io.IOException;
@@ -67,8 +67,7 @@ public final class Results {
     public void add(ShardEvent event) {
         var file = all.resolve("shard-" + event.shard() + ".jsonl");
         try {
-            // JsonWriter escapes the line breaks in strings, so the remaining ones are only layout.
-            Files.writeString(file, JsonWriter.write(event).replaceAll("\n *", "") + "\n", StandardOpenOption.CREATE,
+            Files.writeString(file, Json.line(event) + "\n", StandardOpenOption.CREATE,
                     StandardOpenOption.APPEND);
         } catch (IOException e) {
             throw new UncheckedIOException(

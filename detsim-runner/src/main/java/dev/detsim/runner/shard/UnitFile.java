@@ -6,7 +6,6 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,15 +20,13 @@ import java.util.stream.Stream;
  * @param name   what it must have in common with others
  * @param dates  when the worlds of seeds began, where that is not what the merging JVM would assume
  * @param ending what it says at its end
- * @param searches its parts of the fault searches
  */
-record UnitFile(Path path, SweepName name, Map<Long, Instant> dates, Ending ending, List<StoredSearch> searches) {
+record UnitFile(Path path, SweepName name, Map<Long, Instant> dates, Ending ending) {
     /** Reads a file. It keeps only the dates that differ from those which {@code usualDates} gives for the seeds. */
     static UnitFile read(Path path, LongFunction<Instant> usualDates) {
         var dates = new HashMap<Long, Instant>();
         var ending = new Ending.Reader();
         var head = new ArrayList<String>();
-        var searches = new ArrayList<StoredSearch>();
         try (var lines = new ResultLines(path)) {
             for (String line = lines.next(); line != null; line = lines.next()) {
                 if (head.size() < SweepName.LINES) {
@@ -39,9 +36,8 @@ record UnitFile(Path path, SweepName name, Map<Long, Instant> dates, Ending endi
                         .filter(date -> !date.getValue().equals(usualDates.apply(date.getKey())))
                         .forEach(date -> dates.put(date.getKey(), date.getValue()));
                 ending.read(line);
-                StoredSearch.read(line).ifPresent(searches::add);
             }
-            return new UnitFile(path, SweepName.parse(head), dates, ending.ending(), List.copyOf(searches));
+            return new UnitFile(path, SweepName.parse(head), dates, ending.ending());
         } catch (IllegalArgumentException | IndexOutOfBoundsException | DateTimeException broken) {
             throw damaged(path, broken);
         }

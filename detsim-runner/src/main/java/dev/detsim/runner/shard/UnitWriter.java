@@ -48,16 +48,6 @@ public final class UnitWriter implements AutoCloseable {
                 e);
     }
 
-    /** Adds the shard's part of the fault search. An attempt that {@code hasFailed} never replaces the file of one that has not, or the reverse. */
-    public void write(StoredSearch search, boolean hasFailed) {
-        digest += hasFailed ? 1 : 0;
-        try {
-            out.write(search.line());
-        } catch (IOException e) {
-            throw cannotWrite(e);
-        }
-    }
-
     /** Adds the result of the next seed. */
     public void write(RunResult result) {
         digest = Objects.hash(digest, result.seed(), result.steps(), result.passed()) + 31 * digest + result.hash();

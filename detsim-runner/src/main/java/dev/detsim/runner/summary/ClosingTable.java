@@ -35,7 +35,7 @@ public record ClosingTable(List<SummaryRow> rows) {
                 simulated, simulated == 1 ? "test" : "tests", count(Section.UNSIMULATED), count(Section.FAILED))));
         add(lines, "Failures, the likeliest bugs first:", FailureRows.of(in(Section.FAILED)));
         add(lines, "Data races:", Section.RACE);
-        add(lines, "Likely bugs that failed no test:", Section.NOTICE);
+        add(lines, "Notices, which failed no test:", Section.NOTICE);
         add(lines, "Incomplete checks:", incomplete());
         add(lines, "Seeds within detsim.budget:", seeds());
         add(lines, "Not simulated:", Section.UNSIMULATED);

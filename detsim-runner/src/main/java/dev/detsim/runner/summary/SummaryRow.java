@@ -1,11 +1,8 @@
 package dev.detsim.runner.summary;
 
-import dev.detsim.core.secret.Secrets;
+import dev.detsim.runner.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URLDecoder;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,8 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * One fact for the closing table. Rows travel from test JVMs to the Maven plugin as lines of text.
@@ -33,8 +28,6 @@ public record SummaryRow(Section section, String rank, String subject, long test
     public static final String UPGRADE = "upgrade";
     /** Separates how often a test failed from its diagnosis. */
     private static final String GAP = "  ";
-    /** Number of fields in the line of a row without a group. */
-    private static final int FIELDS = 5;
 
     /** The parts of the table, in their order. */
     public enum Section {
@@ -146,21 +139,11 @@ public record SummaryRow(Section section, String rank, String subject, long test
 
     /** Returns it as a line of text. */
     public String line() {
-        return Stream.concat(Stream.of(section.name(), rank, subject, Long.toString(tests), text),
-                group.stream().flatMap(
-                        own -> Stream.of(own.cause().key(), own.cause().text(), Boolean.toString(own.hasReport()))))
-                .map(field -> URLEncoder.encode(Secrets.mask(field), StandardCharsets.UTF_8))
-                .collect(Collectors.joining(" "));
+        return Json.encode(this);
     }
 
     /** Reads a {@link #line}. */
     public static SummaryRow parse(String line) {
-        var fields =
-                Stream.of(line.split(" ", -1)).map(field -> URLDecoder.decode(field, StandardCharsets.UTF_8)).toList();
-        var group = Optional.of(fields.subList(FIELDS, fields.size())).filter(rest -> !rest.isEmpty())
-                .map(rest -> new Group(new CommonCause(rest.get(0), rest.get(1)), Boolean.parseBoolean(rest.get(2))));
-        return new SummaryRow(Section.valueOf(fields.get(0)), fields.get(1), fields.get(2),
-                Long.parseLong(fields.get(3)),
-                fields.get(4), group);
+        return Json.decode(line, SummaryRow.class);
     }
 }

@@ -61,7 +61,7 @@ public enum FailureKind {
                 : Arrays.stream(values()).filter(kind -> kind.type.isInstance(failure)).findFirst().orElseThrow();
     }
 
-    /** Returns the kind of exactly this class, for result files that were written before kinds were stored. */
+    /** Returns the kind of exactly this class, for an exception of which only the name is known. */
     public static FailureKind ofClassName(String name) {
         return Arrays.stream(values()).filter(kind -> kind.type.getName().equals(name)).findFirst().orElse(EXCEPTION);
     }

@@ -4,6 +4,7 @@ import dev.detsim.RunResult;
 import dev.detsim.SimBody;
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.Recording;
+import dev.detsim.runner.coverage.StopReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

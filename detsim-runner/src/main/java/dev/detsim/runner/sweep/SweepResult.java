@@ -1,6 +1,7 @@
 package dev.detsim.runner.sweep;
 
 import dev.detsim.RunResult;
+import dev.detsim.runner.coverage.StopReason;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

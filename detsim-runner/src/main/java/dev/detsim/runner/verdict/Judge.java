@@ -2,7 +2,8 @@ package dev.detsim.runner.verdict;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.detsim.runner.sweep.StopReason;
+import dev.detsim.runner.coverage.StopReason;
+import dev.detsim.runner.finding.Occurrence;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -29,13 +30,13 @@ import org.opentest4j.TestAbortedException;
  */
 public final class Judge {
     private final List<TestRecord> records;
-    private final Map<TestRecord, List<Finding>> findings = new HashMap<>();
+    private final Map<TestRecord, List<Occurrence>> findings = new HashMap<>();
     private final Map<TestRecord, Map<String, Evidence>> evidence = new HashMap<>();
 
     private Judge(List<TestRecord> records) {
         this.records = records;
         records.forEach(record -> {
-            findings.put(record, record.findings());
+            findings.put(record, record.findings().failingRuns());
             evidence.put(record, record.evidence());
         });
     }
@@ -119,11 +120,11 @@ public final class Judge {
         return requireNonNull(evidence.get(record));
     }
 
-    private Stream<Finding> findingsOf(TestRecord record, String id) {
+    private Stream<Occurrence> findingsOf(TestRecord record, String id) {
         return findingsIn(record).filter(finding -> finding.failures().containsKey(id));
     }
 
-    private Stream<Finding> findingsIn(TestRecord record) {
+    private Stream<Occurrence> findingsIn(TestRecord record) {
         return requireNonNull(findings.get(record)).stream();
     }
 }

@@ -1,17 +1,15 @@
 package dev.detsim.runner.verdict;
 
-import dev.detsim.Race;
-import dev.detsim.core.race.Races;
-import dev.detsim.core.symptom.LikelyBug;
-import dev.detsim.core.symptom.SymptomRules;
+import dev.detsim.runner.coverage.Check;
+import dev.detsim.runner.coverage.Coverage;
+import dev.detsim.runner.coverage.StopReason;
+import dev.detsim.runner.finding.Findings;
+import dev.detsim.runner.finding.KnownFailure;
 import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.summary.SummaryRow;
-import dev.detsim.runner.sweep.LostSeed;
 import dev.detsim.runner.sweep.PassingRuns;
-import dev.detsim.runner.sweep.StopReason;
 import dev.detsim.runner.sweep.Subject;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -20,24 +18,18 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The record of one subject: the checks that were asked for, those that ran, and every failure. Facts can only be added. The record decides
+ * The record of one subject: the checks that were asked for, those that ran, and its findings. Facts can only be added. The record decides
  * nothing; see {@link Judge}. It is thread-safe.
  */
 public final class TestRecord {
     /** The ID of the subject itself, as opposed to those of its tests. */
     public static final String WHOLE = "";
 
-    private static final int MOST_NOTICES = 100;
-    /** Far more are kept, because those that the user ignores must not displace the others. */
-    private static final int MOST_KEPT_NOTICES = 10_000;
     /** Maximum number of a check's distinct known failures whose messages are kept. */
     private static final int MOST_KNOWN = 10_000;
 
@@ -50,14 +42,11 @@ public final class TestRecord {
     private final Map<Check, Long> runs = new EnumMap<>(Check.class);
     private final Map<Check, Double> progress = new EnumMap<>(Check.class);
     private final Map<String, Evidence> evidence = new LinkedHashMap<>();
-    private final List<Finding> findings = new ArrayList<>();
-    private final Map<Check, List<Integer>> leading = new EnumMap<>(Check.class);
+    private final Findings findings = new Findings();
     private final List<Throwable> errors = new ArrayList<>();
     private final Map<String, Report> reports = new HashMap<>();
     private final Map<Check, Map<KnownFailure, Long>> known = new EnumMap<>(Check.class);
-    private final Map<String, Race> races = new TreeMap<>();
     private final PassingRuns passing = new PassingRuns();
-    private final Map<String, Notice> notices = new LinkedHashMap<>();
     private Optional<String> effectOfRaces = Optional.empty();
     private Optional<Refusal> refusal = Optional.empty();
 
@@ -117,47 +106,11 @@ public final class TestRecord {
         evidence.merge(test, more, Evidence::and);
     }
 
-    /** Adds a failing run. */
-    public synchronized void add(Finding finding) {
-        findings.add(finding);
-    }
-
-    /** Notes the {@linkplain Finding#order orders} of the failing runs that stand for the distinct bugs of a check, the worst first. */
-    public synchronized void lead(Check check, List<Integer> orders) {
-        leading.put(check, orders);
-    }
-
-    /** Returns the position of a failing run among those; empty if it is none of them. */
-    public synchronized OptionalInt rankOf(Finding finding) {
-        int rank = leading.getOrDefault(finding.check(), List.of()).indexOf(finding.order());
-        return rank < 0 ? OptionalInt.empty() : OptionalInt.of(rank);
-    }
-
     /** Counts runs of a check that had a known failure. */
     public synchronized void add(Check check, KnownFailure failure, long runs) {
         var counts = known.computeIfAbsent(check, _ -> new LinkedHashMap<>());
         counts.merge(counts.size() < MOST_KNOWN || counts.containsKey(failure) ? failure : failure.withoutMessages(),
                 runs, Long::sum);
-    }
-
-    /** Adds a data race, unless another seed has shown it. */
-    public synchronized void add(Race race) {
-        races.putIfAbsent(Races.key(race), race);
-    }
-
-    /** Counts a run with a likely bug. Only the first run of each form is asked for. */
-    public synchronized void add(LikelyBug bug, Supplier<Finding> run) {
-        var known = notices.get(bug.form());
-        if (known != null) {
-            notices.put(bug.form(), new Notice(known.bug(), known.first(), known.runs() + 1));
-        } else if (notices.size() < MOST_KEPT_NOTICES) {
-            notices.put(bug.form(), new Notice(bug, run.get(), 1));
-        }
-    }
-
-    /** Returns the likely bugs that count under some rules, in the order in which they were found. */
-    public synchronized List<Notice> notices(SymptomRules rules) {
-        return notices.values().stream().filter(notice -> rules.counts(notice.bug())).limit(MOST_NOTICES).toList();
     }
 
     /** Returns the symptoms of the passing seeds, and of the passing runs of a search by call site. */
@@ -217,26 +170,24 @@ public final class TestRecord {
         return new LinkedHashMap<>(evidence);
     }
 
-    /** Returns the findings in the order of their checks and {@linkplain #rankOf ranks}. Those of a JVM that died come last, because little is known about them. */
-    public synchronized List<Finding> findings() {
-        return findings.stream().sorted(Comparator.comparing((Finding finding) -> LostSeed.is(finding.run()))
-                .thenComparing(Finding::check).thenComparingInt(finding -> rankOf(finding).orElse(Integer.MAX_VALUE))
-                .thenComparingInt(Finding::order)).toList();
+    public Findings findings() {
+        return findings;
     }
 
     /** Returns whether the subject may have a test that has not failed. */
     public synchronized boolean hasTestsWithoutFinding() {
+        var failing = findings.failingRuns();
         var failed =
-                findings.stream().flatMap(finding -> finding.failures().keySet().stream()).collect(Collectors.toSet());
-        return findings.stream().anyMatch(finding -> !finding.subject().equals(subject))
+                failing.stream().flatMap(finding -> finding.failures().keySet().stream()).collect(Collectors.toSet());
+        return failing.stream().anyMatch(finding -> !finding.subject().equals(subject))
                 || evidence.entrySet().stream().anyMatch(test -> !failed.contains(test.getKey())
                         && test.getValue().about().flatMap(about -> subject.qualified(test.getKey(), about))
                                 .isPresent());
     }
 
-    /** Returns the number of findings and errors. */
+    /** Returns the number of failing runs and errors. */
     public synchronized int failures() {
-        return findings.size() + errors.size();
+        return findings.countFailingRuns() + errors.size();
     }
 
     synchronized List<Coverage> gaps() {
@@ -256,8 +207,9 @@ public final class TestRecord {
         return new LinkedHashMap<>(known.getOrDefault(check, Map.of()));
     }
 
-    public synchronized List<Race> races() {
-        return List.copyOf(races.values());
+    /** Returns the known failures of all checks. */
+    public synchronized List<KnownFailure> known() {
+        return known.values().stream().flatMap(counts -> counts.keySet().stream()).toList();
     }
 
     public synchronized Optional<String> effectOfRaces() {

@@ -1,6 +1,9 @@
 package dev.detsim.runner.verdict;
 
 import dev.detsim.RunResult;
+import dev.detsim.runner.coverage.Check;
+import dev.detsim.runner.coverage.Coverage;
+import dev.detsim.runner.finding.Occurrence;
 import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.summary.SummaryRow;
 import java.util.List;
@@ -23,7 +26,7 @@ public record TestResult(Verdict whole, Map<String, Verdict> tests, List<Refusal
      * @param findings the runs that failed the test; the first is the one that the outcome reports
      */
     public record Verdict(String id, TestOutcome outcome, Evidence evidence, TestRecord source,
-            List<Finding> findings) {
+            List<Occurrence> findings) {
         /** Returns the subject's description of the test, from the run that decided the outcome. */
         public Optional<Record> about() {
             return findings.stream().findFirst().map(first -> first.run().tests().get(id)).map(RunResult.Verdict::about)
@@ -64,7 +67,8 @@ public record TestResult(Verdict whole, Map<String, Verdict> tests, List<Refusal
 
         /** Returns the number of runs of a check that have failed the test, in the record that decided. */
         public long failingRuns(Check check) {
-            return source.findings().stream().filter(each -> each.check() == check && each.failures().containsKey(id))
+            return source.findings().failingRuns().stream()
+                    .filter(each -> each.check() == check && each.failures().containsKey(id))
                     .count();
         }
     }

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.detsim.core.trace.Ending;
 import dev.detsim.core.trace.EventFormat;
 import dev.detsim.core.trace.TraceEvent;
-import dev.detsim.runner.json.JsonWriter;
+import dev.detsim.runner.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -67,7 +67,7 @@ public final class EventPicture implements EventFormat {
         var metadata =
                 new Metadata(ending.test(), Long.toString(ending.seed()), nodes, ending.failed(), all, operations.all(),
                         events.count());
-        byte[] json = JsonWriter.write(metadata).getBytes(UTF_8);
+        byte[] json = Json.line(metadata).getBytes(UTF_8);
         packed.write(json);
         packed.write(ByteBuffer.allocate(Integer.BYTES).putInt(json.length).array());
         packed.close();

@@ -3,7 +3,7 @@ package dev.detsim.runner.viewer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.detsim.core.trace.TraceEvent;
-import dev.detsim.runner.json.JsonWriter;
+import dev.detsim.runner.json.Json;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -58,7 +58,7 @@ public final class TraceViewer {
                 throw new IOException("cannot add the " + name + " to [" + page
                         + "]: expected a complete trace viewer page. Replay the seed to write the page again.");
             }
-            String json = JsonWriter.writeForScript(data);
+            String json = Json.line(data);
             file.seek(position);
             file.write(("</script><script class=\"" + name + "\" type=\"application/json\">" + json + EventPicture.END)
                     .getBytes(UTF_8));

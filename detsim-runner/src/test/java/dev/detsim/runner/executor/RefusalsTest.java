@@ -8,8 +8,9 @@ import dev.detsim.SimBody;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.trace.Recording;
 import dev.detsim.runner.Named;
-import dev.detsim.runner.baseline.Baseline;
-import dev.detsim.runner.identity.FailureIdentity;
+import dev.detsim.runner.finding.Baseline;
+import dev.detsim.runner.finding.FailureIdentity;
+import dev.detsim.runner.finding.Triggers;
 import dev.detsim.runner.sweep.Subject;
 import io.quarkus.test.junit.QuarkusTest;
 import java.util.List;
@@ -91,8 +92,8 @@ class RefusalsTest {
     }
 
     private static Optional<String> refusal(Subject subject, RunResult run) {
-        return new Triage(subject, Baseline.EMPTY, FailureIdentity.of(subject))
-                .classify(subject, RunOptions.of(1), run, Controls.NONE)
+        return new Triage(subject, Baseline.NONE, FailureIdentity.of(subject))
+                .classify(subject, RunOptions.of(1), run, Controls.NONE, Triggers.NONE)
                 .refused().values().stream().findFirst();
     }
 

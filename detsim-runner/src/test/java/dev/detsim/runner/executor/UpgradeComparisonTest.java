@@ -2,7 +2,7 @@ package dev.detsim.runner.executor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.detsim.runner.identity.FailureKey;
+import dev.detsim.runner.finding.FailureKey;
 import dev.detsim.runner.jvm.PlainJvm.Setup;
 import java.util.HashMap;
 import java.util.HashSet;

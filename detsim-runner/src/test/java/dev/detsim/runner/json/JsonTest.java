@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.detsim.runner.coverage.Check;
+import dev.detsim.runner.coverage.Coverage;
+import dev.detsim.runner.coverage.StopReason;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,54 +21,58 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.constraints.StringLength;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class JsonTest {
     private static final Pattern HALF_PAIR = Pattern.compile("\\p{Cs}");
     private static final ObjectMapper OTHERS = new ObjectMapper();
 
-    private record Point(int x, Optional<String> name, List<Integer> near) {
+    private record Point(int x, Optional<String> name, List<Integer> near, @NotWritten String note) {
     }
 
     @Test
     void recordsAreObjectsAndWhatIsNotThereIsLeftOut() {
-        assertThat(JsonWriter.write(new Point(1, Optional.of("a \"b\"\n"), List.of())))
-                .isEqualTo("{\"x\": 1, \"name\": \"a \\\"b\\\"\\n\", \"near\": []}");
-        assertThat(JsonWriter.write(List.of(new Point(1, Optional.empty(), List.of(2, 3)), Instant.EPOCH)))
-                .isEqualTo("""
-                        [
-                          {
-                            "x": 1,
-                            "near": [2, 3]
-                          },
-                          "1970-01-01T00:00:00Z"
-                        ]""");
+        assertThat(Json.line(new Point(1, Optional.of("a \"b\"\n"), List.of(), "unwritten")))
+                .isEqualTo("{\"x\":1,\"name\":\"a \\\"b\\\"\\n\",\"near\":[]}");
+        assertThat(Json
+                .write(List.of(new Point(1, Optional.empty(), List.of(2, 3), ""), Instant.EPOCH, StopReason.CUT_OFF)))
+                .hasLineCount(11)
+                .isEqualToIgnoringWhitespace("[{\"x\": 1, \"near\": [2, 3]}, \"1970-01-01T00:00:00Z\", \"cut off\"]");
+    }
+
+    @Property(seed = "131")
+    void aRecordIsDecodedFromOneLine(@ForAll @StringLength(max = 20) String text, @ForAll boolean hasReason) {
+        var coverage = new Coverage(Check.CALL_SITES, StopReason.CUT_OFF, 3,
+                Optional.of(HALF_PAIR.matcher(text).replaceAll("")).filter(_ -> hasReason));
+        assertThat(Json.encode(coverage)).hasLineCount(1);
+        assertThat(Json.decode(Json.encode(coverage), Coverage.class)).isEqualTo(coverage);
     }
 
     @Test
     void jsonForAScriptHasNoMarkupOrLineSeparatorsButTheSameValue() throws IOException {
         var value = Map.of("</script>", "<!--<script>\\<\u2028\u2029");
-        var text = JsonWriter.writeForScript(value);
+        var text = Json.line(value);
         assertThat(text).doesNotContain("<", "\u2028", "\u2029");
         assertThat(OTHERS.readValue(text, Object.class)).isEqualTo(value);
     }
 
     @Property(tries = 300, seed = "1", edgeCases = EdgeCasesMode.NONE)
     void everybodyReadsWhatWasWritten(@ForAll("values") Object value) throws IOException {
-        var text = JsonWriter.write(value);
+        var text = Json.write(value);
         var whole = HALF_PAIR.matcher(OTHERS.writeValueAsString(value)).replaceAll("\uFFFD");
-        assertThat(JsonReader.read(text))
-                .isEqualTo(HALF_PAIR.matcher(value.toString()).find() ? JsonReader.read(whole) : value);
+        assertThat(Json.read(text))
+                .isEqualTo(HALF_PAIR.matcher(value.toString()).find() ? Json.read(whole) : value);
         assertThat(OTHERS.readTree(text)).isEqualTo(OTHERS.readTree(whole));
     }
 
     @Test
     void halfOfASurrogatePairBecomesAReplacementCharacter() {
         var value = Map.of("job \ud83d", "\ude00\ud83d\ud83d\ude00\ude00");
-        assertThat(List.of(JsonWriter.write(value), JsonWriter.writeForScript(value)))
-                .containsOnly("{\"job \uFFFD\": \"\uFFFD\uFFFD\\ud83d\\ude00\uFFFD\"}");
+        assertThat(List.of(Json.write(value), Json.line(value))).map(Json::read)
+                .containsOnly(Map.of("job \uFFFD", "\uFFFD\uFFFD\ud83d\ude00\uFFFD"));
     }
 
     /** Half a pair of surrogates is among the texts. */
@@ -82,15 +90,14 @@ class JsonTest {
 
     @Test
     void whatOthersWriteIsRead() {
-        assertThat(JsonReader.read(" { \"a\" : [ null , -1.5E2 , \"\\u00fc\\/\" ] }\n"))
-                .isEqualTo(Map.of("a", List.of(Optional.empty(), new BigDecimal("-1.5E2"), "ü/")));
+        assertThat(Json.read(" { \"a\" : [ null , -1.5E2 , \"\\u00fc\\/\" ] }\n"))
+                .isEqualTo(Map.of("a", Arrays.asList(null, new BigDecimal("-1.5E2"), "ü/")));
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '\'', value = {"''|a value", "{\"a\" 1}|a colon", "[1, 2|a comma or ]",
-        "[1,]|a value", "{a: 1}|a name in quotes", "\"a|a closing quote", "\"\\x\"|one of", "1 2|the end of the file"})
-    void mistakesAreNamed(String text, String expected) {
-        assertThatThrownBy(() -> JsonReader.read(text)).isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("line 1: expected " + expected);
+    @ValueSource(strings = {"", "{\"a\" 1}", "[1, 2", "[1,]", "{a: 1}", "\"a", "\"\\x\"", "1 2"})
+    void mistakesAreLocated(String text) {
+        assertThatThrownBy(() -> Json.read("\n" + text)).isInstanceOf(IllegalArgumentException.class)
+                .hasMessageStartingWith("expected valid JSON at line 2 column ");
     }
 }

@@ -2,7 +2,9 @@ package dev.detsim.runner.option;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.core.trace.Durations;
 import dev.detsim.runner.names.NameCheck;
+import dev.detsim.runner.names.StoredOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -29,13 +31,14 @@ class KnobTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "5", "s", "-5s", "1.5s", "5 s", "5d", "10000000000h", "999999999h"})
+    @ValueSource(strings = {"", "5", "s", "-5s", "1.s", "5d", "10000000000h", "999999999h"})
     void otherDurationsAreNotUnderstood(String text) {
         assertThat(Durations.parse(text)).isEmpty();
     }
 
     @Test
     void durationsHaveUnits() {
+        assertThat(Durations.parse("1.5 s")).contains(Duration.ofMillis(1500));
         assertThat(Durations.parse("250ms")).contains(Duration.ofMillis(250));
         assertThat(Durations.parse("30s")).contains(Duration.ofSeconds(30));
         assertThat(Durations.parse("10m")).contains(Duration.ofMinutes(10));
@@ -135,7 +138,7 @@ class KnobTest {
         "PLAN, Plan.TXT, Plan.TXT", "PLAN, prÃ¼f.txt, prüf.txt", "PLAN, prüf.txt, prüf.txt", "PLAN, 日.txt, 日.txt"})
     void valuesAreWhatPeopleMean(Knob knob, String typed, String meant) {
         for (var text : List.of(typed, String.join("\0", typed.split("")))) {
-            var knobs = read(Map.of(knob.key(), text), Map.of());
+            var knobs = read(StoredOptions.upgrade(Map.of(knob.key(), text)), Map.of());
             assertThat(knobs.mistakes()).isEmpty();
             assertThat(knobs.text(knob)).contains(meant);
         }

@@ -29,7 +29,7 @@ class SettingsTest {
         assertThat(mode("hunt=2m")).isEqualTo(new Mode.FlakySearch(Duration.ofMinutes(2)));
         assertThat(mode("prove=r.json")).isEqualTo(new Mode.FixVerification(Path.of("r.json")));
         assertThat(mode("shards=4", "results=results")).isEqualTo(new Mode.Shard(FOUR, OptionalInt.empty()));
-        assertThat(mode("units=4", "results=results", "unit=3")).isEqualTo(new Mode.Shard(FOUR, OptionalInt.of(3)));
+        assertThat(mode("shards=4", "results=results", "shard=3")).isEqualTo(new Mode.Shard(FOUR, OptionalInt.of(3)));
         assertThat(mode("shards=4", "results=results", "shard=MERGE")).isEqualTo(new Mode.Merge(FOUR));
     }
 
@@ -45,7 +45,7 @@ class SettingsTest {
     @Test
     void valuesAreTyped() {
         var settings = Settings
-                .of(options("holdUps=drawn", "date=now", "check=10%", "explain=0", "output=prefixed", "base=random"));
+                .of(options("delays=random", "date=now", "check=10%", "explain=0", "output=prefixed", "base=random"));
         assertThat(settings.overrides().delays()).contains(Delays.RANDOM);
         assertThat(settings.overrides().date()).contains(new StartTime(Optional.empty()));
         assertThat(settings.execution().check()).isEqualTo(0.1);

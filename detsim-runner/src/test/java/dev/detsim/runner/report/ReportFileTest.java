@@ -1,6 +1,7 @@
 package dev.detsim.runner.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.detsim.runner.report.TestReport.Verdict;
 import java.io.IOException;
@@ -23,7 +24,8 @@ class ReportFileTest {
 
     private static TestReport test(String module, String name, Instant began) {
         return new TestReport(name, name, module, Verdict.PASSED, Optional.empty(), began, BigDecimal.ONE,
-                new TestReport.Seeds(0, Optional.of(10), 10, 0, 10), Map.of(), "", List.of(), List.of());
+                new TestReport.Seeds(0, Optional.of(10), 10, 0, 10), Map.of(), "", List.of(), List.of(),
+                Optional.empty());
     }
 
     private Path file() {
@@ -61,6 +63,23 @@ class ReportFileTest {
         new ReportFile(file().toString(), Optional.empty()).add(List.of(test("a", "Two", START)));
         new ReportFile(file().toString(), Optional.empty()).add(List.of(test("b", "One", START)));
         assertThat(tests()).containsExactly("a/One", "a/Two", "b/One");
+    }
+
+    @Test
+    void aDataRaceOfFormat1IsANotice() {
+        assertThat(ReportFile.read("""
+                {"detsim": "1", "version": 1, "tests": [{"failures": [], "knobs": {"detsim.holdUps": "drawn"},
+                 "races": [{"seed": 4, "memory": "Hits.count", "first": {"place": "Hits.hit(Hits.java:7)"}}]}]}""")
+                .getFirst())
+                .containsEntry("knobs", Map.of("detsim.delays", "random")).extractingByKey("findings").asString()
+                .contains("kind=data race", "level=notice", "place=Hits.hit(Hits.java:7)", "seed=4",
+                        "memory=Hits.count");
+    }
+
+    @Test
+    void aLaterFormatIsRefused() {
+        assertThatThrownBy(() -> ReportFile.read("{\"detsim\": \"9\", \"version\": 3, \"tests\": []}"))
+                .hasMessageContaining("format 3");
     }
 
     @Test

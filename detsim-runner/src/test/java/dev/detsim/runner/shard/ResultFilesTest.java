@@ -10,6 +10,9 @@ import dev.detsim.RunResult;
 import dev.detsim.Simulator;
 import dev.detsim.core.plan.EditedText;
 import dev.detsim.core.trace.Recording;
+import dev.detsim.runner.coverage.Check;
+import dev.detsim.runner.coverage.Coverage;
+import dev.detsim.runner.coverage.StopReason;
 import dev.detsim.runner.fix.EarlierReport;
 import dev.detsim.runner.jvm.Codec;
 import dev.detsim.runner.report.ReportFile;
@@ -26,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -103,11 +107,23 @@ class ResultFilesTest {
 
     /** That version enumerated fewer faults, so its part of a search must not be merged as if it were complete. */
     @Test
-    void theFaultSearchOfAnEarlierVersionIsRefusedWithAdvice() {
-        Path file = Path.of("src/test/resources/older-fault-search.txt");
+    void theFaultSearchOfAnEarlierVersionIsRefusedWithAdvice(@TempDir Path shared) throws IOException {
+        var files = new SearchFiles(shared, 1, "test", new SweepName("sweep", "classes", FIRST),
+                Optional.of(new Unit(0, 1)));
+        var coverage = new Coverage(Check.FAULTS, StopReason.COMPLETE, 1, Optional.empty());
+        Stream.of(0, 2, 1).forEach(failures -> files
+                .write(new SearchFiles.Part("1 case", coverage, failures, coverage, Set.of(), Map.of())));
+        assertThat(files.read(Check.FAULTS, "1 case")).map(SearchFiles.Part::failures).containsExactly(2);
+        assertThatThrownBy(() -> files.read(Check.FAULTS, "2 cases")).hasMessageContainingAll("[1 case]",
+                "expected [2 cases]");
+        assertThatThrownBy(() -> files.read(Check.CALL_SITES, "1 case")).hasMessageContaining("Run shard 0 again");
 
-        assertThatThrownBy(() -> UnitFile.read(file, _ -> FIRST)).hasMessageContainingAll(file.toString(),
-                "not written by this version of detsim", "run its shard again");
+        try (var stored = Files.list(shared)) {
+            Path file = Files.writeString(stored.findFirst().orElseThrow(),
+                    Files.readString(Path.of("src/test/resources/older-fault-search.txt")).replace("search ", ""));
+            assertThatThrownBy(() -> files.read(Check.FAULTS, "1 case")).hasMessageContainingAll(file.toString(),
+                    "another version of detsim", "run shard 0 again");
+        }
     }
 
     /** The components that a {@link RunResult} had in an earlier version. */

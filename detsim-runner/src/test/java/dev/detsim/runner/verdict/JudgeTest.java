@@ -6,11 +6,17 @@ import dev.detsim.Race;
 import dev.detsim.RunResult;
 import dev.detsim.SimBody;
 import dev.detsim.core.plan.RunPlan;
+import dev.detsim.core.plan.StatedFailure;
 import dev.detsim.core.trace.Recording;
 import dev.detsim.runner.Named;
+import dev.detsim.runner.coverage.Check;
+import dev.detsim.runner.coverage.Coverage;
+import dev.detsim.runner.coverage.StopReason;
+import dev.detsim.runner.finding.BaselineEntry;
+import dev.detsim.runner.finding.KnownFailure;
+import dev.detsim.runner.finding.Occurrence;
 import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.sweep.LostSeed;
-import dev.detsim.runner.sweep.StopReason;
 import dev.detsim.runner.sweep.Subject;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +39,8 @@ class JudgeTest {
     private static final String WHOLE = TestRecord.WHOLE;
     private static final Subject SIMULATION = Named.of(JudgeTest.class, "simulation");
     private static final Subject CLASS = new PlainClass(Set.of("a", "b"), Optional.empty());
+    private static final BaselineEntry ENTRY =
+            new BaselineEntry("a", new StatedFailure("a.Error", "", ""), Optional.empty());
 
     private final Throwable bug = new AssertionError("bug");
 
@@ -84,9 +92,9 @@ class JudgeTest {
             switch (fact) {
                 case PASS -> pass(record, "a", 1);
                 case ABORT -> abort(record, "a");
-                case FINDING -> record.add(finding(Check.SEEDS, 0, "a", bug));
+                case FINDING -> record.findings().add(finding(Check.SEEDS, 0, "a", bug));
                 case KNOWN -> record.add(Check.SEEDS,
-                        new KnownFailure("entry", "a", List.of("id"), false, List.of(), List.of()), 1);
+                        new KnownFailure(ENTRY, "a", List.of(), List.of()), 1);
                 case REFUSAL -> record.add(new Refusal("a process", Optional.empty()));
                 case OUT_OF_TIME -> record.add(ended(Check.SEEDS, StopReason.OUT_OF_TIME));
                 case CANCELED -> record.request(Check.RACES);
@@ -125,7 +133,7 @@ class JudgeTest {
     void aFindingOfAnyCheckFailsWithItsReportOrWithout(Check check) {
         var record = new TestRecord(SIMULATION, false);
         pass(record, WHOLE, 0);
-        record.add(finding(check, 0, WHOLE, bug));
+        record.findings().add(finding(check, 0, WHOLE, bug));
         assertThat(whole(record).thrown()).containsSame(bug);
         var report = new TestRecord.Report(new AssertionError("report"), Diagnosis.Category.FAULT.alone());
         record.explain(WHOLE, report);
@@ -143,7 +151,7 @@ class JudgeTest {
         assertThat(outcomes(record)).containsExactly("a Passed");
         record.fail(bug);
         assertThat(outcomes(record)).containsExactly("a Passed", JudgeTest.class.getName() + " Failed");
-        record.add(finding(Check.SEEDS, 0, "b", bug));
+        record.findings().add(finding(Check.SEEDS, 0, "b", bug));
         assertThat(record.failures()).isEqualTo(2);
     }
 
@@ -151,7 +159,7 @@ class JudgeTest {
     void aShardLeavesEverythingButAnErrorToTheMergeStep() {
         var record = new TestRecord(CLASS, true);
         pass(record, "a", 0);
-        record.add(finding(Check.SEEDS, 0, "b", bug));
+        record.findings().add(finding(Check.SEEDS, 0, "b", bug));
         record.add(new Refusal("a process", Optional.empty()));
         assertThat(outcomes(record)).containsExactly("a Deferred", "b Deferred");
         record.fail(bug);
@@ -180,7 +188,7 @@ class JudgeTest {
     void aFailureOfATestThatIsNotSelectedFailsTheClass() {
         var record = new TestRecord(CLASS, false);
         pass(record, "a", 0);
-        record.add(finding(Check.SEEDS, 0, "b", bug));
+        record.findings().add(finding(Check.SEEDS, 0, "b", bug));
         var result = Judge.judge(List.of(record), "a"::equals);
         assertThat(result.tests()).containsOnlyKeys("a");
         assertThat(result.whole().outcome()).isEqualTo(new TestOutcome.Failed(bug));
@@ -190,16 +198,16 @@ class JudgeTest {
     @Test
     void theReportedFailureDoesNotDependOnWhenItWasAdded() {
         var record = new TestRecord(CLASS, false);
-        record.add(finding(Check.CORPUS, 0, "a", new LostSeed("crashed")));
-        record.add(finding(Check.SEEDS, 0, "a", new AssertionError()));
-        record.add(finding(Check.FAULTS, 2, "a", new AssertionError()));
-        record.add(finding(Check.FAULTS, 1, "a", bug));
-        record.add(finding(Check.FAULTS, 3, "b", bug));
+        record.findings().add(finding(Check.CORPUS, 0, "a", new LostSeed("crashed")));
+        record.findings().add(finding(Check.SEEDS, 0, "a", new AssertionError()));
+        record.findings().add(finding(Check.FAULTS, 2, "a", new AssertionError()));
+        record.findings().add(finding(Check.FAULTS, 1, "a", bug));
+        record.findings().add(finding(Check.FAULTS, 3, "b", bug));
         assertThat(judge(record).listed().getFirst())
                 .extracting(TestResult.Verdict::outcome, test -> test.failingRuns(Check.FAULTS))
                 .containsExactly(new TestOutcome.Failed(bug), 2L);
         var ordered = new TestRecord(new PlainClass(Set.of("a"), Optional.of("after b")), false);
-        ordered.add(finding(Check.TEST_ORDER, 0, "a", bug));
+        ordered.findings().add(finding(Check.TEST_ORDER, 0, "a", bug));
         assertThat(judge(record, ordered).listed().getFirst().source()).isSameAs(ordered);
     }
 
@@ -207,7 +215,7 @@ class JudgeTest {
     void aRefusedClassKeepsItsFailedTestsAndTheirContainers() {
         var record = new TestRecord(CLASS, false);
         Stream.of("a", "b", "class").forEach(test -> pass(record, test, 0));
-        record.add(finding(Check.SEEDS, 0, "a", bug));
+        record.findings().add(finding(Check.SEEDS, 0, "a", bug));
         record.add(new Refusal("a process", Optional.empty()));
         assertThat(judge(record).tests()).containsOnlyKeys("a", "class");
     }
@@ -235,18 +243,18 @@ class JudgeTest {
     @Test
     void theRecordKeepsKnownFailuresRacesAndCounts() {
         var record = new TestRecord(SIMULATION, false);
-        var known = new KnownFailure("entry", WHOLE, List.of("id"), false, List.of(), List.of());
+        var known = new KnownFailure(ENTRY, WHOLE, List.of(), List.of());
         var write = new Race.Access("main", "Hits.hit(Hits.java:7)", true);
         for (int seed = 0; seed < 2; seed++) {
             record.countRun(Check.SEEDS);
             record.add(Check.SEEDS, known, 1);
-            record.add(new Race(seed, "Hits.count", write, write));
+            record.findings().add(new Race(seed, "Hits.count", write, write));
         }
         record.addEffectOfRaces("harmless");
         assertThat(record.effectOfRaces()).contains("harmless");
         assertThat(record.runs(Check.SEEDS)).isEqualTo(2);
         assertThat(record.known(Check.SEEDS)).isEqualTo(Map.of(known, 2L));
-        assertThat(record.races()).map(Race::seed).containsExactly(0L);
+        assertThat(record.findings().races()).map(Race::seed).containsExactly(0L);
     }
 
     @Test
@@ -279,12 +287,12 @@ class JudgeTest {
         return test.equals(WHOLE) ? Optional.empty() : Optional.of(new About(seed));
     }
 
-    private static Finding finding(Check check, int order, String test, Throwable thrown) {
+    private static Occurrence finding(Check check, int order, String test, Throwable thrown) {
         var tests = about(test, 7)
                 .map(about -> Map.of(test, new RunResult.Verdict(Optional.of(thrown), about, Optional.empty())))
                 .orElse(Map.of());
         var run = new RunResult(7, Optional.of(thrown), 1, 1, 1, Recording.NONE, new TreeMap<>(), List.of(), tests);
-        return new Finding(check, CLASS, order, new Finding.Seed(RunPlan.of(7)), run, Map.of(test, thrown));
+        return new Occurrence(check, CLASS, order, new Occurrence.Seed(RunPlan.of(7)), run, Map.of(test, thrown));
     }
 
     private static TestResult judge(TestRecord... records) {

@@ -10,6 +10,7 @@ import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.TraceEvent;
 import dev.detsim.core.trace.TraceEvent.Reach;
+import dev.detsim.runner.json.Json;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Base64;
@@ -59,7 +60,7 @@ class EventPictureTest {
     @Test
     void everyEventOfALongRunIsThereInAFewBytes() throws IOException {
         String page = page(lines(100_000), PASSED);
-        assertThat(new String(unpacked(page), UTF_8)).contains("line 0.", "line 99999.", "\"count\": 100000\n");
+        assertThat(new String(unpacked(page), UTF_8)).contains("line 0.", "line 99999.", "\"count\":100000}");
         assertThat(page.length()).isLessThan(1_000_000);
     }
 
@@ -89,7 +90,7 @@ class EventPictureTest {
                 new Ending("com.acme.BankTest.pays", 7, List.of("test", "a"), Optional.of(new Failed(1, nasty))));
         assertThat(page).doesNotContain("alert");
         assertThat(new String(unpacked(page), UTF_8)).contains(nasty.replace('\ud83d', '?'),
-                "\"what\": \"</script><script>alert(\\\"\\\\\\\")</script>\\u000d\\n\\u001b[31m \uFFFD \u00e4\u2028\"}");
+                "\"what\":" + Json.line(nasty) + "}");
     }
 
     @Test

@@ -24,10 +24,8 @@ class TraceViewerTest {
         TraceViewer.markTrigger(page, List.of(new TraceEvent(1, 5, "n", "</script>", Kind.FAULT, "\"reset\"\u2028")));
         assertThat(page).content().isEqualTo(before.replace("</body>",
                 """
-                        <script class="trigger" type="application/json">[
-                          {"kind": "FAULT", "node": "n", "place": "n/\\u003c/script>", \
-                        "time": 5, "text": "\\"reset\\"\\u2028", "location": ""}
-                        ]</script></body>"""));
+                        <script class="trigger" type="application/json">[{"kind":"FAULT","node":"n","place":"n/\\u003c/script\\u003e",\
+                        "time":5,"text":"\\"reset\\"\\u2028","location":""}]</script></body>"""));
     }
 
     @Test

@@ -2,7 +2,7 @@ package dev.detsim.kafka;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.detsim.Integration;
+import dev.detsim.core.access.WorldAccess;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -40,7 +40,7 @@ final class BrokerJars {
     private BrokerJars() {
     }
 
-    static Path[] classPath(Integration world) {
+    static Path[] classPath(WorldAccess world) {
         try {
             return world.call(BrokerJars::unpackOnce);
         } catch (Exception e) {

@@ -6,6 +6,7 @@ import dev.detsim.Exit;
 import dev.detsim.Node;
 import dev.detsim.RestartPolicy;
 import dev.detsim.Sim;
+import dev.detsim.core.access.WorldAccess;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -84,7 +85,7 @@ public final class Kafka {
     }
 
     private Kafka launch(Sim sim, Map<String, String> overrides) throws InterruptedException {
-        Path[] classPath = BrokerJars.classPath(sim.integration());
+        Path[] classPath = BrokerJars.classPath(WorldAccess.of(sim));
         List<CountDownLatch> started = nodes.stream().map(node -> new CountDownLatch(1)).toList();
         for (int i = 0; i < nodes.size(); i++) {
             Map<String, String> settings = settings(i);

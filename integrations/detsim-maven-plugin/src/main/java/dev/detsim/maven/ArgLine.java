@@ -10,9 +10,11 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.maven.surefire.shared.utils.cli.CommandLineUtils;
 
 /** The options of the JVM that runs the tests. */
 final class ArgLine {
@@ -25,8 +27,6 @@ final class ArgLine {
     /** The jar of a JaCoCo agent in a Maven repository, and its version. */
     private static final Pattern JACOCO =
             Pattern.compile("(?<=-javaagent:)[^=]*org\\.jacoco\\.agent-(\\d[\\d.]*)-runtime\\.jar");
-    /** One option, parts of which may be quoted. */
-    private static final Pattern OPTION = Pattern.compile("(?:[^\\s\"']++|\"[^\"]*+\"|'[^']*+')++");
 
     private ArgLine() {
     }
@@ -50,13 +50,13 @@ final class ArgLine {
 
     /** Returns the options, without quotes, that the JDK of the simulation rejects. */
     static List<String> rejected(String options) {
-        return OPTION.matcher(options).results().map(ArgLine::unquoted).filter(JvmOptions::isRejected).toList();
+        return split(options).filter(JvmOptions::isRejected).toList();
     }
 
     /** Returns the system properties that these options set. */
     static Map<String, String> properties(String options) {
         var properties = new TreeMap<String, String>();
-        OPTION.matcher(options).results().map(ArgLine::unquoted).filter(option -> option.startsWith("-D"))
+        split(options).filter(option -> option.startsWith("-D"))
                 .map(option -> option.substring(2).split("=", 2))
                 .forEach(pair -> properties.put(pair[0], pair.length == 2 ? pair[1] : ""));
         return properties;
@@ -64,13 +64,22 @@ final class ArgLine {
 
     /** Returns options with which the JDK of the simulation starts. */
     static String accepted(String options) {
-        String kept = OPTION.matcher(options).replaceAll(
-                option -> JvmOptions.isRejected(unquoted(option)) ? "" : Matcher.quoteReplacement(option.group()));
+        String kept = rejected(options).isEmpty() ? options
+                : split(options).filter(option -> !JvmOptions.isRejected(option))
+                        .map(option -> option.matches("[^ '\"]+") ? option
+                                : option.contains("\"") ? "'" + option + "'" : '"' + option + '"')
+                        .collect(Collectors.joining(" "));
         return (kept.contains("-XX:") ? JvmOptions.IGNORE_UNKNOWN + " " + kept : kept).strip();
     }
 
-    private static String unquoted(MatchResult option) {
-        return option.group().replaceAll("\"([^\"]*)\"|'([^']*)'", "$1$2");
+    /** Splits options as Surefire does. */
+    private static Stream<String> split(String options) {
+        try {
+            return Stream.of(CommandLineUtils.translateCommandline(options.replaceAll("\\s", " ")));
+        } catch (Exception e) {
+            throw new IllegalArgumentException(
+                    "argLine [%s]: expected a closing quote for each opening one; correct it".formatted(options), e);
+        }
     }
 
     /** Puts a collector and a compiler before these options, unless they or the environment choose one. */

@@ -33,7 +33,9 @@ class ArgLineTest {
     void optionsThatTheNewJdkRejectsAreRemoved() {
         String kept = "-Dtext='a -Djava.security.manager b' -Djava.security.manager=disallow";
         String given = "-Djava.security.manager=allow " + kept + " \"-Djava.ext.dirs=/my lib\"";
-        assertThat(ArgLine.accepted(given)).isEqualTo(kept);
+        assertThat(ArgLine.accepted(given))
+                .isEqualTo("\"-Dtext=a -Djava.security.manager b\" -Djava.security.manager=disallow");
+        assertThat(ArgLine.accepted(kept)).isEqualTo(kept);
         assertThat(ArgLine.rejected(given)).containsExactly("-Djava.security.manager=allow", "-Djava.ext.dirs=/my lib");
         assertThat(ArgLine.accepted("-XX:MaxPermSize=1g"))
                 .isEqualTo("-XX:+IgnoreUnrecognizedVMOptions -XX:MaxPermSize=1g");

@@ -1,8 +1,8 @@
 package dev.detsim.postgres;
 
-import dev.detsim.Integration.SlowStatements;
 import dev.detsim.Node;
 import dev.detsim.Sim;
+import dev.detsim.core.access.WorldAccess.SlowStatements;
 import dev.detsim.postgres.server.Server;
 import dev.detsim.postgres.server.Settings;
 import dev.detsim.servers.common.Overlaps;

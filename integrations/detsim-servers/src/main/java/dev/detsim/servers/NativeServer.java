@@ -2,9 +2,9 @@ package dev.detsim.servers;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.detsim.Integration;
 import dev.detsim.Node;
 import dev.detsim.Sim;
+import dev.detsim.core.access.WorldAccess;
 import dev.detsim.servers.process.Installations;
 import dev.detsim.servers.process.ServerBuilds;
 import java.nio.file.Path;
@@ -125,7 +125,7 @@ public final class NativeServer {
     }
 
     private ServerNode install(Sim sim, Node node, List<String> resolved) {
-        Integration world = sim.integration();
+        WorldAccess world = WorldAccess.of(sim);
         world.usesRealFiles(node);
         String build = Outside.get(sim, () -> Installations.buildOf(Path.of(resolved.get(0))));
         world.addToHash(build.hashCode());

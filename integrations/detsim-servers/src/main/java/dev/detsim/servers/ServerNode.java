@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.detsim.Node;
 import dev.detsim.Sim;
+import dev.detsim.core.access.WorldAccess;
 import dev.detsim.servers.common.StopHook;
 import dev.detsim.servers.process.Frame;
 import dev.detsim.servers.process.Tracer;
@@ -71,7 +72,7 @@ final class ServerNode implements Relay.Server {
     /** Starts the node, and waits until the command has ended. Its output is shown only if it fails. */
     void runToEnd() throws InterruptedException {
         isQuiet = true;
-        node.start().awaitExit(sim.integration().timeLimit());
+        node.start().awaitExit(WorldAccess.of(sim).timeLimit());
     }
 
     private void serve() throws IOException {
@@ -79,7 +80,7 @@ final class ServerNode implements Relay.Server {
         output.setLength(0);
         exitStatus = OptionalInt.empty();
         startTracer();
-        var relay = new Relay(sim.integration(), this);
+        var relay = new Relay(WorldAccess.of(sim), this);
         // If the test allows this method's exception, the node must not report the status of a clean stop.
         if (!StopHook.install(() -> terminate(relay), () -> exitStatus.ifPresent(Runtime.getRuntime()::halt))) {
             return;
@@ -150,12 +151,12 @@ final class ServerNode implements Relay.Server {
         String text = new String(bytes, UTF_8);
         output.append(text).delete(0, Math.max(0, output.length() - SHOWN_OUTPUT));
         if (!isQuiet) {
-            sim.integration().print(text);
+            WorldAccess.of(sim).print(text);
         }
     }
 
     @Override
     public Error refuse(String what, String remedy) {
-        return sim.integration().refuse("on the node [" + node.name() + "], " + what, remedy);
+        return WorldAccess.of(sim).refuse("on the node [" + node.name() + "], " + what, remedy);
     }
 }

@@ -43,11 +43,10 @@ record UnitTask(int count, String date, List<String> command) implements Seriali
         }
     }
 
-    /** Also sets the deprecated names, which existing scripts may read. */
     private Map<String, String> environment(int unit, Path results) {
         String shards = Integer.toString(count);
         String shard = Integer.toString(unit);
-        return Map.of("DETSIM_SHARDS", shards, "DETSIM_SHARD", shard, "DETSIM_UNITS", shards, "DETSIM_UNIT", shard,
+        return Map.of("DETSIM_SHARDS", shards, "DETSIM_SHARD", shard,
                 "DETSIM_RESULTS", results.toString());
     }
 

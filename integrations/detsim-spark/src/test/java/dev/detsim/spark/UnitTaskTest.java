@@ -26,15 +26,15 @@ class UnitTaskTest {
         var result =
                 task("""
                         cat "$DETSIM_RESULTS/date.txt" > "$DETSIM_RESULTS/began"
-                        printf '{"status": "done", "text": "%s"}\\n' "$DETSIM_SHARD of $DETSIM_SHARDS, $DETSIM_UNIT of $DETSIM_UNITS" \
+                        printf '{"status": "done", "text": "%s"}\\n' "$DETSIM_SHARD of $DETSIM_SHARDS" \
                             > "$DETSIM_RESULTS/shard-3.jsonl"
                         echo "detsim: [shard=3 status=done] the console is not read"
                         """)
                         .run(3, (_, _) -> new String[0]);
         assertThat(result).isEqualTo(new UnitResult(3,
                 Map.of("began", "2026-12-24T00:00:00Z", "date.txt", "2026-12-24T00:00:00Z", "shard-3.jsonl",
-                        "{\"status\": \"done\", \"text\": \"3 of 4, 3 of 4\"}\n"),
-                "3 of 4, 3 of 4"));
+                        "{\"status\": \"done\", \"text\": \"3 of 4\"}\n"),
+                "3 of 4"));
     }
 
     @Test

@@ -16,8 +16,6 @@ final class Delegations {
     private final MainCode code;
     private final Threads threads;
     private final OperationTracker operations;
-    /** Whether a thread that waits for its own socket has handed over no work. Plans without side effects have counted such work. */
-    private final boolean ignoresOwnSockets;
     private final WorkOrigins<Origin> starters = new WorkOrigins<>();
     private final WorkOrigins<Origin> wakers = new WorkOrigins<>();
     /** The thread that has made each thread runnable, or has last blocked while it was. */
@@ -31,8 +29,7 @@ final class Delegations {
     record Origin(SimThread thread, OwnStack stack, Optional<OperationTracker.Step> step) {
     }
 
-    Delegations(MainCode code, Threads threads, OperationTracker operations, boolean ignoresOwnSockets) {
-        this.ignoresOwnSockets = ignoresOwnSockets;
+    Delegations(MainCode code, Threads threads, OperationTracker operations) {
         this.operations = operations;
         this.code = code;
         this.threads = threads;
@@ -59,7 +56,7 @@ final class Delegations {
         var runnable = threads.list().stream().filter(other -> other.state.isReady() && other.process == blocked.process
                 && !ofProject.get(other.number) && !hasMainWorkFrom(other, blocked)).toList();
         OwnStack stack = runnable.isEmpty() ? null : code.of(blocked);
-        if (stack != null && !stack.own().isEmpty() && !(ignoresOwnSockets && stack.isAtOwnSocket())) {
+        if (stack != null && !stack.own().isEmpty() && !stack.isAtOwnSocket()) {
             var origin = new Origin(blocked, stack, operations.at(blocked, stack));
             runnable.forEach(other -> {
                 wakers.assign(other, origin);

@@ -42,8 +42,7 @@ public final class ErrorHandling implements Calls, SymptomLog.Observer, TestLog.
     private final MainCalls calls;
     private final OperationTracker operations;
     private final Delegations delegations;
-    /** Empty for a plan of a release that did not compare side effects. */
-    private final Optional<EffectComparison> comparison;
+    private final EffectComparison comparison;
     private final HandlingJudge judge;
     private @Nullable ErrorPath error;
     private boolean isOver;
@@ -63,9 +62,10 @@ public final class ErrorHandling implements Calls, SymptomLog.Observer, TestLog.
         calls = new MainCalls(code, clock);
         timing = new ErrorTiming(code, threads, clock, stepper, effects);
         operations = new OperationTracker(code, clock);
-        comparison = settings.get(PlanSettings.Option.EFFECTS).flatMap(ExpectedEffects::parse)
-                .map(expected -> new EffectComparison(expected, code, clock, timing, operations));
-        delegations = new Delegations(code, threads, operations, comparison.isPresent());
+        comparison = new EffectComparison(
+                settings.get(PlanSettings.Option.EFFECTS).flatMap(ExpectedEffects::parse).orElse(ExpectedEffects.NONE),
+                code, clock, timing, operations);
+        delegations = new Delegations(code, threads, operations);
         judge = new HandlingJudge(settings, code, threads, comparison);
     }
 
@@ -184,7 +184,7 @@ public final class ErrorHandling implements Calls, SymptomLog.Observer, TestLog.
             pauseTest(path);
             return true;
         }
-        return path.isUnnoticed() && comparison.filter(EffectComparison::isIncomplete).isPresent();
+        return path.isUnnoticed() && comparison.isIncomplete();
     }
 
     private void pauseTest(ErrorPath path) {
@@ -213,8 +213,8 @@ public final class ErrorHandling implements Calls, SymptomLog.Observer, TestLog.
 
     @Override
     public Optional<EffectSink> effectSink() {
-        return comparison.map(own -> () -> Optional.ofNullable(threads.running()).filter(_ -> !isOver)
-                .map(thread -> own.request(delegations.of(thread, true))).orElse(_ -> {}));
+        return Optional.of(() -> Optional.ofNullable(threads.running()).filter(_ -> !isOver)
+                .map(thread -> comparison.request(delegations.of(thread, true))).orElse(_ -> {}));
     }
 
     @Override
@@ -328,7 +328,7 @@ public final class ErrorHandling implements Calls, SymptomLog.Observer, TestLog.
     /** Compares the side effects. Call it after a test method, because its teardown may stop the service. */
     public void methodEnds() {
         hasMethodEnded = true;
-        comparison.ifPresent(EffectComparison::methodEnds);
+        comparison.methodEnds();
     }
 
     /** The teardown of a class may close the pools, and so hide a connection that was never returned. */
@@ -368,10 +368,9 @@ public final class ErrorHandling implements Calls, SymptomLog.Observer, TestLog.
 
     /** Returns what the run has recorded. */
     public HandlingSurvey surveyed() {
-        var sites = calls.sites(sample -> comparison.map(own -> own.expectedAt(sample.step(), sample.nanos()))
-                .orElse(ExpectedEffects.NONE));
+        var sites = calls.sites(sample -> comparison.expectedAt(sample.step(), sample.nanos()));
         return new HandlingSurvey(sites, calls.costs(), judge.usual(), calls.outputs(),
-                comparison.map(EffectComparison::opaque).orElse(List.of()),
+                comparison.opaque(),
                 Optional.ofNullable(error).filter(_ -> isOver).map(path -> judge.injection(path, isRepeated)));
     }
 

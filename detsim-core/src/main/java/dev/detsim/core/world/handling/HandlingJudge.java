@@ -35,7 +35,7 @@ final class HandlingJudge {
 
     private final MainCode code;
     private final Threads threads;
-    private final Optional<EffectComparison> comparison;
+    private final EffectComparison comparison;
     private final Optional<String> oracle;
     private final Set<String> expected;
     private @Nullable ErrorPath error;
@@ -50,7 +50,7 @@ final class HandlingJudge {
     /** The same with the bugs that may be consequences of others. */
     private List<HandlingBug> all = List.of();
 
-    HandlingJudge(PlanSettings settings, MainCode code, Threads threads, Optional<EffectComparison> comparison) {
+    HandlingJudge(PlanSettings settings, MainCode code, Threads threads, EffectComparison comparison) {
         this.comparison = comparison;
         this.code = code;
         this.threads = threads;
@@ -64,7 +64,7 @@ final class HandlingJudge {
 
     /** Notes the error, and returns whether its thread serves a port. */
     boolean injected(ErrorPath path, String runningTest) {
-        comparison.ifPresent(own -> own.injected(path, new Verdicts(path, expected)));
+        comparison.injected(path, new Verdicts(path, expected));
         error = path;
         latest = path;
         test = runningTest;
@@ -114,7 +114,7 @@ final class HandlingJudge {
         if (path == null) {
             usual = Stream
                     .of(leaks.keys(), exceptions.keys(), frequent,
-                            comparison.stream().flatMap(EffectComparison::shapes))
+                            comparison.shapes())
                     .flatMap(keys -> keys).map(Verdicts::hash).distinct().sorted().toList();
             return;
         }
@@ -124,8 +124,10 @@ final class HandlingJudge {
         exceptions.judge(path, verdicts);
         retries.judge(path, hasPassed(), verdicts);
         boolean hangs = failure instanceof DeadlockError || failure instanceof TimeLimitError;
-        comparison.filter(_ -> hangs).ifPresent(EffectComparison::hangs);
-        comparison.ifPresent(own -> own.judge(verdicts));
+        if (hangs) {
+            comparison.hangs();
+        }
+        comparison.judge(verdicts);
         // A process that has exited has closed everything.
         if (hasBodyEnded || hangs) {
             ErrorPath last = requireNonNull(latest);
@@ -171,7 +173,7 @@ final class HandlingJudge {
         Optional<Throwable> failure = error == null
                 ? Optional.of(new MissedPlace("the plan has the error [" + planned
                         + "], but the run never made that call. Run the search again"))
-                : oracle.flatMap(this::bugOf).map(bug -> new ErrorHandlingError(bug.message(), bug.place()));
+                : oracle.flatMap(this::bugOf).map(ErrorHandlingError::new);
         var tests = new LinkedHashMap<>(run.tests());
         tests.replaceAll((id, own) -> new RunResult.Verdict(failure.filter(_ -> error != null && id.equals(test)),
                 own.about(), Optional.empty()));

@@ -3,16 +3,15 @@ package dev.detsim.core.world.handling;
 import static java.util.Objects.requireNonNull;
 
 import dev.detsim.agent.ClassFileReader;
-import dev.detsim.agent.OwnClasses;
 import dev.detsim.core.plan.MainNames;
 import dev.detsim.core.trace.Location;
-import dev.detsim.core.trace.ProgramFrames;
 import dev.detsim.core.vm.OwnCode;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Snapshot;
 import dev.detsim.core.vm.Threads;
 import dev.detsim.core.world.injection.CallStacks;
-import dev.detsim.core.world.injection.ProjectCode;
+import dev.detsim.core.world.injection.FrameRoles;
+import dev.detsim.core.world.injection.FrameRoles.Role;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -25,18 +24,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Tells the main code from the tests and the libraries, and decodes each distinct stack once. Use it in real mode. */
+/** Finds the main code on stacks, and decodes each distinct stack once. Use it in real mode. */
 final class MainCode {
-    private static final Pattern EXEMPT = Pattern.compile(
-            "java\\.(lang\\.ClassLoader|net\\.URLClassLoader|util\\.(ServiceLoader|ResourceBundle|logging\\.)).*|jdk\\.internal\\.loader\\..*"
-                    + "|(org\\.(slf4j|apache\\.(log4j|logging\\.log4j|commons\\.logging)|jboss\\.log(ging|manager)|tinylog)|ch\\.qos\\.logback)\\..*"
-                    + "|org\\.springframework\\.boot\\.SpringApplication|io\\.quarkus\\.runtime\\.Application");
-    /** The name of a generated class can differ between JVMs. */
-    private static final Pattern GENERATED =
-            Pattern.compile(".*(\\$\\$|\\$Proxy|\\$Mockito|\\$ByteBuddy).*|.*_(Subclass|ClientProxy|Bean)");
-    /** The classes with which detsim runs servers. Some are loaded from a directory, as the project's own are. */
-    private static final Pattern INTEGRATIONS =
-            Pattern.compile("dev\\.detsim\\.(kafka|postgres|servers|testcontainers)\\..*");
     /** The end of the name of a subclass in which Spring or Quarkus runs a method's interceptors, such as that of its transaction. */
     private static final Pattern INTERCEPTED =
             Pattern.compile("(\\$\\$(SpringCGLIB|EnhancerBySpringCGLIB).*|_Subclass)$");
@@ -46,16 +35,12 @@ final class MainCode {
 
     private final Threads threads;
     private final MainNames names;
-    private final ProjectCode project = new ProjectCode();
+    private final FrameRoles project = new FrameRoles();
     private final Map<String, Role> roles = new HashMap<>(); // never iterated
     private final Map<String, Class<?>> classes = new HashMap<>(); // never iterated
     private final Map<Long, OwnStack> stacks = new HashMap<>(); // never iterated
     private final Map<StackTraceElement, MethodCode> methods = new HashMap<>(); // never iterated
     private final Map<StackTraceElement, Optional<StackTraceElement>> intercepted = new HashMap<>(); // never iterated
-
-    private enum Role {
-        MAIN, TEST, FRAMEWORK, EXEMPT, LIBRARY, HIDDEN
-    }
 
     MainCode(Threads threads, MainNames names) {
         this.threads = threads;
@@ -153,27 +138,7 @@ final class MainCode {
     }
 
     private Role roleOf(String name) {
-        boolean isProgram = ProgramFrames.isOfProgram(name) && !GENERATED.matcher(name).matches()
-                && !INTEGRATIONS.matcher(name).matches();
-        Class<?> type = isProgram ? loaded(name) : null;
-        if (type != null && ProjectCode.hasOutput(type)) {
-            classes.put(name, type);
-            if (names.names().contains(name.replaceFirst("\\$.*", ""))) {
-                return Role.MAIN; // A package can have tests too, but a class is named on purpose.
-            }
-            boolean isOwn = OwnClasses.contain(type.getProtectionDomain());
-            if (isOwn || names.include(name, ProjectCode.outputOf(type))) {
-                return ProjectCode.isCompiledAsTest(type) || project.isTest(type) ? Role.TEST : Role.MAIN;
-            } else if (ProjectCode.isInJarOfTests(type)) {
-                return Role.TEST;
-            }
-        }
-        if (EXEMPT.matcher(name).matches()) {
-            return Role.EXEMPT;
-        } else if (ProjectCode.isFramework(name)) {
-            return Role.FRAMEWORK;
-        }
-        return isProgram && !name.matches("(com\\.)?sun\\..*") ? Role.LIBRARY : Role.HIDDEN;
+        return project.of(name, _ -> classes.computeIfAbsent(name, this::loaded), names);
     }
 
     /** The running thread may have another context class loader than the one whose stack is decoded. */
@@ -185,7 +150,7 @@ final class MainCode {
 
     /** Returns the directory or jar of a frame of the main code. */
     String outputOf(StackTraceElement frame) {
-        return ProjectCode.outputOf(requireNonNull(classes.get(frame.getClassName())));
+        return FrameRoles.outputOf(requireNonNull(classes.get(frame.getClassName())));
     }
 
     /** Returns whether a {@code catch} block around a frame of the main code does nothing but log. */

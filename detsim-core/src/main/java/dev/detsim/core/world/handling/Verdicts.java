@@ -69,7 +69,7 @@ final class Verdicts {
         return bugs.stream().sorted(HandlingBug.WORST_FIRST).toList();
     }
 
-    /** Returns the distinct bugs. A weak one is left out after a strong one, whose consequence it may be. */
+    /** Returns the distinct bugs. A notice is left out after a failure, whose consequence it may be. */
     List<HandlingBug> bugs() {
         var sorted = all();
         var identities = new HashSet<String>();

@@ -2,11 +2,9 @@ package dev.detsim.core.world.injection;
 
 import dev.detsim.core.random.Draws;
 import dev.detsim.core.trace.Location;
-import dev.detsim.core.trace.ProgramFrames;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -14,9 +12,6 @@ import java.util.stream.IntStream;
 public final class CallStacks {
     /** Number of frames that a location shows. Of consecutive frames in one class, it shows the innermost. */
     private static final int SHOWN = 4;
-    /** The names of generated classes differ between JVMs. Kafka's node belongs to detsim's own module. */
-    private static final Pattern IGNORED = Pattern.compile(
-            ".*(\\$\\$|\\$Proxy|\\$Mockito|\\$ByteBuddy).*|(com\\.)?sun\\..*|javax\\..*|dev\\.detsim\\.(kafka|testcontainers)\\..*");
 
     private final Map<Long, Stack> decoded = new HashMap<>(); // never iterated
     private final Map<String, Boolean> ignored = new HashMap<>(); // never iterated
@@ -61,7 +56,7 @@ public final class CallStacks {
     }
 
     private boolean isOfProgram(StackTraceElement frame) {
-        return !ignored.computeIfAbsent(frame.getClassName(), name -> !ProgramFrames.isOfProgram(name)
-                || IGNORED.matcher(Location.original(frame).getClassName()).matches()) && Location.isShown(frame);
+        return !ignored.computeIfAbsent(frame.getClassName(),
+                _ -> !FrameRoles.identifiesStack(Location.original(frame).getClassName())) && Location.isShown(frame);
     }
 }

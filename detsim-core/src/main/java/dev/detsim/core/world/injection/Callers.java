@@ -12,7 +12,7 @@ final class Callers {
     /** A framework can make calls for the application without running any of its code, as a gateway does. */
     private static final Caller LIBRARY = new Caller(true, "a library's thread", false);
 
-    private final ProjectCode code = new ProjectCode();
+    private final FrameRoles code = new FrameRoles();
     private final WorkOrigins<Caller> origins = new WorkOrigins<>();
 
     /** Returns the caller of the running thread. */

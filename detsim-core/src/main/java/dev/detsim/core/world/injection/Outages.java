@@ -6,7 +6,7 @@ import dev.detsim.Fault;
 import dev.detsim.FaultKind;
 import dev.detsim.Faults;
 import dev.detsim.Faults.LongOutages;
-import dev.detsim.Integration.Outage;
+import dev.detsim.core.access.WorldAccess.Outage;
 import dev.detsim.core.plan.FaultEvent;
 import dev.detsim.core.random.Draws;
 import dev.detsim.core.schedule.OutageTimes;

@@ -21,7 +21,7 @@ public final class OperationSymptoms {
         this.threads = threads;
     }
 
-    /** Implements {@code Integration.operationThrew} for the calling thread. */
+    /** Implements {@code WorldAccess.operationThrew} for the calling thread. */
     public void threw(String kind, Throwable exception, boolean isExpected) {
         SimThread thread = Objects.requireNonNull(threads.running());
         log.observe(thread, () -> {
@@ -38,7 +38,7 @@ public final class OperationSymptoms {
         });
     }
 
-    /** Implements {@code Integration.operationTimedOut}. */
+    /** Implements {@code WorldAccess.operationTimedOut}. */
     @SuppressWarnings("ReferenceEquality") // The program's equals methods must not run.
     public void timedOut(String kind, Thread visible, boolean isExpected) {
         log.observe(null, () -> threads.list().stream().filter(thread -> thread.visible() == visible)
@@ -61,13 +61,13 @@ public final class OperationSymptoms {
                         symptom.thrown().stream().flatMap(own -> Stream.of(own.method(), own.type()))).toList());
     }
 
-    /** Implements {@code Integration.rescuedByTcp}. */
+    /** Implements {@code WorldAccess.rescuedByTcp}. */
     public void rescuedByTcp(String server, String problem) {
         addOfServer(server, "tcp",
                 "recovers only when TCP gives up on a broken connection, which takes many minutes\n" + problem);
     }
 
-    /** Implements {@code Integration.staysBehind}. */
+    /** Implements {@code WorldAccess.staysBehind}. */
     public void staysBehind(String server, String problem) {
         addOfServer(server, "lag", "has not caught up after the faults\n" + problem);
     }

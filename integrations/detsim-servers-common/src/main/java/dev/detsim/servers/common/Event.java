@@ -1,8 +1,8 @@
 package dev.detsim.servers.common;
 
-import dev.detsim.Integration;
+import dev.detsim.core.access.WorldAccess;
 
-/** An event for the failure report, as {@link Integration#emit} takes it. */
+/** An event for the failure report, as {@link WorldAccess#emit} takes it. */
 public record Event(String type, String text, boolean isHighlighted) {
     /** Creates an event that is not highlighted. */
     public Event(String type, String text) {
@@ -10,7 +10,7 @@ public record Event(String type, String text, boolean isHighlighted) {
     }
 
     /** Adds the event to a run, as one of the calling thread. */
-    public void addTo(Integration world) {
+    public void addTo(WorldAccess world) {
         if (isHighlighted) {
             world.highlight(type, text);
         } else {

@@ -2,8 +2,8 @@ package dev.detsim.servers.common;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.detsim.Integration;
 import dev.detsim.Sim;
+import dev.detsim.core.access.WorldAccess;
 import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
 
@@ -13,10 +13,10 @@ import java.util.function.BiFunction;
  * @param server    the server's name in error messages
  * @param exception creates the module's exception from a message and a cause
  */
-public record RealCalls(Integration world, String server, BiFunction<String, Throwable, RuntimeException> exception) {
+public record RealCalls(WorldAccess world, String server, BiFunction<String, Throwable, RuntimeException> exception) {
     /** Creates the calls for the simulation that a test has passed in. */
     public RealCalls(Sim sim, String server, BiFunction<String, Throwable, RuntimeException> exception) {
-        this(requireNonNull(sim, "sim is [null]: expected the Sim parameter of a @Simulation test").integration(),
+        this(WorldAccess.of(requireNonNull(sim, "sim is [null]: expected the Sim parameter of a @Simulation test")),
                 server, exception);
     }
 

@@ -1,6 +1,6 @@
 package dev.detsim.servers.events;
 
-import dev.detsim.Integration;
+import dev.detsim.core.access.WorldAccess;
 import dev.detsim.servers.common.Event;
 import dev.detsim.servers.common.Overlaps;
 import java.util.ArrayList;
@@ -15,7 +15,7 @@ public final class Conversations {
     /** A request that takes longer gets an event while it still waits. */
     private static final long LONG_WAIT_NANOS = 20_000_000;
 
-    private final Integration world;
+    private final WorldAccess world;
     private final Map<Integer, Conversation> open = new TreeMap<>();
     private final List<Event> events = new ArrayList<>();
     private final Overlaps overlaps = new Overlaps();
@@ -34,7 +34,7 @@ public final class Conversations {
     }
 
     /** Creates the record of one run of a server. */
-    public Conversations(Integration world) {
+    public Conversations(WorldAccess world) {
         this.world = world;
     }
 

@@ -2,7 +2,7 @@ package dev.detsim.servers.relay;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.detsim.Integration;
+import dev.detsim.core.access.WorldAccess;
 import dev.detsim.servers.events.Conversations;
 import dev.detsim.servers.process.Frame;
 import java.io.IOException;
@@ -31,7 +31,7 @@ public final class Relay {
     /** The server's monotonic clock starts here, because programs take a time of zero for "never". */
     private static final long UPTIME_NANOS = 1_000_000 * MILLISECOND;
 
-    final Integration world;
+    final WorldAccess world;
     final Selector selector = Selector.open();
     final ByteBuffer buffer = ByteBuffer.allocate(Frame.MAX_BYTES);
     final Conversations conversations;
@@ -58,7 +58,7 @@ public final class Relay {
     }
 
     /** Creates a relay in the node's process. */
-    public Relay(Integration world, Server server) throws IOException {
+    public Relay(WorldAccess world, Server server) throws IOException {
         this.world = world;
         this.server = server;
         conversations = new Conversations(world);

@@ -11,6 +11,7 @@ import dev.detsim.Sim;
 import dev.detsim.Simulator;
 import dev.detsim.UncaughtError;
 import dev.detsim.api.Detsim;
+import dev.detsim.core.access.WorldAccess;
 import dev.detsim.runner.SeedSweep;
 import dev.detsim.servers.NativeServer;
 import dev.detsim.servers.NativeServerException;
@@ -113,7 +114,7 @@ class LifecycleTest {
             sim.allowUncaught(Throwable.class);
             startCounter(sim);
             Thread.sleep(5_000);
-            sim.integration().call(() -> tracer().destroyForcibly());
+            WorldAccess.of(sim).call(() -> tracer().destroyForcibly());
             Thread.sleep(MINUTE);
         });
         assertThat(run.failure().orElseThrow()).isInstanceOf(UncaughtError.class)
@@ -153,7 +154,7 @@ class LifecycleTest {
         Simulator.seed(0).run(sim -> {
             startCounter(sim);
             Thread.sleep(5_000);
-            sim.integration().call(() -> {
+            WorldAccess.of(sim).call(() -> {
                 ProcessHandle tracer = tracer();
                 processes.addAll(Stream.concat(Stream.of(tracer), tracer.descendants()).toList());
                 return directories.add(Path.of("/proc/" + tracer.pid() + "/cwd").toRealPath());

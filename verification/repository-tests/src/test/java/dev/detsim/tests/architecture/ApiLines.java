@@ -26,7 +26,7 @@ final class ApiLines {
     /** What only detsim implements: these may get abstract methods. So may sealed interfaces. */
     private static final Set<Class<?>> IMPLEMENTED_BY_DETSIM =
             Set.of(Sim.class, Node.class, Network.class, Traffic.class, Names.class, Mailbox.class, Fault.class,
-                    Integration.class, Integration.SlowStatements.class);
+                    Integration.class);
 
     /** Said by the kind of the type. */
     private static final Set<String> METHODS_OF_ALL =

@@ -84,8 +84,9 @@ class ArrowsTest {
     }
 
     @Test
-    void theWorkloadsUseOnlyTheChecksAndThePublicApi() {
-        nothingBut("dev.detsim.workload..", "dev.detsim", "dev.detsim.check", "dev.detsim.workload");
+    void theWorkloadsUseOnlyTheChecksAndTheWorldsInterface() {
+        nothingBut("dev.detsim.workload..", "dev.detsim", "dev.detsim.check", "dev.detsim.workload",
+                "dev.detsim.core.access");
     }
 
     /** Who runs next and what time it is can be read without knowing the JVM, and tested without a thread. */

@@ -84,8 +84,9 @@ class DeterminismRulesTest {
                 "dev.detsim.core.random", "dev.detsim.core.process", "dev.detsim.net.model",
                 "dev.detsim.net.model.rule", "dev.detsim.fs.fault")
                 .or(named("dev.detsim.fs.jdk.HostDisks")).or(named("dev.detsim.fs.jdk.DiskTimes"))
-                .or(named("dev.detsim.core.world.ContainerTimes")).or(named("dev.detsim.runner.search.CallSiteAgenda"))
-                .or(named("dev.detsim.runner.search.SampledCalls"))
+                .or(named("dev.detsim.core.world.ContainerTimes"))
+                .or(named("dev.detsim.runner.search.exhaustive.CallSiteAgenda"))
+                .or(named("dev.detsim.runner.search.exhaustive.SampledCalls"))
                 .or(named("dev.detsim.net.jdk.KernelTimers")).or(named("dev.detsim.runner.sweep.StartDates"))))
                 .should().callMethodWhere(drawing()).check(Product.CLASSES);
     }

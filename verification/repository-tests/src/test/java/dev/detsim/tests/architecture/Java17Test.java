@@ -14,10 +14,13 @@ class Java17Test {
             Set.of("dev.detsim", "dev.detsim.api", "dev.detsim.agent", "dev.detsim.check", "dev.detsim.workload",
                     "dev.detsim.junit", "dev.detsim.junit.engine", "dev.detsim.junit.entry",
                     "dev.detsim.junit.extension", "dev.detsim.runner.command", "dev.detsim.runner.launch",
-                    "dev.detsim.runner.names", "dev.detsim.runner.upgrade", "dev.detsim.core.secret");
+                    "dev.detsim.runner.json", "dev.detsim.runner.names", "dev.detsim.runner.upgrade",
+                    "dev.detsim.core.access",
+                    "dev.detsim.core.secret");
     /** The classes whose code for newer JDKs runs only after a check, or only inside a simulation. */
     private static final Set<String> GUARDED =
-            Set.of("Simulator", "RunResult", "StuckError", "TimeLimitError", "WorldExtension", "SampleHook",
+            Set.of("Simulator", "RunResult", "ErrorHandlingError", "StuckError", "TimeLimitError", "WorldExtension",
+                    "SampleHook",
                     "StatisticsHook", "CoverageCheck", "InputSurvey");
     private static final int JAVA_17 = 61;
 

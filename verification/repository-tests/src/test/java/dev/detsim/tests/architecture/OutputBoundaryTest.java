@@ -19,9 +19,9 @@ class OutputBoundaryTest {
             + "|java\\.nio\\.file\\.Files\\.(write|writeString|newOutputStream|newBufferedWriter)"
             + "|java\\.nio\\.channels\\.FileChannel\\.write|java\\.io\\.(FileOutputStream|FileWriter|RandomAccessFile)\\.<init>");
 
-    /** They mask, or get text from {@code Plain}, {@code JsonWriter}, {@code MaskedOutput}, an event format or {@code Codec.masked}. */
+    /** They mask, or get text from {@code Plain}, {@code Json}, {@code MaskedOutput}, an event format or {@code Codec.masked}. */
     private static final List<String> MASKED = List.of("EventFile", "FailureFiles", "FailureReport", "GradleWorker",
-            "OrderTest", "OutputFile", "ReplayScripts", "ReportFile", "Results", "RunFiles", "ShardFiles",
+            "OrderTest", "OutputFile", "ReplayScripts", "ReportFile", "Results", "RunFiles", "SearchFiles",
             "SharedOutput",
             "SummaryRow", "Surroundings", "TraceViewer", "UnitWriter");
     /** Only the stated failure of a plan quotes the program, and {@code StatedFailure} masks it. */

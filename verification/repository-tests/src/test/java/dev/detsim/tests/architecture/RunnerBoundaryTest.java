@@ -20,6 +20,7 @@ import dev.detsim.Simulator;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.StatedFailure;
 import dev.detsim.junit.Simulation;
+import dev.detsim.runner.coverage.Check;
 import dev.detsim.runner.executor.RunTarget;
 import dev.detsim.runner.executor.Runs;
 import dev.detsim.runner.failure.Explainer;
@@ -31,10 +32,10 @@ import dev.detsim.runner.option.Knob;
 import dev.detsim.runner.option.Knobs;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings;
+import dev.detsim.runner.plan.Sides;
 import dev.detsim.runner.report.ReportFile;
 import dev.detsim.runner.summary.SummaryRow;
 import dev.detsim.runner.sweep.SeedRunner;
-import dev.detsim.runner.trial.Sides;
 import dev.detsim.runner.verdict.Judge;
 import dev.detsim.runner.verdict.TestOutcome;
 import dev.detsim.runner.verdict.TestResult;
@@ -57,7 +58,7 @@ class RunnerBoundaryTest {
         ENGINE_LEAVES_FAILURES_TO_THE_RUNNER(resideInAPackage("dev.detsim.junit.."), StartsAJvm.class,
                 mayNotUse("dev.detsim.runner.failure", "dev.detsim.runner.shrink", "dev.detsim.runner.shard")),
         VERDICTS_START_NO_JVM(resideInAPackage("dev.detsim.runner.verdict"), StartsAJvm.class,
-                mayNotUse("dev.detsim.runner.jvm", "dev.detsim.runner.trial", "dev.detsim.runner.failure",
+                mayNotUse("dev.detsim.runner.jvm", "dev.detsim.runner.plan", "dev.detsim.runner.failure",
                         "dev.detsim.core.run")),
         VERDICTS_WRITE_NOTHING(resideInAPackage("dev.detsim.runner.verdict"), Prints.class,
                 mayNotUse("java.io..", "java.nio..")),
@@ -65,17 +66,24 @@ class RunnerBoundaryTest {
                 CreatesAPass.class,
                 subjects -> noClasses().that(subjects).should()
                         .accessTargetWhere(describe("creates a verdict", RunnerBoundaryTest::createsAVerdict))),
-        PHASES_READ_NO_MODE(resideInAnyPackage("dev.detsim.runner.phase", "dev.detsim.runner.search"),
+        SEARCHES_READ_NO_MODE(resideInAPackage("dev.detsim.runner.search.."),
                 ReadsTheMode.class,
                 subjects -> noClasses().that(subjects).should().dependOnClassesThat().belongToAnyOf(Mode.class)
                         .orShould().callMethod(Settings.class, "mode")),
-        PHASES_START_NO_JVM(resideInAnyPackage("dev.detsim.runner.phase", "dev.detsim.runner.search"), StartsAJvm.class,
+        SEARCHES_START_NO_JVM(resideInAPackage("dev.detsim.runner.search.."), StartsAJvm.class,
                 subjects -> noClasses().that(subjects).should().dependOnClassesThat().belongToAnyOf(SeedProcesses.class,
                         RunTarget.class, PlainJvm.class, Explainer.class)),
-        PHASES_NEITHER_JUDGE_NOR_REPORT(resideInAnyPackage("dev.detsim.runner.phase", "dev.detsim.runner.search"),
+        SEARCHES_NEITHER_JUDGE_NOR_REPORT(resideInAPackage("dev.detsim.runner.search.."),
                 CreatesAPass.class,
                 subjects -> noClasses().that(subjects).should().dependOnClassesThat().belongToAnyOf(Judge.class,
                         TestOutcome.class, ReportFile.class, SummaryRow.class)),
+        SHARED_CODE_DOES_NOT_ASK_FOR_A_SEARCH(
+                resideInAnyPackage("dev.detsim.runner.executor", "dev.detsim.runner.finding")
+                        .or(simpleName("SearchLoop")),
+                NamesASearch.class,
+                subjects -> noClasses().that(subjects).should().accessFieldWhere(
+                        describe("names a search", access -> access.getTarget().getRawType().isEquivalentTo(Check.class)
+                                && access.getTargetOwner().isEquivalentTo(Check.class)))),
         ONLY_EXPERIMENTS_START_A_RUN_AFTER_A_FINDING(
                 resideInAnyPackage("dev.detsim.runner.failure", "dev.detsim.runner.shrink", "dev.detsim.runner.cause",
                         "dev.detsim.runner.report")
@@ -85,7 +93,7 @@ class RunnerBoundaryTest {
                         describe("starts a run", RunnerBoundaryTest::startsARun))),
         ONLY_THE_IDENTITY_COMPARES_FAILURES(
                 resideInAnyPackage("dev.detsim.runner..", "dev.detsim.junit..")
-                        .and(resideOutsideOfPackage("dev.detsim.runner.identity")),
+                        .and(resideOutsideOfPackage("dev.detsim.runner.finding")),
                 ComparesFailures.class, subjects -> noClasses().that(subjects).should().accessTargetWhere(
                         describe("compares failures", RunnerBoundaryTest::comparesFailures))),
         ONLY_THE_PARSER_READS_OPTION_TEXT(resideOutsideOfPackage("dev.detsim.runner.option"), ReadsOptionText.class,
@@ -166,6 +174,12 @@ class RunnerBoundaryTest {
     record CreatesAPass() {
         TestOutcome outcome() {
             return new TestOutcome.Passed(0);
+        }
+    }
+
+    record NamesASearch(Check check) {
+        boolean isOfFaults() {
+            return check == Check.FAULTS;
         }
     }
 

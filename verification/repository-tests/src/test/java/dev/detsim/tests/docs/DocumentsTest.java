@@ -7,6 +7,7 @@ import dev.detsim.DiskProfile;
 import dev.detsim.FaultKind;
 import dev.detsim.Partition;
 import dev.detsim.core.plan.PlanText;
+import dev.detsim.runner.names.StoredOptions;
 import dev.detsim.runner.option.Form;
 import dev.detsim.runner.option.Knob;
 import dev.detsim.runner.option.KnobSource;
@@ -83,15 +84,16 @@ class DocumentsTest {
         assertThat(PlanText.of(PlanText.parse(plan)).lines()).containsAll(plan.lines().toList());
     }
 
-    /** Each name that the code reads is listed as an option or as deprecated, and causes no error about an unknown name. */
+    /** Each name that the code reads is listed as an option or as a former name, and causes no error about an unknown name. */
     @ParameterizedTest
     @MethodSource("names")
     void everyNameInTheCodeIsDocumentedAndKnown(String name) {
-        String key = Arrays.stream(Knob.values()).flatMap(knob -> knob.keys().stream())
-                .filter(option -> Knob.variable(option).equals(name)).findFirst().orElse(name);
+        String key = Arrays.stream(Knob.values()).filter(option -> option.variable().equals(name)).map(Knob::key)
+                .findFirst().orElse(name);
         assertThat(Repository.text(OPTIONS) + Repository.text("docs/upgrading.md"))
                 .contains("`" + key + "`");
-        assertThat(Knobs.read(new KnobSource(_ -> Optional.empty(), Set.of(name), Map.of(name, ""))).nameErrors())
+        var current = StoredOptions.upgrade(Map.of(name, ""));
+        assertThat(Knobs.read(new KnobSource(_ -> Optional.empty(), current.keySet(), current)).nameErrors())
                 .noneMatch(error -> error.contains("is not a detsim option"));
     }
 

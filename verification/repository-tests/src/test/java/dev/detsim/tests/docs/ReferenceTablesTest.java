@@ -7,10 +7,10 @@ import dev.detsim.Sim;
 import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.schedule.SearchStrategy;
 import dev.detsim.junit.Simulation;
+import dev.detsim.runner.coverage.Check;
 import dev.detsim.runner.option.Knob;
 import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.upgrade.Upgrade;
-import dev.detsim.runner.verdict.Check;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Locale;
@@ -106,7 +106,7 @@ class ReferenceTablesTest {
 
     private static List<String> methodsOf(Class<?> type) {
         return Stream.of(type.getDeclaredMethods())
-                .filter(method -> !method.isSynthetic() && !method.isAnnotationPresent(Deprecated.class))
+                .filter(method -> !method.isSynthetic())
                 .map(Method::getName).distinct().toList();
     }
 

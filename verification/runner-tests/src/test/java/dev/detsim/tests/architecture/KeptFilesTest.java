@@ -8,6 +8,8 @@ import dev.detsim.Sim;
 import dev.detsim.Simulator;
 import dev.detsim.core.plan.FaultEvent;
 import dev.detsim.core.plan.PlanText;
+import dev.detsim.runner.names.OptionValues;
+import dev.detsim.runner.names.StoredOptions;
 import dev.detsim.runner.option.Knob;
 import dev.detsim.runner.option.KnobSource;
 import dev.detsim.runner.option.Knobs;
@@ -94,8 +96,8 @@ class KeptFilesTest {
     private static Knobs knobs(Path file) throws IOException {
         var properties = new Properties();
         properties.load(new StringReader(Files.readString(file)));
-        return Knobs.read(new KnobSource(key -> Optional.ofNullable(properties.getProperty(key)),
-                properties.stringPropertyNames(), Map.of()));
+        var options = StoredOptions.upgrade(OptionValues.texts(properties));
+        return Knobs.read(new KnobSource(key -> Optional.ofNullable(options.get(key)), options.keySet(), Map.of()));
     }
 
     @Test

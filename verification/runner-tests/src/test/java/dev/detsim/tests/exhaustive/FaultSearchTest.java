@@ -109,7 +109,7 @@ class FaultSearchTest {
                 .containsSubsequence("Minimal trigger: 1 fault", "just before fsync log at ",
                         "Replay: verified in a fresh JVM");
         try (var files = Files.list(corpus)) {
-            assertThat(files).singleElement(InstanceOfAssertFactories.PATH).content().contains("\nformat 7\n",
+            assertThat(files).singleElement(InstanceOfAssertFactories.PATH).content().contains("\nformat 9\n",
                     "\noption diskstates ", " before fsync ");
         }
         assertThat(Outcome.of(StoragePrograms.class, "noChecksum", "enumerate", "off", "corpus", corpus.toString())

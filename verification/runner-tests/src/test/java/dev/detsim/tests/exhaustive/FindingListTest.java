@@ -29,7 +29,7 @@ class FindingListTest {
         assertThat(findings(found)).singleElement().asString().contains("no recovery",
                 "server exits with status 1: java.io.EOFException");
         assertThat(found.failed()).contains("the server is ready", "the log is there", " with the symptom: ")
-                .doesNotContain("likely bug");
+                .doesNotContain("failed no run");
         assertThat(found.findingsFile()).contains("finding 1, ").doesNotContain("finding 2");
     }
 

@@ -3,6 +3,7 @@ package dev.detsim.tests.exhaustive;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.detsim.Sim;
+import dev.detsim.core.access.WorldAccess;
 import dev.detsim.junit.Simulation;
 import dev.detsim.workload.ObjectWorkload;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -21,7 +22,7 @@ class ObjectPrograms {
 
     /** Runs calls whose result is wrong if a condition holds, but only in small scenarios. The condition gets the number of the call, from 1. */
     private static void wrongIf(Sim sim, int perClient, BiPredicate<Probe, Integer> condition) throws Exception {
-        boolean hasBug = sim.integration().scenario(0) > 0;
+        boolean hasBug = WorldAccess.of(sim).scenario(0) > 0;
         new ObjectWorkload<>(new Probe(), Probe::new).operation("call", probe -> {
             boolean isWrong = condition.test(probe, probe.started.incrementAndGet());
             probe.finished.incrementAndGet();
@@ -47,7 +48,7 @@ class ObjectPrograms {
     /** The seed's scenario has too many schedules for its first job, and only a late one fails. */
     @Simulation(seeds = 1, enumerate = SEARCH)
     void failsInAPostponedJob(Sim sim) throws Exception {
-        if (sim.integration().scenario(1) == 0) {
+        if (WorldAccess.of(sim).scenario(1) == 0) {
             var order = new AtomicInteger();
             var threads = new Thread[4];
             for (int i = 0; i < threads.length; i++) {

@@ -6,6 +6,7 @@ import dev.detsim.FaultKind;
 import dev.detsim.Faults;
 import dev.detsim.Node;
 import dev.detsim.Sim;
+import dev.detsim.core.access.WorldAccess;
 import dev.detsim.junit.Simulation;
 import java.time.Duration;
 import java.util.List;
@@ -17,7 +18,7 @@ final class SlowDatabase {
     @Simulation(seeds = 1_000)
     void writesWithinItsLease(Sim sim) throws InterruptedException {
         Node db = sim.node("db").main(() -> Thread.sleep(Long.MAX_VALUE)).start();
-        var statements = sim.integration().slowStatements(db);
+        var statements = WorldAccess.of(sim).slowStatements(db);
         sim.faults(Faults.swarm().only(FaultKind.SLOW_STATEMENT), List.of(db));
         for (int write = 0; write < 50; write++) {
             Duration latency = statements.nextDelay().plusMillis(100);

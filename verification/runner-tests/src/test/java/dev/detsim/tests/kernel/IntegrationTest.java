@@ -8,6 +8,7 @@ import dev.detsim.SimBody;
 import dev.detsim.Simulator;
 import dev.detsim.StuckError;
 import dev.detsim.api.Detsim;
+import dev.detsim.core.access.WorldAccess;
 import dev.detsim.runner.SeedSweep;
 import java.io.IOException;
 import java.time.Duration;
@@ -70,7 +71,7 @@ class IntegrationTest {
     void callsAndEventsDoNotChangeTheRunAndAreNoEscapes() {
         var plain = Simulator.seed(0).run(_ -> Thread.sleep(1));
         var integrated = Simulator.seed(0).run(sim -> {
-            sim.integration().emit("query", "select " + sim.integration().call(System::nanoTime));
+            WorldAccess.of(sim).emit("query", "select " + WorldAccess.of(sim).call(System::nanoTime));
             Thread.sleep(1);
         });
 
@@ -82,13 +83,13 @@ class IntegrationTest {
     @Test
     void theReportShowsTheLastHighlightAndTheLastEvents() {
         assertThatThrownBy(() -> SeedSweep.seeds(1).delays(Delays.NONE).run(sim -> {
-            sim.integration().highlight("overlap", "an earlier suspect");
+            WorldAccess.of(sim).highlight("overlap", "an earlier suspect");
             for (int i = 0; i < 20; i++) {
-                sim.integration().emit("query", "between " + i); // The causal chain also has what directly precedes a highlight.
+                WorldAccess.of(sim).emit("query", "between " + i); // The causal chain also has what directly precedes a highlight.
             }
-            sim.integration().highlight("overlap", "the suspect:\n  one\n  two\n  three\n  four");
+            WorldAccess.of(sim).highlight("overlap", "the suspect:\n  one\n  two\n  three\n  four");
             for (int i = 0; i < 100; i++) {
-                sim.integration().emit("query", "query " + i);
+                WorldAccess.of(sim).emit("query", "query " + i);
             }
             throw new AssertionError("wrong");
         })).asString().containsSubsequence("the suspect:", "four", "query 99").doesNotContain("an earlier suspect",

@@ -160,7 +160,7 @@ class PositionsTest {
         var plan = planOf(options, ORIGINAL);
 
         assertThat(run.failure()).containsInstanceOf(AssertionError.class);
-        assertThat(plan).contains("\nformat 6\n",
+        assertThat(plan).contains("\nformat 9\n",
                 "\ndelays listed\ndelay test at " + TAKE + " visit 1 for 1000000ns\n");
         assertThat(run(plan, ORIGINAL).hash()).isEqualTo(run.hash());
     }

@@ -45,14 +45,14 @@ class PictureTest {
             nodes.get(2).kill();
             throw new IllegalStateException("two leaders");
         });
-        assertThat(inflated(page)).contains("\"seed\": \"5\"", "\"nodes\": [\"test\", \"n1\", \"n2\", \"n3\"]",
+        assertThat(inflated(page)).contains("\"seed\":\"5\"", "\"nodes\":[\"test\",\"n1\",\"n2\",\"n3\"]",
                 "\"java.lang.IllegalStateException: two leaders\\n    at dev.detsim.tests.record.PictureTest.",
                 span("DOWN", "n1") + "0,", span("CUT", "n1"), span("CUT", "n2"), span("PAUSED", "n2"),
-                "\"words\": \"is killed\"");
+                "\"words\":\"is killed\"");
     }
 
     private static String span(String state, String node) {
-        return "{\"state\": \"%s\", \"node\": \"%s\", \"from\": ".formatted(state, node);
+        return "{\"state\":\"%s\",\"node\":\"%s\",\"from\":".formatted(state, node);
     }
 
     private static int balance;
@@ -83,7 +83,7 @@ class PictureTest {
             Thread.sleep(1_000);
             throw wrong;
         });
-        assertThat(inflated(page)).containsPattern("\"failed\": \\{\\s*\"step\": " + run.steps() + ",")
+        assertThat(inflated(page)).containsPattern("\"failed\":\\{\"step\":" + run.steps() + ",")
                 .contains("\"cleans-up\"");
         assertThat(run.nanos()).isLessThan(1_000_000);
     }

@@ -111,7 +111,7 @@ class CommonCauseTest {
         var entry = ReportFile.read(Files.readString(json)).stream()
                 .filter(test -> (NAME + "Helper.serviceIsReady").equals(test.get("test"))).findFirst().orElseThrow();
         assertThat(entry).containsEntry("verdict", "failed");
-        assertThat(String.valueOf(entry.get("failures"))).contains("takes=", "-Ddetsim.seed=",
+        assertThat(String.valueOf(entry.get("findings"))).contains("takes=", "-Ddetsim.seed=",
                 SAME + "Greeting.greets");
     }
 }

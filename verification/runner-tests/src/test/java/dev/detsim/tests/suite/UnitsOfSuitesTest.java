@@ -23,7 +23,7 @@ class UnitsOfSuitesTest {
     private Run job(String unit, Class<?>... types) {
         var parameters = new HashMap<>(ALL);
         parameters.putAll(
-                Map.of("detsim.units", "3", "detsim.unit", unit, "detsim.results", results.toString()));
+                Map.of("detsim.shards", "3", "detsim.shard", unit, "detsim.results", results.toString()));
         return run(parameters, types);
     }
 

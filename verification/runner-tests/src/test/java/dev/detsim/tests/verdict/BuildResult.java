@@ -68,7 +68,7 @@ record BuildResult(Path directory, int status, String console, List<String> juni
     }
 
     List<Json> failures(String test) {
-        return entries(test).stream().flatMap(entry -> entry.objects("failures").stream()).toList();
+        return entries(test).stream().flatMap(entry -> entry.failingRuns().stream()).toList();
     }
 
     /** Returns a check from the JSON report, or an empty object if it is not listed. */

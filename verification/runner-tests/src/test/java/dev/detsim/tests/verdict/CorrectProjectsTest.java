@@ -79,7 +79,7 @@ class CorrectProjectsTest {
             assertThat(result.expectStatus(0).console()).contains("make no file or socket call in the main code");
         }
         assertThat(ErrorHandlingTest.findings(results.getLast().expectStatus(1)))
-                .anyMatch(finding -> finding.matches("strong.*Stub.serve.*"));
+                .anyMatch(finding -> finding.matches("failure.*Stub.serve.*"));
     }
 
     @Test

@@ -7,7 +7,7 @@ import dev.detsim.runner.jvm.ChildProcesses;
 import dev.detsim.runner.jvm.Conditions;
 import dev.detsim.runner.jvm.ProcessDied;
 import dev.detsim.runner.jvm.SeedProcess;
-import dev.detsim.runner.trial.Surroundings;
+import dev.detsim.runner.plan.Surroundings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

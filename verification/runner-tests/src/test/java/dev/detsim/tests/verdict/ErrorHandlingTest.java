@@ -39,7 +39,8 @@ class ErrorHandlingTest {
 
     /** Returns the summary's line for each finding. */
     static List<String> findings(BuildResult result) {
-        return result.console().lines().filter(line -> line.matches("  (strong|weak) .*")).map(String::strip).toList();
+        return result.console().lines().filter(line -> line.matches("  (failure|notice) .*")).map(String::strip)
+                .toList();
     }
 
     private static Path planOf(BuildResult result) {
@@ -48,19 +49,19 @@ class ErrorHandlingTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"listenerEnds, strong, LISTENER, serveUntilError", "listenerSpins, strong, RETRY, serveWithoutPause",
-        "retriesForever, strong, RETRY, saveForever", "periodicTaskEnds, strong, THREAD, flushUntilError",
-        "writerEnds, strong, THREAD, writeUntilError", "lockStays, strong, LOCK, saveAndKeepLock",
-        "socketLeaks, strong, LEAK, askAndLeak", "constructorLeaks, strong, LEAK, Store.<init>",
-        "listingCrashes, strong, CRASH, countOrCrash", "readIsIgnored, weak, RESULT, loadOrEmpty",
-        "taskLosesItsError, weak, SILENCE, replaceInBackground", "writeIsIgnored, weak, SILENCE, saveQuietly",
-        "writerNeverAnswers, weak, HANG, Writer.write"})
+    @CsvSource({"listenerEnds, failure, LISTENER, serveUntilError", "listenerSpins, failure, RETRY, serveWithoutPause",
+        "retriesForever, failure, RETRY, saveForever", "periodicTaskEnds, failure, THREAD, flushUntilError",
+        "writerEnds, failure, THREAD, writeUntilError", "lockStays, failure, LOCK, saveAndKeepLock",
+        "socketLeaks, failure, LEAK, askAndLeak", "constructorLeaks, failure, LEAK, Store.<init>",
+        "listingCrashes, failure, CRASH, countOrCrash", "readIsIgnored, notice, RESULT, loadOrEmpty",
+        "taskLosesItsError, notice, SILENCE, replaceInBackground", "writeIsIgnored, notice, SILENCE, saveQuietly",
+        "writerNeverAnswers, notice, HANG, Writer.write"})
     void aBrokenProgramHasOneFinding(String test, String level, HandlingOracle oracle, String method) throws Exception {
         var result = search(test).run();
         assertThat(findings(result)).as(result.console()).singleElement().asString().startsWith(level).contains(method)
                 .endsWith(oracle.headline());
         result.expect(HandlingSamples.class.getName() + "." + test,
-                level.equals("strong") ? Verdict.FAILED : Verdict.PASSED);
+                level.equals("failure") ? Verdict.FAILED : Verdict.PASSED);
         assertThat(search(test).with("seeds=", "enumerate=", "main=", "all=true", "plan=" + planOf(result)).run()
                 .expectStatus(1).output())
                 .contains(oracle.headline());
@@ -101,7 +102,7 @@ class ErrorHandlingTest {
     }
 
     @Test
-    void aWeakFindingFailsOnRequestAndCanBeIgnored() throws Exception {
+    void aNoticeFailsOnRequestAndCanBeIgnored() throws Exception {
         search("writeIsIgnored").with("symptoms=fail").run().expectStatus(1);
         assertThat(findings(search("writeIsIgnored").with("symptoms=fail,-silence").run().expectStatus(0))).isEmpty();
     }

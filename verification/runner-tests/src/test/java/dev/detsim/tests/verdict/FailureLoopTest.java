@@ -4,7 +4,7 @@ import static dev.detsim.tests.verdict.Verdict.FAILED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
-import dev.detsim.runner.trial.Surroundings;
+import dev.detsim.runner.plan.Surroundings;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;

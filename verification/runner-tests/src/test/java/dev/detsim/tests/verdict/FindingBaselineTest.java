@@ -21,8 +21,9 @@ class FindingBaselineTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"losesDataWhileItsServerIsDown", "hasFourBugs"})
-    void findingsThatFailDifferentlyNeedAnEntryEach(String program) throws Exception {
+    @ValueSource(strings = {"losesDataWhileItsServerIsDown", "hasFourBugs", "hasTwoBugsThatThrowInOneHelper",
+        "hasTwoSilentBugs", "logsTwoBugsInTheSameWords"})
+    void twoFindingsNeverShareAnEntry(String program) throws Exception {
         var build = search(program);
         var entries = build.withBaseline(List.of()).run().expectStatus(1).newEntries();
         assertThat(entries).hasSizeGreaterThan(1);
@@ -31,16 +32,5 @@ class FindingBaselineTest {
             assertThat(build.withBaseline(others).run().expectStatus(1).newEntries()).containsExactly(missing);
         }
         build.withBaseline(entries).run().expectStatus(0);
-    }
-
-    /** This is a limit, which "What a baseline can hide" in the manual states. */
-    @ParameterizedTest
-    @ValueSource(strings = {"hasTwoBugsThatThrowInOneHelper", "hasTwoSilentBugs", "logsTwoBugsInTheSameWords"})
-    void findingsThatFailInTheSameWayShareAnEntry(String program) throws Exception {
-        var build = search(program);
-        var before = build.withBaseline(List.of()).run().expectStatus(1);
-        assertThat(before.console()).contains("2 findings, the worst first:");
-        assertThat(before.newEntries()).hasSize(1);
-        build.withBaseline(before.newEntries()).run().expectStatus(0);
     }
 }

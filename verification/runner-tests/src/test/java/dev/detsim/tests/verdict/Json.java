@@ -1,6 +1,5 @@
 package dev.detsim.tests.verdict;
 
-import dev.detsim.runner.json.JsonReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,8 +10,10 @@ import java.util.Objects;
 /** An object in the JSON report. A missing member reads as empty. */
 record Json(Map<?, ?> members) {
     static Json read(Path file) throws IOException {
-        return new Json(Files.exists(file) && JsonReader.read(Files.readString(file)) instanceof Map<?, ?> root ? root
-                : Map.of());
+        return new Json(
+                Files.exists(file) && dev.detsim.runner.json.Json.read(Files.readString(file)) instanceof Map<?, ?> root
+                        ? root
+                        : Map.of());
     }
 
     String text(String name) {
@@ -25,6 +26,16 @@ record Json(Map<?, ?> members) {
 
     List<?> array(String name) {
         return members.get(name) instanceof List<?> elements ? elements : List.of();
+    }
+
+    /** Returns the failing runs of a test's entry. */
+    List<Json> failingRuns() {
+        return objects("findings").stream().flatMap(finding -> finding.objects("failingRuns").stream()).toList();
+    }
+
+    /** Returns the notices of a test's entry. */
+    List<Json> notices() {
+        return objects("findings").stream().filter(finding -> finding.text("level").equals("notice")).toList();
     }
 
     List<Json> objects(String name) {

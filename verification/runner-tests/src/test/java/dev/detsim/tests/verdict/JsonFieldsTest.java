@@ -15,12 +15,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The JSON report has the decisive moments, the likely bugs and what a pass left out, as the console and the schema describe them. */
+/** The JSON report has the decisive moments, the findings and what a pass left out, as the console and the schema describe them. */
 @Tag("slow")
 @SharesJvms
 class JsonFieldsTest {
     private static final Path SCHEMA =
-            Path.of("../../detsim-runner/src/main/resources/dev/detsim/runner/report-1.schema.json");
+            Path.of("../../detsim-runner/src/main/resources/dev/detsim/runner/report-2.schema.json");
 
     @TempDir
     Path home;
@@ -49,7 +49,7 @@ class JsonFieldsTest {
             exhaustive.PaymentPrograms#waitsForEver             | stall    | PaymentPrograms.
             """)
     void eachKindOfMomentNamesItsCode(String test, String role, String frame) throws Exception {
-        Json failure = entry(run(test, "explain=1m").expectStatus(1)).objects("failures").getFirst();
+        Json failure = entry(run(test, "explain=1m").expectStatus(1)).failingRuns().getFirst();
         Json decisive = failure.object("decisiveMoments");
         assertThat(decisive.objects("moments")).filteredOn(moment -> moment.text("role").equals(role)).first()
                 .satisfies(moment -> {
@@ -61,29 +61,29 @@ class JsonFieldsTest {
 
     @Test
     void aFailureThatWasNotAnalyzedHasNoMoments() throws Exception {
-        assertThat(entry(run("verdict.ExplainedSamples$Simulations#race")).objects("failures").getFirst()
+        assertThat(entry(run("verdict.ExplainedSamples$Simulations#race")).failingRuns().getFirst()
                 .text("decisiveMoments")).isEmpty();
     }
 
     @Test
-    void aPassingTestListsItsLikelyBugsUnlessTheyAreIgnored() throws Exception {
+    void aPassingTestListsItsNoticesUnlessTheyAreIgnored() throws Exception {
         String test = "verdict.SymptomSamples#survivesAProgrammingError";
         String name = SymptomSamples.class.getName() + ".handle";
         var result = run(test).expectStatus(0);
-        assertThat(entry(result).objects("likelyBugs")).singleElement().satisfies(bug -> {
+        assertThat(entry(result).notices()).singleElement().satisfies(bug -> {
             assertThat(bug.object("cause").text("exception")).isEqualTo(IndexOutOfBoundsException.class.getName());
             assertThat(bug.object("cause").array("at")).first().asString().startsWith(name);
             assertThat(List.of(bug.text("runs"), bug.text("seed"))).containsOnly("2");
             assertThat(result.console()).contains("reproduce: " + bug.text("command"), bug.text("description"));
         });
-        assertThat(entry(run(test, "symptoms=notice,-" + name)).objects("likelyBugs")).isEmpty();
+        assertThat(entry(run(test, "symptoms=notice,-" + name)).notices()).isEmpty();
     }
 
     @Test
-    void aWeakFindingOfAPlainTestIsALikelyBug() throws Exception {
+    void aPlainTestListsItsNoticeInErrorHandling() throws Exception {
         var result = run("verdict.HandlingSamples#writeIsIgnored", "seeds=1", "enumerate=error-handling",
                 "main=" + HandlingPrograms.class.getName()).expectStatus(0);
-        assertThat(entry(result).objects("likelyBugs")).singleElement().satisfies(bug -> {
+        assertThat(entry(result).notices()).singleElement().satisfies(bug -> {
             assertThat(bug.text("check")).isEqualTo("error handling");
             assertThat(bug.text("names")).contains("saveQuietly", "silence");
             assertThat(bug.text("command")).contains("detsim.plan=");

@@ -114,7 +114,7 @@ class MissingClassesTest {
                 .doesNotContain("without simulation");
         results.get(1).expectStatus(0);
         assertThat(results.get(2).expectStatus(0).output()).doesNotContain("Absent");
-        assertThat(results.getLast().expectStatus(1).output()).contains("an update is lost", "Simulated.count")
+        assertThat(results.getLast().expectStatus(1).output()).contains("an update is lost", "Simulated#1.count")
                 .doesNotContain("Absent");
     }
 }

@@ -28,14 +28,14 @@ class ServiceHandlingTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"transactionStays, strong, LEAK, sellAndLeak, the JDBC connection of a transaction is never closed",
-        "retryMeetsItsOwnRequest, strong, CRASH, receipt, receive from",
-        "rethrowsInVain, weak, SILENCE, saveAndCleanUp, goes on as if",
-        "consumerEnds, strong, THREAD, consume, has left its loop",
-        "consumerEndsAtAStub, weak, THREAD, consume, has left its loop"})
+    @CsvSource({"transactionStays, failure, LEAK, sellAndLeak, the JDBC connection of a transaction is never closed",
+        "retryMeetsItsOwnRequest, failure, CRASH, receipt, receive from",
+        "rethrowsInVain, notice, SILENCE, saveAndCleanUp, goes on as if",
+        "consumerEnds, failure, THREAD, consume, has left its loop",
+        "consumerEndsAtAStub, notice, THREAD, consume, has left its loop"})
     void aBrokenProgramHasOneFinding(String test, String level, HandlingOracle oracle, String method, String detail)
             throws Exception {
-        var result = search(test).run().expectStatus(level.equals("strong") ? 1 : 0);
+        var result = search(test).run().expectStatus(level.equals("failure") ? 1 : 0);
         assertThat(ErrorHandlingTest.findings(result)).as(result.console()).singleElement().asString().startsWith(level)
                 .contains(method + "(").endsWith(oracle.headline());
         assertThat(lists(result)).contains(detail);

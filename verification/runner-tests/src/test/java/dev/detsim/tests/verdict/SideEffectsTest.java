@@ -33,7 +33,7 @@ class SideEffectsTest {
     void aBrokenProgramHasOneNotice(String test, HandlingOracle oracle, String method) throws Exception {
         var result = search(test).run().expectStatus(0);
         assertThat(ErrorHandlingTest.findings(result)).as(result.console()).singleElement().asString()
-                .startsWith("weak")
+                .startsWith("notice")
                 .contains(method).endsWith(oracle.headline());
     }
 
@@ -86,7 +86,8 @@ class SideEffectsTest {
         sharded.with("shard=0").run().expectStatus(0);
         sharded.with("shard=1").run().expectStatus(0);
         for (var build : List.of(failing.with("budget=10m"), sharded.with("shard=merge"))) {
-            assertThat(ErrorHandlingTest.findings(build.run().expectStatus(1))).singleElement().asString()
+            var result = build.run().expectStatus(1);
+            assertThat(ErrorHandlingTest.findings(result)).as(result.console()).singleElement().asString()
                     .endsWith(HandlingOracle.PARTIAL.headline());
         }
     }

@@ -104,8 +104,8 @@ class SymptomReportsTest {
     @Test
     void aKnownFailureHidesNoLikelyBug() throws Exception {
         var known = build("failsAndLaterExits").acceptingFailures();
-        assertThat(known.run().expectStatus(0).console()).doesNotContain("likely bug");
-        assertThat(known.runEdited().expectStatus(0).console()).contains("1 likely bug", "exits with status 3");
+        assertThat(known.run().expectStatus(0).console()).doesNotContain("failed no run");
+        assertThat(known.runEdited().expectStatus(0).console()).contains("1 notice", "exits with status 3");
         known.with("symptoms=fail").run().expectStatus(0);
         var regression = known.with("symptoms=fail").runEdited().expectStatus(1);
         assertThat(regression.console()).contains("exits with status 3");
@@ -118,7 +118,7 @@ class SymptomReportsTest {
     @CsvSource({"losesAThread, notice", "losesAThread, fail", "survivesAProgrammingError, fail"})
     void aKnownFailureIsNotItsOwnLikelyBug(String program, String mode) throws Exception {
         assertThat(build(program).with("symptoms=" + mode).acceptingFailures().run().expectStatus(0).console())
-                .doesNotContain("likely bug");
+                .doesNotContain("failed no run");
     }
 
     @Tag("slow")
@@ -138,9 +138,10 @@ class SymptomReportsTest {
                 .containsOnlyOnce("has logged a programming error (2 runs, first in seed 2")
                 .contains("name: " + name)
                 .containsPattern("IndexOutOfBoundsException: Index 1 .*\n    reproduce: .*detsim.seed=2\\b");
-        assertThat(build.with("seed=2").run().expectStatus(0).console()).contains("1 likely bug");
-        assertThat(build.with("symptoms=notice,-" + name).run().expectStatus(0).console()).doesNotContain("likely bug");
-        assertThat(build.with("symptoms=off").run().expectStatus(0).console()).doesNotContain("likely bug");
+        assertThat(build.with("seed=2").run().expectStatus(0).console()).contains("1 notice");
+        assertThat(build.with("symptoms=notice,-" + name).run().expectStatus(0).console())
+                .doesNotContain("failed no run");
+        assertThat(build.with("symptoms=off").run().expectStatus(0).console()).doesNotContain("failed no run");
         assertThat(build.with("symptoms=sometimes").run().expectStatus(1).console())
                 .contains("expected notice, fail or off");
     }

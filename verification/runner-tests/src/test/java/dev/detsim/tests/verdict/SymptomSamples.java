@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import dev.detsim.Delays;
 import dev.detsim.RestartPolicy;
 import dev.detsim.Sim;
+import dev.detsim.core.access.WorldAccess;
 import dev.detsim.junit.Simulation;
 import java.io.IOException;
 import java.time.Duration;
@@ -143,11 +144,11 @@ class SymptomSamples {
     @Simulation(seeds = 2, delays = Delays.NONE)
     void readsAStaleKey(Sim sim) {
         List.of("GET stock -> nil", "DEL stock -> 0", "SET stock 5 -> OK")
-                .forEach(command -> sim.integration().emit("command", "test#1: " + command));
+                .forEach(command -> WorldAccess.of(sim).emit("command", "test#1: " + command));
         IntStream.range(0, 40)
-                .forEach(count -> sim.integration().emit("command", "test#1: INCR requests -> " + (100 + count)));
-        sim.integration().emit("command", "test#1: GET stock -> 5");
-        sim.integration().emit("command", "test#1: DEL session -> 1");
+                .forEach(count -> WorldAccess.of(sim).emit("command", "test#1: INCR requests -> " + (100 + count)));
+        WorldAccess.of(sim).emit("command", "test#1: GET stock -> 5");
+        WorldAccess.of(sim).emit("command", "test#1: DEL session -> 1");
         assertEquals(4, 5);
     }
 

@@ -7,6 +7,7 @@ import dev.detsim.Node;
 import dev.detsim.RestartPolicy;
 import dev.detsim.Sim;
 import dev.detsim.api.Detsim;
+import dev.detsim.core.access.WorldAccess;
 import java.io.File;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -263,7 +264,7 @@ public final class Triggers {
 
     /** Has the states of {@link #preemptedWriter}, but only in the last of three scenarios. */
     public static int laterScenario(Sim sim) throws InterruptedException {
-        return sim.integration().scenario(3) == 3 ? preemptedWriter() : 0;
+        return WorldAccess.of(sim).scenario(3) == 3 ? preemptedWriter() : 0;
     }
 
     /** Lets a node log one programming error in seed 1, and another in seed 2. Only the symptom can fail the test. */

@@ -6,6 +6,7 @@ import dev.detsim.RunResult;
 import dev.detsim.Sim;
 import dev.detsim.SimBody;
 import dev.detsim.Simulator;
+import dev.detsim.core.access.WorldAccess;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -24,7 +25,7 @@ class RealWaitsTest {
     private static final String WAKEUPS = "wake-ups from outside";
 
     private static void onRealThread(Sim sim, Runnable action) throws Exception {
-        sim.integration().call(() -> {
+        WorldAccess.of(sim).call(() -> {
             Thread.ofPlatform().start(action).join();
             return 0;
         });
@@ -70,7 +71,7 @@ class RealWaitsTest {
 
     @Test
     void aRealSleepLeavesNoPermit() {
-        assertThat(thenPause(sim -> sim.integration().call(() -> {
+        assertThat(thenPause(sim -> WorldAccess.of(sim).call(() -> {
             Thread.sleep(0, 1);
             return 0;
         })).nanos()).isGreaterThan(MINUTE);
@@ -80,7 +81,7 @@ class RealWaitsTest {
     void aRealWaitKeepsTheSimulatedPermit() {
         assertThat(thenPause(sim -> {
             LockSupport.unpark(Thread.currentThread());
-            sim.integration().call(Executors.callable(() -> LockSupport.parkNanos(1)));
+            WorldAccess.of(sim).call(Executors.callable(() -> LockSupport.parkNanos(1)));
         }).nanos()).isLessThan(MINUTE);
     }
 
@@ -89,7 +90,7 @@ class RealWaitsTest {
         assertThat(thenPause(sim -> {
             Thread caller = Thread.currentThread();
             onRealThread(sim, () -> LockSupport.unpark(caller));
-            sim.integration().call(Executors.callable(() -> LockSupport.park()));
+            WorldAccess.of(sim).call(Executors.callable(() -> LockSupport.park()));
         }).nanos()).isGreaterThan(MINUTE);
     }
 
@@ -140,7 +141,7 @@ class RealWaitsTest {
     void theEndOfARealWaitNeverReachesTheNextSimulatedWait() {
         RunResult run = Simulator.seed(0).run(sim -> {
             for (int i = 0; i < 50; i++) {
-                sim.integration().call(() -> {
+                WorldAccess.of(sim).call(() -> {
                     var task = new FutureTask<>(() -> 1);
                     Thread.ofPlatform().start(task);
                     return task.get();

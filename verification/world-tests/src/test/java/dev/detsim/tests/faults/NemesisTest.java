@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.detsim.Delays;
 import dev.detsim.FaultKind;
 import dev.detsim.Faults;
-import dev.detsim.Integration.SlowStatements;
 import dev.detsim.Node;
 import dev.detsim.RunResult;
 import dev.detsim.Sim;
 import dev.detsim.Simulator;
+import dev.detsim.core.access.WorldAccess;
+import dev.detsim.core.access.WorldAccess.SlowStatements;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.run.Worlds;
@@ -171,7 +172,7 @@ class NemesisTest {
     private static void assertHealed(long seed, Faults faults) {
         passed(seed, sim -> {
             List<Node> nodes = Echo.start(sim, NODES);
-            var statements = nodes.stream().map(sim.integration()::slowStatements).toList();
+            var statements = nodes.stream().map(WorldAccess.of(sim)::slowStatements).toList();
             sim.faults(faults.pace(Duration.ofMillis(20), Duration.ofSeconds(5)).quorum(1), nodes);
             Thread.sleep(FAULTY);
             sim.heal();

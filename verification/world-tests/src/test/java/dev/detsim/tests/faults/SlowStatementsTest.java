@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.FaultKind;
 import dev.detsim.Faults;
-import dev.detsim.Integration.SlowStatements;
 import dev.detsim.Node;
 import dev.detsim.RunResult;
 import dev.detsim.Sim;
 import dev.detsim.SimBody;
 import dev.detsim.Simulator;
+import dev.detsim.core.access.WorldAccess;
+import dev.detsim.core.access.WorldAccess.SlowStatements;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.run.Worlds;
@@ -35,7 +36,7 @@ class SlowStatementsTest {
     void aListedFaultStallsItsShareOfStatementsUntilItEnds() {
         RunResult run = withPlan(sim -> {
             Node db = idle(sim, "db");
-            SlowStatements slow = sim.integration().slowStatements(db);
+            SlowStatements slow = WorldAccess.of(sim).slowStatements(db);
             sim.faults(SLOW, List.of(db));
             assertThat(slow.arePossible()).isFalse();
             Thread.sleep(2000);
@@ -53,7 +54,7 @@ class SlowStatementsTest {
     void randomFaultsAffectOnlyDatabaseServers() {
         RunResult run = Simulator.seed(0).run(sim -> {
             Node db = idle(sim, "db");
-            SlowStatements slow = sim.integration().slowStatements(db);
+            SlowStatements slow = WorldAccess.of(sim).slowStatements(db);
             sim.faults(SLOW, List.of(idle(sim, "app"), db));
             for (int i = 0; i < 100; i++) {
                 Thread.sleep(slow.nextDelay().plusMillis(100));
@@ -78,7 +79,7 @@ class SlowStatementsTest {
     @Test
     void aNegativeDelayIsRejected() {
         assertThat(Simulator.seed(0)
-                .result(sim -> sim.integration().slowStatements(idle(sim, "db")).inject(Duration.ofSeconds(-1)))
+                .result(sim -> WorldAccess.of(sim).slowStatements(idle(sim, "db")).inject(Duration.ofSeconds(-1)))
                 .failure().orElseThrow()).hasMessageContaining("on node [db] is [PT-1S]: expected a duration");
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.detsim.SimBody;
 import dev.detsim.Simulator;
 import dev.detsim.api.Detsim;
+import dev.detsim.core.access.WorldAccess;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.run.RewriteGaps;
 import dev.detsim.core.run.Worlds;
@@ -73,7 +74,7 @@ class OneTimeWorkTest {
     @Test
     void aProgramsOwnRealCallStillInitializesAClass() {
         Simulator.seed(0).run(sim -> {
-            sim.integration().call(() -> Class.forName(Driver.class.getName()));
+            WorldAccess.of(sim).call(() -> Class.forName(Driver.class.getName()));
             assertThat(DRIVERS).hasValue(1);
         });
         Simulator.seed(0).run(_ -> {
@@ -143,7 +144,7 @@ class OneTimeWorkTest {
     void aProgramsOwnRealCallsGetNewRandomNumbers() {
         Simulator.seed(0).run(sim -> {
             var random = ThreadLocalRandom.current();
-            assertThat(List.<Long>of(sim.integration().call(random::nextLong),
+            assertThat(List.<Long>of(WorldAccess.of(sim).call(random::nextLong),
                     Detsim.escape("a name", () -> random.nextLong()), random.nextLong())).doesNotHaveDuplicates();
         });
     }

@@ -81,7 +81,7 @@ class CutTest {
         var stop = new Stop("n1.2/7", step / 2, nanos, nanos == 0 ? Optional.of("n1.2/3") : Optional.empty());
         var cut = Cut.at(step).withVariant(variant).stopping(stop);
         var plan = RunPlan.of(1).onProcessors(2).cut(isReleased ? cut.releasingAfter(nanos) : cut);
-        assertThat(PlanText.of(plan)).startsWith("format 7\n");
+        assertThat(PlanText.of(plan)).startsWith("format 9\n");
         assertThat(PlanText.parse(PlanText.of(plan))).isEqualTo(plan);
     }
 

@@ -1,0 +1,85 @@
+package dev.detsim.runner.finding;
+
+import dev.detsim.core.plan.StatedFailure;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * One line of a baseline.
+ *
+ * @param test a test method, an invocation or a class
+ * @param id   the identifier of the one failure that it excuses; empty if it excuses every failure with its symptom
+ */
+public record BaselineEntry(String test, StatedFailure symptom, Optional<EntryId> id) {
+    private static final Pattern SEPARATOR = Pattern.compile("(?<=\\s)::(?=\\s)");
+    private static final Pattern ID = Pattern.compile("(?<=\\s)::\\s++id\\s++([^\\s#]++)\\s*+(.*)");
+    private static final Pattern COMMENT = Pattern.compile("\\s#.*");
+
+    /** Parses a line without white space around it; empty if it is malformed. A comment may follow an entry. */
+    static Optional<BaselineEntry> parse(String line) {
+        var id = ID.matcher(line).results().findFirst();
+        String[] parts = SEPARATOR.split(line.substring(0, id.map(MatchResult::start).orElse(line.length())), 2);
+        if (parts.length < 2
+                || id.filter(found -> !found.group(2).isEmpty() && !found.group(2).startsWith("#")).isPresent()) {
+            return Optional.empty();
+        }
+        return StatedFailure.read(parts[1].strip()).or(() -> withoutComment(parts[1].strip()))
+                .map(symptom -> new BaselineEntry(parts[0].strip(), symptom,
+                        id.map(found -> EntryId.parse(found.group(1)))));
+    }
+
+    private static Optional<StatedFailure> withoutComment(String symptom) {
+        return StatedFailure.read(COMMENT.matcher(symptom).replaceFirst(""));
+    }
+
+    /** Returns whether it excuses one of the parts of what its test has thrown. Without an identifier, a comment may be part of the message. */
+    public boolean excuses(Throwable thrown, FailurePart part) {
+        return id.map(own -> own.covers(part.id()) || part.broaderIds().contains(own.toString()))
+                .orElseGet(() -> symptom.matches(thrown)
+                        || withoutComment(symptom.toString()).filter(own -> own.matches(thrown)).isPresent());
+    }
+
+    /** Returns those of some entries with identifiers that no other one makes unnecessary. */
+    public static List<BaselineEntry> broadest(Stream<BaselineEntry> entries) {
+        var byFailure = new LinkedHashMap<String, List<BaselineEntry>>();
+        entries.forEach(entry -> {
+            var id = entry.id.orElseThrow();
+            var kept = byFailure.computeIfAbsent(entry.test + " " + id.failure(), _ -> new ArrayList<>());
+            if (kept.stream().noneMatch(other -> other.id.orElseThrow().covers(id))) {
+                kept.removeIf(other -> id.covers(other.id.orElseThrow()));
+                kept.add(entry);
+            }
+        });
+        return byFailure.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Returns the name of a test without its parameters and its invocation. */
+    public static String method(String test) {
+        return test.replaceFirst("(?s)[(\\[].*", "");
+    }
+
+    /** Returns the name of a test as one line can hold it. */
+    public static String printable(String test) {
+        return test.replaceAll("[\\s\\p{Cntrl}]+", " ").replace("::", ":").strip();
+    }
+
+    /** Returns the method or class that it names. */
+    public String method() {
+        return method(test);
+    }
+
+    /** Returns whether it names a test. Only an entry without an identifier stands for all invocations of a method. */
+    public boolean isFor(String name) {
+        return test.equals(printable(name)) || (id.isEmpty() && test.equals(method(name)));
+    }
+
+    @Override
+    public String toString() {
+        return test + " :: " + symptom + id.map(own -> " :: id " + own).orElse("");
+    }
+}

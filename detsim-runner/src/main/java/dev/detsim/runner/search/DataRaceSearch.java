@@ -1,0 +1,184 @@
+package dev.detsim.runner.search;
+
+import dev.detsim.Race;
+import dev.detsim.RunResult;
+import dev.detsim.core.plan.Printing;
+import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.race.Races;
+import dev.detsim.runner.coverage.Check;
+import dev.detsim.runner.coverage.Coverage;
+import dev.detsim.runner.coverage.StopReason;
+import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.finding.Occurrence;
+import dev.detsim.runner.jvm.Conditions;
+import dev.detsim.runner.jvm.ProcessDied;
+import dev.detsim.runner.jvm.SeedProcess;
+import dev.detsim.runner.plan.Trial;
+import dev.detsim.runner.report.Failure;
+import dev.detsim.runner.report.RaceNotice;
+import dev.detsim.runner.sweep.DataRaceError;
+import dev.detsim.runner.sweep.TimeShare;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.LongStream;
+import org.opentest4j.AssertionFailedError;
+
+/** Repeats some seeds in a JVM that detects data races. If races fail the test, it also fails when the detector cannot run. */
+public final class DataRaceSearch implements Search {
+    /** The CPU time of a seed from which the optimizing compiler pays off. */
+    private static final Duration LONG_SEED = Duration.ofSeconds(30);
+    /** Real time for starting a JVM and running a few seeds. */
+    private static final Duration USUAL_TIME = Duration.ofSeconds(5);
+    /** It reserves this part of an equal share beyond its expected time, because a sweep can end late. */
+    private static final int MARGIN_DIVISOR = 5;
+
+    private final SeedSearch seeds;
+    private final boolean isRequested;
+    private final RaceSeeds choice;
+
+    /** Creates the check of a sweep. It {@code isRequested} if races fail the test. */
+    public DataRaceSearch(SeedSearch seeds, boolean isRequested) {
+        this.seeds = seeds;
+        this.isRequested = isRequested;
+        choice = new RaceSeeds(isRequested);
+        seeds.observe(run -> {
+            if (run.passed()) {
+                choice.addSwept(run.seed(), run.recording().folds().outline()::switches);
+            }
+        });
+    }
+
+    @Override
+    public Check check() {
+        return Check.RACES;
+    }
+
+    /** The first seeds show how much time the advisory race detection needs. */
+    @Override
+    public Duration reserve(Duration share, TimeShare time) {
+        var usual = Collections.min(List.of(share, USUAL_TIME));
+        if (isRequested || time.first().runs().isEmpty()) {
+            return usual;
+        }
+        return !time.variety().isConcurrent() ? Duration.ZERO
+                : Collections.min(List.of(usual, time.first().detectorTime().plus(share.dividedBy(MARGIN_DIVISOR))));
+    }
+
+    @Override
+    public Coverage run(Runs runs) {
+        var sweep = seeds.swept().orElseThrow();
+        var time = runs.context().time();
+        // A data race needs two threads.
+        if (!isRequested && (!time.variety().isConcurrent() || runs.isOver())) {
+            return runs.coverage();
+        } else if (!isRequested && (!time.allowsNewJvm(time.limits().overrun().get())
+                || runs.deadline().remaining().compareTo(time.first().warmTime()) < 0)) {
+            return new Coverage(check(), StopReason.OUT_OF_TIME, 0, Optional.empty());
+        }
+        try {
+            return runs.trial().subject().whyNotForkable().or(() -> search(runs, sweep))
+                    .map(why -> didNotRun(why, runs))
+                    .orElseGet(runs::coverage);
+        } catch (RuntimeException e) {
+            return endedBy(e, runs);
+        }
+    }
+
+    private Coverage didNotRun(String obstacle, Runs runs) {
+        String text = "data race detection did not run: " + obstacle;
+        if (isRequested) {
+            runs.record().fail(new AssertionFailedError(text));
+        }
+        return runs.coverage(StopReason.NOT_RUN, text);
+    }
+
+    /** An error of detsim fails only a test that has asked for the check. A JVM that cannot run the test refuses the first seed. */
+    private Coverage endedBy(RuntimeException error, Runs runs) {
+        runs.trial().warn("data race detection has ended with this error:");
+        error.printStackTrace(runs.trial().around().console().err());
+        if (error instanceof IllegalStateException && runs.count() == 0 && runs.record().findings().races().isEmpty()) {
+            return didNotRun(String.valueOf(error.getMessage()), runs);
+        } else if (isRequested) {
+            runs.record().fail(new AssertionFailedError("data race detection has failed with " + error, error));
+        }
+        return runs.coverage(StopReason.ERROR, "detsim failed with " + error);
+    }
+
+    /** Returns what has kept the detector from running. */
+    private Optional<String> search(Runs runs, SeedSearch.Swept sweep) {
+        var trial = sweep.trial();
+        long nanosPerSeed = sweep.result().cost().cpuNanos() / Math.max(1, sweep.result().tally().seeds());
+        SeedProcess started;
+        try {
+            started = runs.jvm(nanosPerSeed < LONG_SEED.toNanos() ? Conditions.SEES_RACES_SOON : Conditions.SEES_RACES);
+        } catch (IllegalStateException | UncheckedIOException noJvm) {
+            return Optional.of(String.valueOf(noJvm.getMessage()));
+        }
+        try (var jvm = started) {
+            var obstacle = detect(runs, trial, jvm);
+            RaceNotice.of(trial.subject().spoken(), runs.record().findings().races()).filter(_ -> !isRequested)
+                    .ifPresent(trial::print);
+            // Only the reads of fields can be stale.
+            if (obstacle.isEmpty() && runs.record().findings().races().stream().anyMatch(Races::isOfField)
+                    && !trial.isSingleSeed()) {
+                new StaleReadSearch(runs, trial, jvm, Duration.ofNanos(nanosPerSeed)).run()
+                        .ifPresent(isRequested && runs.hasFailed() ? runs.record()::addEffectOfRaces : trial::print);
+            }
+            return obstacle;
+        } catch (ProcessDied death) {
+            return Optional.of(String.valueOf(death.getMessage()));
+        }
+    }
+
+    /** A seed that ends in a failed assumption may not have reached the threads, so one that each test has passed comes first. */
+    private Optional<String> detect(Runs runs, Trial trial, SeedProcess jvm) throws ProcessDied {
+        var planned = trial.plan().seeds();
+        var passing = runs.record().evidence().values().stream().flatMapToLong(test -> test.passingSeed().stream());
+        var first = LongStream.concat(passing, LongStream.of(planned.at(0))).distinct().iterator();
+        while (true) {
+            boolean isOptional = !first.hasNext() && !choice.isBelowMinimum(planned.count());
+            OptionalLong seed = first.hasNext() ? OptionalLong.of(first.nextLong()) : choice.next(planned.count());
+            if (seed.isEmpty() || (isOptional && (runs.hasFailed() || runs.isOver()))) {
+                return Optional.empty();
+            }
+            var options = trial.plan().options(seed.getAsLong()).shown(Printing.NOTHING).racing(trial.races());
+            var run = jvm.run(trial.subject(), options);
+            choice.addExamined(run.seed(), run.recording().evidence().sharing());
+            run.races().forEach(runs.record().findings()::add);
+            var outcome = runs.classify(options, run);
+            if (outcome.hasFailed() && !(outcome.run().failure().orElse(null) instanceof DataRaceError)) {
+                return repeatAsUsual(runs, trial, options, outcome.run());
+            }
+            runs.addSeed(options, run);
+        }
+    }
+
+    /** The test has not asked for the detector's JVM, which is slower, lacks the state of the usual one, and computes some caches twice. */
+    private static Optional<String> repeatAsUsual(Runs runs, Trial trial, RunOptions racing, RunResult failed) {
+        var usual = trial.plan().options(failed.seed()).shown(Printing.NOTHING);
+        var outcome = runs.run(usual, 0, _ -> new Occurrence.Seed(usual.plan()));
+        if (outcome.hasFailed()) {
+            return Optional.empty();
+        }
+        var recomputed = failed.recording().evidence().recomputed().stream()
+                .map(cache -> new Race(failed.seed(), cache.field(),
+                        new Race.Access(cache.writer(), cache.writePlace(), true),
+                        new Race.Access(cache.reader(), cache.readPlace(), false)))
+                .toList();
+        if (recomputed.isEmpty()) {
+            return Optional.of("seed %d fails only in the detector's JVM: %s".formatted(failed.seed(),
+                    Failure.headline(failed)));
+        }
+        // A cache whose second computation fails the test is not harmless.
+        var races = failed.races().isEmpty() ? recomputed : failed.races();
+        races.forEach(runs.record().findings()::add);
+        var run = outcome.run();
+        runs.addSeed(racing, new RunResult(run.seed(), run.failure(), run.steps(), run.nanos(), run.hash(),
+                run.recording(), run.counters(), run.leftovers(), races, run.tests(), run.missingServers()));
+        return Optional.empty();
+    }
+}

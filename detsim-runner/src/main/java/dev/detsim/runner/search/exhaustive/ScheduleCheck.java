@@ -1,0 +1,35 @@
+package dev.detsim.runner.search.exhaustive;
+
+import dev.detsim.runner.coverage.Check;
+import dev.detsim.runner.coverage.Coverage;
+import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.plan.CaseFiles;
+import dev.detsim.runner.search.Search;
+import dev.detsim.runner.sweep.TimeShare;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+
+/** Enumerates schedules for at most so much real time. */
+public record ScheduleCheck(Duration time, CaseFiles files) implements Search {
+    @Override
+    public Check check() {
+        return Check.SCHEDULES;
+    }
+
+    @Override
+    public Duration reserve(Duration share, TimeShare seen) {
+        return Collections.min(List.of(share, time));
+    }
+
+    @Override
+    public Coverage run(Runs runs) {
+        var result = new ScheduleSearch(runs, time).run();
+        if (!result.lines().isEmpty()) {
+            runs.trial().say(String.join("\n", result.lines()));
+        }
+        FailingCases.describe(result.failure().stream().toList(), files)
+                .forEach(runs.trial()::print);
+        return result.coverage();
+    }
+}

@@ -1,0 +1,141 @@
+package dev.detsim.runner.search.handling;
+
+import dev.detsim.RunResult;
+import dev.detsim.core.plan.ExpectedEffects;
+import dev.detsim.core.plan.MainCallError;
+import dev.detsim.core.plan.MainNames;
+import dev.detsim.core.plan.PlanSettings.Option;
+import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.plan.RunPlan;
+import dev.detsim.core.plan.StatedFailure;
+import dev.detsim.core.race.RaceRules;
+import dev.detsim.core.trace.CounterNames;
+import dev.detsim.core.trace.HandlingSurvey;
+import dev.detsim.runner.executor.Overruns;
+import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.plan.Trial;
+import dev.detsim.runner.plan.UndisturbedRun;
+import dev.detsim.runner.search.exhaustive.FaultSearch;
+import dev.detsim.runner.sweep.Deadline;
+import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.sweep.Tally;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** A test or a class that drives the main code. It runs without an error when it is first needed. It is thread-safe. */
+final class Driver {
+    /** The virtual time that a case gets besides twice that of its test, so that ordinary timeouts and retries can end. */
+    private static final Duration EXTRA_TIME = Duration.ofSeconds(150);
+    /** The further time of a case with side effects, for which the service gets time to catch up. */
+    private static final Duration TIME_TO_CATCH_UP = Duration.ofSeconds(200);
+
+    /** The subject of the build that has it. */
+    final Subject owner;
+    final Subject subject;
+    private final Runs runs;
+    private final Function<Subject, Trial> trials;
+    /** No run without an error is cut off before this time, because the first runs of a JVM also load the frameworks. */
+    private final Deadline warmUp;
+    private @Nullable Base base;
+
+    /**
+     * The run without an error.
+     *
+     * @param passes whether it has ended, and nothing has failed
+    * @param cutOff the ID of the test at which the budget has ended it
+     */
+    record Base(Trial trial, RunOptions options, HandlingSurvey survey, long nanos, Duration realTime, boolean passes,
+            Optional<String> cutOff, boolean escapes, Map<String, Boolean> verdicts) {
+    }
+
+    Driver(Subject owner, Subject subject, Runs runs, Function<Subject, Trial> trials, Deadline warmUp) {
+        this.warmUp = warmUp;
+        this.owner = owner;
+        this.subject = subject;
+        this.runs = runs;
+        this.trials = trials;
+    }
+
+    synchronized Base base() {
+        if (base == null) {
+            Trial trial = trials.apply(subject);
+            RunOptions usual = UndisturbedRun.baseOf(trial, FaultSearch.FEW_POINTS);
+            var settings = usual.plan().settings().without(Option.SYMPTOMS).without(Option.STRICT).without(Option.RACES)
+                    .with(Option.ERROR, MainCallError.NONE).with(Option.EFFECTS, ExpectedEffects.NONE.toString())
+                    .with(Option.MAIN, trial.settings().overrides().main().map(MainNames::toString).orElse(""));
+            RunOptions options =
+                    usual.planned(usual.plan().with(settings).limited(usual.plan().timeLimit().plus(EXTRA_TIME)))
+                            .racing(RaceRules.OFF);
+            long start = trial.around().clocks().nanos();
+            RunResult raw = runs.probe(trial,
+                    Overruns.limitedListing(options, runs.deadline(), warmUp.remaining(), subject.equals(owner)));
+            RunResult run = Overruns.withoutVerdict(raw);
+            base = new Base(trial, options, run.recording().evidence().handling(), run.nanos(),
+                    Duration.ofNanos(trial.around().clocks().nanos() - start), passes(run) && !isCutOff(run),
+                    isCutOff(run) ? Optional.of(lastTest(raw)) : Optional.empty(),
+                    run.counters().keySet().stream().anyMatch(name -> name.startsWith(CounterNames.ESCAPES)),
+                    verdicts(run));
+        }
+        return base;
+    }
+
+    private static boolean isCutOff(RunResult run) {
+        return run.counters().containsKey(CounterNames.CUT_OFF);
+    }
+
+    private static String lastTest(RunResult run) {
+        return run.tests().keySet().stream().reduce("", (_, last) -> last);
+    }
+
+    /** Returns whether {@link #base} has been called. */
+    synchronized boolean hasRun() {
+        return base != null;
+    }
+
+    private static boolean passes(RunResult run) {
+        return !Tally.hasFailed(run) && !run.tainted() && !verdicts(run).containsValue(false);
+    }
+
+    /** Returns whether each test or container has passed. A skipped one is left out. */
+    private static Map<String, Boolean> verdicts(RunResult run) {
+        var verdicts = new LinkedHashMap<String, Boolean>();
+        run.tests().forEach((id, test) -> {
+            if (test.failure().filter(StatedFailure::isAssumption).isEmpty()) {
+                verdicts.put(id, test.failure().isEmpty());
+            }
+        });
+        return verdicts;
+    }
+
+    /** Returns its own calls at a stack; empty if it does not reach that stack, or cannot get errors. */
+    Optional<HandlingSurvey.Site> site(long id) {
+        Base own = base();
+        return own.survey.sites().stream().filter(site -> site.id() == id && own.passes && !own.escapes).findFirst();
+    }
+
+    /** Returns the plan of a case, given the text of its expected effects. */
+    RunPlan plan(MainCallError error, String effects) {
+        Base own = base();
+        RunPlan plan = own.options.plan();
+        plan = plan.with(plan.settings().with(Option.ERROR, error.toString()).with(Option.EFFECTS, effects)
+                .with(Option.USUAL, String.join(",", own.survey.usual())));
+        var limit = Collections.min(List.of(plan.timeLimit(), Duration.ofNanos(2 * own.nanos))).plus(EXTRA_TIME);
+        return plan.limited(hasEffects(plan) ? limit.plus(TIME_TO_CATCH_UP) : limit);
+    }
+
+    private static boolean hasEffects(RunPlan plan) {
+        return !plan.settings().get(Option.EFFECTS).equals(Optional.of(ExpectedEffects.NONE.toString()));
+    }
+
+    /** Runs such a plan. */
+    RunResult run(RunPlan plan) {
+        Base own = base();
+        return runs.probe(own.trial, Overruns.limitedCase(own.options.planned(plan), own.realTime, hasEffects(plan)));
+    }
+}

@@ -1,0 +1,82 @@
+package dev.detsim.runner.search.handling;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.Instruction;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.instruction.ExceptionCatch;
+import java.lang.classfile.instruction.LabelTarget;
+import java.lang.classfile.instruction.LineNumber;
+import java.net.URI;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Lists the handlers of I/O errors in the class files of the main code. */
+final class IoHandlers {
+    private final ClassLoader loader;
+    private final Map<String, Boolean> types = new HashMap<>();
+
+    IoHandlers(ClassLoader loader) {
+        this.loader = loader;
+    }
+
+    /** Returns the first line of each {@code catch} of an {@link IOException} in a directory or jar, which is given as the path of its URL. */
+    List<StackTraceElement> in(String output) {
+        Path path = Path.of(URI.create("file:" + output.replace(" ", "%20")));
+        try (var jar = Files.isDirectory(path) ? null : FileSystems.newFileSystem(path);
+                var files = Files.walk(jar == null ? path : jar.getPath("/"))) {
+            var found = new ArrayList<StackTraceElement>();
+            for (Path file : files.filter(each -> each.toString().endsWith(".class")).sorted().toList()) {
+                ClassModel type = ClassFile.of().parse(Files.readAllBytes(file));
+                type.methods().forEach(method -> method.code().ifPresent(code -> add(type, method, code, found)));
+            }
+            return found.stream().distinct().toList();
+        } catch (IOException | IllegalArgumentException e) {
+            throw new IllegalStateException("cannot list the handlers in [" + path + "]: expected readable class files",
+                    e);
+        }
+    }
+
+    private void add(ClassModel type, MethodModel method, CodeModel code, List<StackTraceElement> found) {
+        var starts = code.exceptionHandlers().stream()
+                .filter(entry -> entry.catchType().filter(caught -> isOfIo(caught.asInternalName())).isPresent())
+                .map(ExceptionCatch::handler).collect(Collectors.toSet());
+        String source =
+                type.findAttribute(Attributes.sourceFile()).map(file -> file.sourceFile().stringValue()).orElse(null);
+        int line = -1;
+        boolean isAtStart = false;
+        for (var element : starts.isEmpty() ? List.<CodeElement>of() : code.elementList()) {
+            if (element instanceof LineNumber number) {
+                line = number.line();
+            } else if (element instanceof LabelTarget target) {
+                isAtStart |= starts.contains(target.label());
+            } else if (element instanceof Instruction && isAtStart) {
+                isAtStart = false;
+                found.add(new StackTraceElement(type.thisClass().asInternalName().replace('/', '.'),
+                        method.methodName().stringValue(), source, line));
+            }
+        }
+    }
+
+    private boolean isOfIo(String internalName) {
+        return types.computeIfAbsent(internalName, _ -> {
+            try {
+                Class<?> type = Class.forName(internalName.replace('/', '.'), false, loader);
+                return IOException.class.isAssignableFrom(type) || type == UncheckedIOException.class;
+            } catch (ClassNotFoundException | LinkageError optionalDependency) {
+                return false;
+            }
+        });
+    }
+}
