@@ -176,12 +176,14 @@ final class LimitSamples {
             assertNull(reference.get());
         }
 
+        /** Without the garbage, the full collection that clears the reference could come too late on a real JVM too. */
         @Test
         void fillsTheHeap() {
             var reference = new WeakReference<>(new Object());
             var kept = new ArrayList<byte[]>();
             while (reference.get() != null) {
-                kept.add(new byte[1 << 20]);
+                kept.add(new byte[1 << 19]);
+                assertNotNull(new byte[1 << 21]);
             }
             assertNotNull(kept);
         }
