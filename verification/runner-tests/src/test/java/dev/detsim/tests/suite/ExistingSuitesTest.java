@@ -88,7 +88,7 @@ class ExistingSuitesTest {
                 "-Ddetsim.explain=0", "-Ddetsim.races=off",
                 "-Ddetsim.main=com.example.shop.PriceServer,com.example.shop.Journal"));
         var guide = withoutNumbers(Repository.text("docs/how-to/find-error-handling-bugs.md"));
-        assertThat(guide.lines().filter(line -> line.matches("  (strong|place|fault|handled|after)\\b.*"))).hasSize(5)
+        assertThat(guide.lines().filter(line -> line.matches("  (failure|place|fault|handled|after)\\b.*"))).hasSize(5)
                 .allSatisfy(line -> assertThat(printed).contains(line));
     }
 }
