@@ -8,9 +8,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Type;
 
@@ -114,7 +112,6 @@ final class Causes {
     }
 
     /** Both tests get the same exception from a library if an object is not collected. Only the second one has a leak. */
-    @TestMethodOrder(MethodOrderer.MethodName.class)
     static class Collected {
         private static final Object KEPT = new Object();
 
