@@ -47,8 +47,13 @@ public final class Json {
         return text(builder().disableHtmlEscaping().setPrettyPrinting().create(), value);
     }
 
-    /** Returns a value in one line. No string in it can end an HTML script element, or start a comment there. */
+    /** Returns a value in one line. */
     public static String line(Object value) {
+        return text(builder().disableHtmlEscaping().create(), value);
+    }
+
+    /** Does the same for an HTML script element. No string can end that element, or start a comment in it. */
+    public static String forScript(Object value) {
         return text(builder().create(), value);
     }
 

@@ -58,7 +58,7 @@ public final class TraceViewer {
                 throw new IOException("cannot add the " + name + " to [" + page
                         + "]: expected a complete trace viewer page. Replay the seed to write the page again.");
             }
-            String json = Json.line(data);
+            String json = Json.forScript(data);
             file.seek(position);
             file.write(("</script><script class=\"" + name + "\" type=\"application/json\">" + json + EventPicture.END)
                     .getBytes(UTF_8));

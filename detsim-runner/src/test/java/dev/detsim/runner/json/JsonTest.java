@@ -54,7 +54,7 @@ class JsonTest {
     @Test
     void jsonForAScriptHasNoMarkupOrLineSeparatorsButTheSameValue() throws IOException {
         var value = Map.of("</script>", "<!--<script>\\<\u2028\u2029");
-        var text = Json.line(value);
+        var text = Json.forScript(value);
         assertThat(text).doesNotContain("<", "\u2028", "\u2029");
         assertThat(OTHERS.readValue(text, Object.class)).isEqualTo(value);
     }
@@ -71,7 +71,7 @@ class JsonTest {
     @Test
     void halfOfASurrogatePairBecomesAReplacementCharacter() {
         var value = Map.of("job \ud83d", "\ude00\ud83d\ud83d\ude00\ude00");
-        assertThat(List.of(Json.write(value), Json.line(value))).map(Json::read)
+        assertThat(List.of(Json.write(value), Json.forScript(value))).map(Json::read)
                 .containsOnly(Map.of("job \uFFFD", "\uFFFD\uFFFD\ud83d\ude00\uFFFD"));
     }
 
