@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 public record BaselineEntry(String test, StatedFailure symptom, Optional<EntryId> id) {
     private static final Pattern SEPARATOR = Pattern.compile("(?<=\\s)::(?=\\s)");
     private static final Pattern ID = Pattern.compile("(?<=\\s)::\\s++id\\s++([^\\s#]++)\\s*+(.*)");
-    private static final Pattern COMMENT = Pattern.compile("\\s#.*");
+    /** A message can have a number sign too, as in {@code order #5}, and can begin with one. */
+    private static final Pattern COMMENT = Pattern.compile("(?<=[^\\s:])\\s++#\\s.*");
 
     /** Parses a line without white space around it; empty if it is malformed. A comment may follow an entry. */
     static Optional<BaselineEntry> parse(String line) {

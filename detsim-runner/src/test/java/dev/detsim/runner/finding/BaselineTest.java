@@ -57,6 +57,16 @@ class BaselineTest {
                 .excuses(new AssertionError("sold twice"), part)).isFalse();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"#5 is lost", "# 5 is lost", "order #5 is lost"})
+    void aNumberSignInAMessageDoesNotWidenItsEntry(String message) {
+        var entry = BaselineEntry.parse("a.B.c :: java.lang.AssertionError: " + message).orElseThrow();
+        var part = new FailurePart(BaselineEntry.parse("a.B.c :: a.Error :: id 0").orElseThrow(), List.of(), false, "");
+        assertThat(entry.excuses(new AssertionError(message), part)).isTrue();
+        assertThat(List.of("order", "order sold twice"))
+                .noneMatch(other -> entry.excuses(new AssertionError(other), part));
+    }
+
     @Test
     void otherTextAfterAnIdentifierIsRefused() {
         assertThatThrownBy(() -> Baseline.parse("a.B.c :: java.lang.AssertionError :: id 0123456789ab SHOP-12", FILE))
