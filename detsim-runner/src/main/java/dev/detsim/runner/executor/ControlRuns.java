@@ -49,8 +49,6 @@ final class ControlRuns implements Controls {
     private static final int PLAIN_ROUNDS = 3;
     private static final String HELD_REFERENT =
             "it needs the garbage collector for a thread or a class loader, which is not simulated";
-    /** The time that a plain JVM gets after a budget is used up. */
-    private static final Duration OVERRUN = Duration.ofSeconds(10);
 
     private final Runs runs;
     private final Trial trial;
@@ -191,7 +189,8 @@ final class ControlRuns implements Controls {
     private Duration timeForPlainRun() {
         var deadline = runs.deadline();
         return runs.context().time().isBudgeted() && deadline.isSet()
-                ? Collections.max(List.of(deadline.remaining(), Duration.ZERO)).plus(OVERRUN) : PlainJvm.TIMEOUT;
+                ? Collections.max(List.of(deadline.remaining(), Duration.ZERO)).plus(Overruns.OVERRUN)
+                : PlainJvm.TIMEOUT;
     }
 
     private Outcome outcome(Map<String, Optional<Throwable>> tests, String test, Throwable expected) {

@@ -27,7 +27,7 @@ import org.opentest4j.TestAbortedException;
  */
 public final class Overruns {
     /** The real time by which a run may exceed its deadline. */
-    private static final Duration OVERRUN = Duration.ofSeconds(10);
+    static final Duration OVERRUN = Duration.ofSeconds(10);
     /** A run gets at least this multiple of a usual run's time, so that a slow test can finish its last one. */
     private static final int USUAL_RUNS = 3;
     private static final int SMALLEST_PART = 20;

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,12 +56,16 @@ public final class Findings {
 
     /** Adds a bug without a run, if it {@link #isNews}, and returns whether it is. */
     public synchronized boolean claim(Bug bug, Finding.Level level) {
-        boolean isNews = isNews(bug, level);
-        if (isNews) {
-            entries.compute(keyOf(bug),
-                    (_, known) -> known != null && known.level == level ? known : new Entry(bug, level)).bug = bug;
+        if (!isNews(bug, level)) {
+            return false;
         }
-        return isNews;
+        var known = entries.get(keyOf(bug));
+        if (known != null && known.level == level) {
+            known.bug = bug;
+        } else {
+            entries.put(keyOf(bug), new Entry(bug, level));
+        }
+        return true;
     }
 
     private Entry entryOf(Bug bug, Finding.Level level) {
@@ -82,8 +87,8 @@ public final class Findings {
     /** Counts a passing run with a bug. Only the first run that shows it at its worst is asked for. */
     public synchronized void addNotice(Bug bug, Supplier<Occurrence> run) {
         if (entries.size() < MOST_KEPT_NOTICES || entries.containsKey(keyOf(bug))) {
-            boolean isNews = isNews(bug, Finding.Level.NOTICE);
-            var entry = entryOf(bug, Finding.Level.NOTICE);
+            boolean isNews = claim(bug, Finding.Level.NOTICE);
+            var entry = requireNonNull(entries.get(keyOf(bug)));
             entry.runs++;
             if (isNews) {
                 entry.sightings.clear();
@@ -125,17 +130,20 @@ public final class Findings {
         return failingRuns.size();
     }
 
-    private Stream<Finding> all() {
-        return entries.values().stream().map(entry -> new Finding(entry.bug, entry.level,
-                entry.sightings.stream().sorted(Comparator.comparing(Finding.Sighting::run, runOrder())).toList(),
-                entry.runs));
+    private Stream<Finding> all(Predicate<Entry> isWanted) {
+        return entries.values().stream().filter(isWanted)
+                .map(entry -> new Finding(entry.bug, entry.level, inOrder(entry.sightings.stream()), entry.runs));
+    }
+
+    private List<Finding.Sighting> inOrder(Stream<Finding.Sighting> sightings) {
+        return sightings.sorted(Comparator.comparing(Finding.Sighting::run, runOrder())).toList();
     }
 
     /** Returns the failures of a test, each with only its runs that have failed that test, in the order of their first runs. */
     public synchronized List<Finding> failuresOf(String test) {
-        return all().filter(Finding::isFailure).map(finding -> {
-            var own = finding.sightings().stream().filter(each -> each.test().equals(test)).toList();
-            return new Finding(finding.bug(), finding.level(), own, own.size());
+        return entries.values().stream().filter(entry -> entry.level == Finding.Level.FAILURE).map(entry -> {
+            var own = inOrder(entry.sightings.stream().filter(each -> each.test().equals(test)));
+            return new Finding(entry.bug, entry.level, own, own.size());
         }).filter(finding -> finding.runs() > 0).sorted(Comparator.comparing(Finding::first, runOrder())).toList();
     }
 
@@ -143,13 +151,13 @@ public final class Findings {
     public synchronized List<Finding> notices(SymptomRules rules) {
         var causes = failingRuns.stream().flatMap(run -> run.run().recording().symptoms().causes().stream())
                 .map(Symptom::form).collect(Collectors.toSet());
-        return all().filter(finding -> !finding.isFailure() && !causes.contains(finding.bug().identity())
-                && finding.bug().asNotice().filter(rules::counts).isPresent()).limit(MOST_NOTICES).toList();
+        return all(entry -> entry.level == Finding.Level.NOTICE && !causes.contains(entry.bug.identity())
+                && entry.bug.asNotice().filter(rules::counts).isPresent()).limit(MOST_NOTICES).toList();
     }
 
     /** Returns the data races of both levels, sorted by what they access. */
     public synchronized List<Finding> dataRaces() {
-        return all().filter(finding -> finding.bug() instanceof Bug.DataRace)
+        return all(entry -> entry.bug instanceof Bug.DataRace)
                 .sorted(Comparator.comparing(finding -> finding.bug().identity())).toList();
     }
 
