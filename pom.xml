@@ -243,6 +243,8 @@
           <version>3.6.1</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
+            <!-- Tests and the builds that they start behave alike on every machine, and leave no daemon behind. -->
+            <environmentVariables><CI>true</CI></environmentVariables>
             <!-- It prints two lines for each class. Failures and totals are printed without it. -->
             <statelessTestsetInfoReporter><disable>${test.quiet}</disable></statelessTestsetInfoReporter>
           </configuration>

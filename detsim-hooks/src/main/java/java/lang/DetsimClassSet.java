@@ -36,6 +36,6 @@ final class DetsimClassSet {
         while (table[i & LENGTH - 1] != null) {
             i++;
         }
-        table[i & LENGTH - 1] = DetsimLoaders.hasLoaderOfProcess(c) ? new WeakReference<>(c) : c;
+        table[i & LENGTH - 1] = DetsimLoaders.isUnloadable(c) ? new WeakReference<>(c) : c;
     }
 }

@@ -32,8 +32,11 @@ public final class DetsimDefinedClassHooks {
     /** {@code ClassLoader.defineClass1}. */
     public static Class<?> define(ClassLoader loader, String name, byte[] bytes, int from, int length,
             ProtectionDomain domain, String source) {
+        // The JDK's class loaders work in real mode, so a definition in a world is that of a generated class.
+        ClassLoader definer = DetsimMode.inWorld() ? DetsimProjectHooks.definerOfGenerated(loader, name)
+                : DetsimProject.definer(loader, name);
         return once(loader, name, bytes, from, length, false,
-                () -> ClassLoader.defineClass1(loader, name, bytes, from, length, domain, source));
+                () -> ClassLoader.defineClass1(definer, name, bytes, from, length, domain, source));
     }
 
     /** {@code ClassLoader.defineClass2}, for buffers outside of the heap. */
@@ -46,6 +49,7 @@ public final class DetsimDefinedClassHooks {
 
     /** {@code Lookup.defineClass}, by which programs define what they have made at run time. */
     static Class<?> made(ClassLoader loader, String name, byte[] bytes, Supplier<Class<?>> definition) {
+        DetsimProjectHooks.definerOfGenerated(loader, name);
         return once(loader, name, bytes, 0, bytes.length, true, definition);
     }
 

@@ -297,7 +297,7 @@ public final class DetsimHashes {
             if (!isEarly(c, stored(c))) {
                 renew(c, hashOf(c));
             }
-            if (!DetsimLoaders.hasLoaderOfProcess(c)) {
+            if (!DetsimLoaders.isUnloadable(c)) {
                 SETTLED[slot(c)] = c;
             }
         }

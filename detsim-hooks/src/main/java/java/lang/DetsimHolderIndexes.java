@@ -10,7 +10,7 @@ import java.util.Arrays;
  */
 final class DetsimHolderIndexes {
     private static final ReferenceQueue<Class<?>> UNLOADED = new ReferenceQueue<>();
-    /** Keeps the references reachable. Only the classes of a process have one. */
+    /** Keeps the references reachable. Only the classes of a process or a build have one. */
     private static Lease[] leases = new Lease[0];
     private static int next;
 
@@ -28,7 +28,7 @@ final class DetsimHolderIndexes {
 
     /** Returns an index that no other loaded class has. */
     static synchronized int take(Class<?> type) {
-        if (!DetsimLoaders.isOfProcess(type)) {
+        if (!DetsimLoaders.isOfProcess(type) && !DetsimProject.has(type)) {
             return next++;
         }
         int index = UNLOADED.poll() instanceof Lease ended ? ended.index : next++;

@@ -18,7 +18,8 @@ final class DetsimHolders {
     }
 
     private static DetsimHolders tableFor(Class<?> type) {
-        DetsimHolders own = DetsimLoaders.holdersOf(type.getClassLoader());
+        DetsimHolders own =
+                DetsimProject.has(type) ? DetsimProject.holders : DetsimLoaders.holdersOf(type.getClassLoader());
         return own == null ? SHARED : own;
     }
 

@@ -40,7 +40,7 @@ final class DetsimKnownMethods {
 
     static void add(Class<?> type, Method copy) {
         Method root = SharedSecrets.getJavaLangReflectAccess().getRoot(copy);
-        if (root != null && !DetsimLoaders.hasLoaderOfProcess(type)) {
+        if (root != null && !DetsimLoaders.isUnloadable(type)) {
             Class<?>[] parameters = copy.getParameterTypes();
             ENTRIES[slot(type, copy.getName(), parameters)] = new Entry(type, root, parameters);
         }

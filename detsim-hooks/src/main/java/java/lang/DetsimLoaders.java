@@ -39,10 +39,10 @@ final class DetsimLoaders {
                 : !DetsimAppenders.isShared(loaderOrClassPath);
     }
 
-    /** Returns whether a process has created the loader of a class. A table of the JVM must not keep such a class alive. */
-    static boolean hasLoaderOfProcess(Class<?> type) {
+    /** Returns whether a process or a build has created the loader of a class. A table of the JVM must not keep such a class alive. */
+    static boolean isUnloadable(Class<?> type) {
         ClassLoader loader = type.getClassLoader0();
-        return loader != null && loader.assertionLock instanceof OfProcess;
+        return loader != null && (loader.assertionLock instanceof OfProcess || loader == DetsimProject.loader);
     }
 
     /** Whether the class is one that a process has made for itself. */

@@ -54,7 +54,7 @@ public final class DetsimObjectKinds {
         final long @Nullable [] delegates;
 
         Entry(Class<?> type, int kind, long @Nullable [] delegates) {
-            boolean isOfProcess = DetsimLoaders.hasLoaderOfProcess(type);
+            boolean isOfProcess = DetsimLoaders.isUnloadable(type);
             this.type = isOfProcess ? null : type;
             ofProcess = isOfProcess ? new WeakReference<>(type) : null;
             this.kind = kind;

@@ -34,7 +34,8 @@ public final class DetsimProxyHooks {
 
     /** Head of {@code Proxy$ProxyBuilder.getDynamicModule}. Modules of two loaders may have one name. */
     public static void entering(ClassLoader loader) {
-        SUBJECT.set(loader == null ? "" : loader.getClass().getName() + '/' + loader.getName());
+        ClassLoader visible = DetsimProjectHooks.visible(loader);
+        SUBJECT.set(visible == null ? "" : visible.getClass().getName() + '/' + visible.getName());
     }
 
     /** Head of {@code MethodHandleProxies.newProxyClass}: each such class has a module of its own. */

@@ -17,6 +17,9 @@ public final class DetsimStartup {
     /** The class loader to which the agent has opened the JDK, besides that of the class path. */
     public static volatile ClassLoader loader;
 
+    /** Whether the agent gives classes the race detector's instrumentation. */
+    public static volatile boolean seesRaces;
+
     private DetsimStartup() {
     }
 }

@@ -55,6 +55,9 @@ final class OtherAgents implements DetsimAgentHooks.Agents, ClassFileTransformer
 
     @Override
     public void created(Object manager, boolean canRetransform) {
+        if (hasStarted) {
+            DetsimProject.retire("another Java agent was attached");
+        }
         if (hasStarted && canRetransform) {
             later.add((TransformerManager) manager);
         }

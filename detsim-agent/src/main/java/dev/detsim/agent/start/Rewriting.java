@@ -18,8 +18,10 @@ import dev.detsim.agent.statics.StaticsTransformer.Origin;
 import java.lang.instrument.ClassFileTransformer;
 import java.security.ProtectionDomain;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the JVM the rewritten form of each class that it loads or redefines. */
@@ -35,6 +37,7 @@ final class Rewriting implements ClassFileTransformer {
     private final Log log;
     private volatile @Nullable StaticsTransformer statics;
     private volatile @Nullable WatchedFields watched;
+    private volatile @Nullable ProjectClasses project;
     private final Set<String> seen = ConcurrentHashMap.newKeySet();
     /** Classes that got methods when they were loaded, and must have them whenever they are redefined; no others may. */
     private final Set<String> grown = ConcurrentHashMap.newKeySet();
@@ -55,8 +58,10 @@ final class Rewriting implements ClassFileTransformer {
     }
 
     /** From now on the static state of the application's classes belongs to the running process. */
-    void separate(StaticsTransformer rewriter) {
+    void separate(StaticsTransformer rewriter, Predicate<String> isSharedOnRequest) {
         statics = rewriter;
+        project = new ProjectClasses(rewriter, isSharedOnRequest, () -> Objects.requireNonNull(watched).reset());
+        DetsimProject.agent = project;
     }
 
     /** From now on the application's classes tell of writes to these fields. */
@@ -182,6 +187,9 @@ final class Rewriting implements ClassFileTransformer {
         ApiCalls calls = ApiCalls.in(classFile);
         DetsimClasses.buggifyPlaces.addAll(calls.buggify());
         DetsimClasses.assertions.putAll(calls.assertions());
+        if (project instanceof ProjectClasses classes) {
+            classes.loading(name, calls);
+        }
         StaticsTransformer own = statics;
         boolean grows = relevance.inherits(classFile) && (!redefined || grown.contains(name));
         byte[] more = grows ? inherited.add(classFile) : null;

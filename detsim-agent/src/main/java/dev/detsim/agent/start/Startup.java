@@ -10,6 +10,7 @@ import dev.detsim.agent.rewrite.Gap;
 import dev.detsim.agent.rewrite.HookMethods;
 import dev.detsim.agent.rewrite.InheritedMethods;
 import dev.detsim.agent.rewrite.NativeBodies;
+import dev.detsim.agent.rewrite.RaceHooks;
 import dev.detsim.agent.rewrite.Substitutes;
 import dev.detsim.agent.statics.ShareList;
 import dev.detsim.agent.statics.StaticsCache;
@@ -97,6 +98,7 @@ public final class Startup {
         AgentJar jar = AgentJar.own();
         HookClasses.define(jar.hooks());
         DetsimStartup.loader = ClassPath.loader();
+        DetsimStartup.seesRaces = RaceHooks.ON;
         ClassHashes.begin(instrumentation);
         log.step("hooks defined");
         BackgroundStep<Optional<JdkCache>> known = BackgroundStep.begin(() -> directory.find(jar.digest()));

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,7 @@ final class WatchedFields {
     private volatile Wanted wanted = new Wanted(Set.of(), Set.of(), false);
     /** The library classes that report all accesses, as the project's own classes do; null until a run asks for accesses. */
     private volatile @Nullable Set<String> traced;
+    private final Set<String> hookedInLibraries = ConcurrentHashMap.newKeySet();
 
     /**
      * All that were ever watched in this JVM.
@@ -69,6 +71,16 @@ final class WatchedFields {
         traced = all;
         addHooks(loaded(type -> OwnClasses.contain(type.getProtectionDomain()) ? before == null
                 : all.contains(type.getName()) && (before == null || !before.contains(type.getName()))));
+    }
+
+    /** Stops watching and tracing, and removes the hooks from the classes of libraries. Those of the project are about to be unloaded. */
+    synchronized void reset() {
+        wanted = new Wanted(Set.of(), Set.of(), false);
+        traced = null;
+        if (!hookedInLibraries.isEmpty()) {
+            addHooks(loaded(type -> hookedInLibraries.contains(type.getName())));
+            hookedInLibraries.clear();
+        }
     }
 
     private static boolean holdsObject(String field) {
@@ -114,6 +126,14 @@ final class WatchedFields {
 
     /** The class with its hooks, if it has to have any; else what became of it without them, which is null if nothing did. */
     byte @Nullable [] told(Origin from, byte[] original, byte @Nullable [] rewritten) {
+        byte[] told = withHooks(from, original, rewritten);
+        if (told != rewritten && !from.isOwn()) {
+            hookedInLibraries.add(ClassOutline.of(original).name().replace('/', '.'));
+        }
+        return told;
+    }
+
+    private byte @Nullable [] withHooks(Origin from, byte[] original, byte @Nullable [] rewritten) {
         byte[] watching = watching(from, original, rewritten);
         Set<String> libraryClasses = traced;
         if (libraryClasses == null

@@ -185,6 +185,7 @@ public final class StaticsCache {
                 hasGrown |= jar != this && jar.storeOfJar();
             }
             if (hasChanged()) {
+                changed = false;
                 CacheFile.store(file, StaticsFormat.write(key, content()));
             }
             if (hasGrown) {
@@ -198,13 +199,15 @@ public final class StaticsCache {
     /** Returns whether it has written the file. It keeps what other JVMs have added meanwhile, and marks the file as used. */
     private boolean storeOfJar() throws IOException {
         Path own = Objects.requireNonNull(file);
-        if (changed) {
+        boolean wasChanged = changed;
+        changed = false;
+        if (wasChanged) {
             Map<String, Entry> all = new TreeMap<>(read(own, key, log).entries());
             all.putAll(entries);
             CacheFile.store(own, StaticsFormat.write(key, new Content(ClassPathFiles.Memory.NONE, all)));
         } else {
             own.toFile().setLastModified(System.currentTimeMillis());
         }
-        return changed;
+        return wasChanged;
     }
 }

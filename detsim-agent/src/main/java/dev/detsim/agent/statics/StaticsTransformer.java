@@ -262,6 +262,26 @@ public final class StaticsTransformer {
         }
     }
 
+    /**
+     * Forgets the classes of the class path whose internal names match, so that they can be loaded from other files. Returns false if the
+     * rewriting of another class has depended on one of them.
+     */
+    public boolean forget(Predicate<String> isOfProject) {
+        ClassLoader system = ClassLoader.getSystemClassLoader();
+        synchronized (loaders) {
+            Loader before = loaders.remove(system);
+            var kept = of(system).made;
+            if (before != null) {
+                before.made.forEach((key, entry) -> {
+                    if (!isOfProject.test(key)) {
+                        kept.put(key, entry);
+                    }
+                });
+            }
+            return kept.values().stream().flatMap(entry -> entry.depends().keySet().stream()).noneMatch(isOfProject);
+        }
+    }
+
     /** Whether a class keeps its static state for the whole JVM: it was loaded before, or is listed. */
     public boolean isKept(String name) {
         return loadedBefore.contains(name) || shared.test(name);
@@ -286,7 +306,8 @@ public final class StaticsTransformer {
      */
     private static void define(ClassLoader loader, String name, byte[] holder) {
         try {
-            SharedSecrets.getJavaLangAccess().defineClass(loader, name.replace('/', '.'), holder, null, null);
+            SharedSecrets.getJavaLangAccess().defineClass(DetsimProject.definer(loader, name), name.replace('/', '.'),
+                    holder, null, null);
         } catch (LinkageError e) {
             if (!String.valueOf(e.getMessage()).contains("duplicate class definition")) {
                 throw e;

@@ -1,5 +1,6 @@
 package dev.detsim.core.node;
 
+import dev.detsim.core.build.PerBuild;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,6 +36,7 @@ final class ProgramLoader extends URLClassLoader implements Supplier<String> {
         super(classPath.stream().map(ProgramLoader::url).toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
         this.classPath = classPath;
         fingerprint = fingerprint(classPath);
+        PerBuild.require(() -> classPath.stream().allMatch(Files::isReadable) && fingerprint(classPath) == fingerprint);
     }
 
     /** That of a class path, of jars and directories of the machine that the simulation runs on. */

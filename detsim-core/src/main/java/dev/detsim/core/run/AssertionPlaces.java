@@ -1,20 +1,20 @@
 package dev.detsim.core.run;
 
+import dev.detsim.core.build.PerBuild;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Where the classes that were loaded say {@code sometimes}, {@code reachable} and {@code always} to {@link dev.detsim.api.Detsim}: runs
  * count only those that they come to. Each is known by the name of its counter, such as {@code sometimes a full batch}.
  */
 public final class AssertionPlaces {
-    private static final Map<String, StackTraceElement> OF_OTHERS = new ConcurrentHashMap<>();
-    private static final Set<String> SHOWN = ConcurrentHashMap.newKeySet();
+    private static final Map<String, StackTraceElement> OF_OTHERS = PerBuild.map();
+    private static final Set<String> SHOWN = PerBuild.set();
 
     private AssertionPlaces() {
     }

@@ -1,13 +1,13 @@
 package dev.detsim.core.run;
 
+import dev.detsim.core.build.PerBuild;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Which places that call {@link dev.detsim.api.Detsim#buggify} the worlds of this JVM have come to. */
 public final class BuggifyCoverage {
-    private static final Set<String> REACHED = ConcurrentHashMap.newKeySet();
+    private static final Set<String> REACHED = PerBuild.set();
 
     private BuggifyCoverage() {
     }

@@ -36,6 +36,9 @@ final class JvmSetup {
 
     /** Reflection stands on method handles, which find the simulation, unless this property is set for tests of the JDK. */
     private static final String NATIVE_ACCESSORS = "jdk.reflect.useNativeAccessorOnly";
+    /** The milliseconds for which an unused soft reference survives, for each free megabyte of the heap. */
+    private static final String SOFT_REFERENCE_AGE = "SoftRefLRUPolicyMSPerMB";
+
     /** The entry point of the optional module detsim-natives. */
     private static final String NATIVE_LIBRARIES = "dev.detsim.natives.SimulatedLibraries";
     /** Asked once: the VM has many flags. */
@@ -96,6 +99,14 @@ final class JvmSetup {
     private static void inlineLess() {
         replaceDefault("InlineSmallCode", 2_500, 600);
         replaceDefault("FreqInlineSize", 325, 70);
+    }
+
+    /** Collects all objects that only soft references keep alive. The JDK's caches of method handles and reflection are such references. */
+    static void clearSoftReferences() {
+        int usual = DetsimVm.number(SOFT_REFERENCE_AGE);
+        DetsimVm.setNumber(SOFT_REFERENCE_AGE, 0);
+        System.gc();
+        DetsimVm.setNumber(SOFT_REFERENCE_AGE, usual);
     }
 
     private static void replaceDefault(String flag, int usual, int value) {

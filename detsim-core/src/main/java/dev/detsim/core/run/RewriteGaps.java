@@ -1,17 +1,17 @@
 package dev.detsim.core.run;
 
+import dev.detsim.core.build.PerBuild;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The agent's notes on loaded code that is simulated less closely than usual, mostly because it lacks scheduling points. Each note is a
  * sentence with {@code %s}, a line break, and the class or method that belongs in its place.
  */
 public final class RewriteGaps {
-    private static final Set<String> OF_OTHERS = ConcurrentHashMap.newKeySet();
+    private static final Set<String> OF_OTHERS = PerBuild.set();
 
     private RewriteGaps() {
     }

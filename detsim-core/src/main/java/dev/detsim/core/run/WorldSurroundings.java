@@ -80,6 +80,7 @@ final class WorldSurroundings extends Surroundings {
             }
             world.log.count(CounterNames.ESCAPES + why, 1);
         }
+        DetsimProject.retire("Detsim.escape was called");
         DetsimMode.enterReal();
         escaped(1, why);
         try {

@@ -163,6 +163,12 @@ public final class Secrets {
                 .forEach(value -> KNOWN.updateAndGet(old -> old.with(value)));
     }
 
+    /** Forgets all values, before a JVM serves another build. */
+    public static void forget() {
+        EXAMINED.clear();
+        KNOWN.set(new KnownValues(List.of()));
+    }
+
     private static KnownValues known() {
         return Objects.requireNonNull(KNOWN.get());
     }

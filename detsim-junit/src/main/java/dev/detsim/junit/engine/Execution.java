@@ -2,6 +2,7 @@ package dev.detsim.junit.engine;
 
 import dev.detsim.agent.AgentException;
 import dev.detsim.junit.extension.Requirements;
+import dev.detsim.runner.launch.Daemons;
 import dev.detsim.runner.launch.GradleWorker;
 import dev.detsim.runner.launch.Interrupts;
 import dev.detsim.runner.launch.TestHost;
@@ -73,6 +74,7 @@ final class Execution {
         methods = root.getDescendants().stream().filter(SimulationDescriptor.class::isInstance)
                 .map(each -> ((SimulationDescriptor) each).test().method()).toList();
         remaining = methods.size();
+        Daemons.stopIfAsked(options);
         if (!root.getChildren().isEmpty()) {
             GradleWorker.warnIfUntracked();
         }

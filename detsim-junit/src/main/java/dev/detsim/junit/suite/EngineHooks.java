@@ -1,5 +1,6 @@
 package dev.detsim.junit.suite;
 
+import dev.detsim.core.build.PerBuild;
 import dev.detsim.runner.launch.TestClassPath;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,7 +12,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.platform.engine.TestEngine;
@@ -35,7 +35,7 @@ final class EngineHooks {
     private static final List<String> NOT_SEARCHED =
             List.of(TestMethod.JUPITER, TestMethod.VINTAGE, "junit-platform-suite", "scalatest", "archunit");
     /** The IDs of the engines whose names occur in a directory. Never iterated. */
-    private static final Map<Path, Set<String>> SCANNED = new ConcurrentHashMap<>();
+    private static final Map<Path, Set<String>> SCANNED = PerBuild.map();
 
     private EngineHooks() {
     }

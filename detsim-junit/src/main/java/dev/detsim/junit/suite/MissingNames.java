@@ -1,6 +1,7 @@
 package dev.detsim.junit.suite;
 
 import dev.detsim.agent.ClassFileReader;
+import dev.detsim.core.build.PerBuild;
 import dev.detsim.core.plan.EditedText;
 import dev.detsim.runner.names.Spelling;
 import java.io.File;
@@ -10,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * once in a JVM.
  */
 final class MissingNames {
-    private static final Set<String> TOLD = ConcurrentHashMap.newKeySet();
+    private static final Set<String> TOLD = PerBuild.set();
     private static final String CLASS = ".class";
     private static final String MISSING =
             "detsim: detsim.all names [%s], but this module has no such class or package: %s";

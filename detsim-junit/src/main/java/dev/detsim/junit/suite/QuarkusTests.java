@@ -1,13 +1,13 @@
 package dev.detsim.junit.suite;
 
 import dev.detsim.EscapeError;
+import dev.detsim.core.build.PerBuild;
 import dev.detsim.junit.extension.Requirements;
 import dev.detsim.junit.host.ForeignClasses;
 import dev.detsim.runner.executor.Refusals;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.junit.platform.commons.support.ReflectionSupport;
 import org.junit.platform.launcher.LauncherDiscoveryListener;
@@ -26,7 +26,7 @@ final class QuarkusTests {
     /** Quarkus 3.33 and the later versions of Quarkus 3. */
     private static final Pattern SUPPORTED = Pattern.compile("3\\.(3[3-9]|[4-9]\\d)\\..*");
     /** The test classes by name, as Quarkus has loaded them. It takes most classes from the class path. Never iterated. */
-    private static final Map<String, Class<?>> LOADED = new ConcurrentHashMap<>();
+    private static final Map<String, Class<?>> LOADED = PerBuild.map();
 
     private QuarkusTests() {
     }

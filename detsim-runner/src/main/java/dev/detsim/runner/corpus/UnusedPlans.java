@@ -1,5 +1,6 @@
 package dev.detsim.runner.corpus;
 
+import dev.detsim.core.build.PerBuild;
 import dev.detsim.core.plan.EditedText;
 import dev.detsim.runner.names.Spelling;
 import dev.detsim.runner.sweep.Subject;
@@ -10,13 +11,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Warns of saved plans that no test would run. Each warning appears once in a JVM, which may have a test run for each class. */
 public record UnusedPlans(Corpus corpus, Consumer<String> console) {
-    private static final Set<String> PRINTED = ConcurrentHashMap.newKeySet();
+    private static final Set<String> PRINTED = PerBuild.set();
     /** Maximum depth of the search for misplaced plans, which also ends a cycle of symbolic links. */
     private static final int DEPTH = 8;
 

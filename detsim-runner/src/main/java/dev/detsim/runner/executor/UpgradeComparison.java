@@ -1,11 +1,11 @@
 package dev.detsim.runner.executor;
 
+import dev.detsim.core.build.PerBuild;
 import dev.detsim.runner.finding.FailureKey;
 import dev.detsim.runner.jvm.PlainJvm.Setup;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 
 /**
@@ -19,7 +19,7 @@ record UpgradeComparison(List<String> upgrades, List<String> libraries, Runs run
         Map<FailureKey, List<String>> confirmed) {
     /** The number of pairs of runs that must agree. A test that fails at random gives such a pattern at most once in 256 times. */
     private static final int ROUNDS = 4;
-    private static final Map<FailureKey, List<String>> CONFIRMED = new ConcurrentHashMap<>();
+    private static final Map<FailureKey, List<String>> CONFIRMED = PerBuild.map();
 
     /** The plain runs of one subject. */
     @FunctionalInterface

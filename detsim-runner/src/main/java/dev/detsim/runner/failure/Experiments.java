@@ -13,7 +13,6 @@ import dev.detsim.runner.jvm.Conditions;
 import dev.detsim.runner.jvm.PlainJvm;
 import dev.detsim.runner.jvm.ProcessDied;
 import dev.detsim.runner.jvm.SeedProcess;
-import dev.detsim.runner.jvm.SpareJvm;
 import dev.detsim.runner.plan.PlanFile;
 import dev.detsim.runner.plan.Sides;
 import dev.detsim.runner.plan.Trial;
@@ -25,7 +24,6 @@ import dev.detsim.runner.sweep.Seeds;
 import dev.detsim.runner.sweep.Subject;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -104,14 +102,6 @@ final class Experiments implements AutoCloseable {
     /** Makes later experiments run in a JVM that has run nothing else. It starts with the first of them. */
     void useFreshJvm(Conditions conditions) {
         jvms.takeFrom(() -> start(conditions));
-    }
-
-    /** Does the same with the JVM that has started during the sweep. Returns false if there is none. */
-    boolean useSpareJvm() {
-        var _ = stages.requireTime();
-        var spare = new ArrayDeque<>(SpareJvm.take(trial.subject().type()).stream().toList());
-        jvms.takeFrom(() -> spare.isEmpty() ? start(Conditions.SAME_BRIEFLY) : jvms.limited(spare.remove()));
-        return !spare.isEmpty();
     }
 
     private SeedProcess start(Conditions conditions) {

@@ -23,7 +23,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Runs a failing seed again with its events recorded. It prefers a fresh JVM, which shows that the seed alone causes the failure.
+ * Runs a failing seed again with its events recorded. CI builds and {@code detsim.check} use a fresh JVM, which shows that the seed alone causes
+ * the failure.
  *
  * @param files the files that get the replay's events, plan and disks
  */
@@ -34,6 +35,7 @@ record Replayer(Trial trial, RunResult first, Experiments experiments, RunFiles 
     private static final long FEW_STEPS = 2_000_000;
     /** Number of a seed's failures whose failing lines are searched for fields to watch. */
     private static final int INSPECTED_FAILURES = 4;
+    private static final String LOCAL = "this is a local build";
 
     /**
      * The result of the stage.
@@ -79,7 +81,7 @@ record Replayer(Trial trial, RunResult first, Experiments experiments, RunFiles 
         try {
             var notForkable = trial.subject().whyNotForkable();
             if (notForkable.isEmpty()) {
-                return inSpareJvm(options).orElseGet(() -> inNewJvm(options));
+                return inJvmOfSweep(options).orElseGet(() -> inNewJvm(options));
             }
             var _ = experiments.stages().requireTime();
             return withoutFork(options, notForkable.get(), true);
@@ -88,19 +90,16 @@ record Replayer(Trial trial, RunResult first, Experiments experiments, RunFiles 
         }
     }
 
-    /** The spare's instrumentation can change a stack overflow, or the message of a {@code NullPointerException}. Only an equal run counts. */
-    private Optional<Replayed> inSpareJvm(RunOptions options) {
-        try {
-            if (!conditions().equals(Conditions.SAME_BRIEFLY) || !experiments.useSpareJvm()) {
-                return Optional.empty();
-            }
-            return Optional.of(experiments.replay(first, options, needsPlan()))
-                    .filter(replay -> first.isSameAs(replay.run())
-                            && Failure.headline(replay.run()).equals(Failure.headline(first)))
-                    .map(replay -> checked(Replay.inFreshJvm(replay.run(), Optional.empty()), replay, options));
-        } catch (NoResultException e) {
+    /** A local build saves the start of a JVM. If the run differs here, a fresh JVM helps to find out why. */
+    private Optional<Replayed> inJvmOfSweep(RunOptions options) {
+        if (!trial.around().isLocal() || trial.settings().execution().check() > 0 || !experiments.isWarm()
+                || isUnsafe(first) || files.disks().isPresent()) {
             return Optional.empty();
         }
+        var _ = experiments.stages().requireTime();
+        experiments.useThisJvm();
+        return Optional.of(experiments.replayHere(options, needsPlan())).filter(replay -> first.isSameAs(replay.run()))
+                .map(replay -> checked(Replay.here(replay.run(), LOCAL, Optional.empty()), replay, options));
     }
 
     private Replayed inNewJvm(RunOptions options) {

@@ -73,7 +73,6 @@ final class ChildMain {
         switch (message) {
             case Message.Order order -> workers.execute(() -> run(order));
             case Message.Settings settings -> begin(settings);
-            case Message.WarmUp _ -> workers.execute(Worlds::warmUp);
             default -> throw new IllegalStateException(message.toString());
         }
     }

@@ -41,7 +41,6 @@ final class ChildProcess implements SeedProcess {
 
     private final Process process;
     private final Duration patience;
-    private final Runnable deleteFiles;
     private final Map<Long, Job> jobs = new ConcurrentSkipListMap<>();
     private final LastLines last = new LastLines();
     private final AtomicLong ids = new AtomicLong();
@@ -70,7 +69,6 @@ final class ChildProcess implements SeedProcess {
     ChildProcess(Process process, ServerSocketChannel door, Runnable started, Duration patience, Printed printed) {
         this.patience = patience;
         this.process = process;
-        deleteFiles = started;
         var readers = List.of(daemon("err", () -> pass(process.getErrorStream(), printed.err())),
                 daemon("out", () -> pass(process.getInputStream(), printed.out())),
                 daemon("line", () -> listen(door, started)));
@@ -134,7 +132,7 @@ final class ChildProcess implements SeedProcess {
                     .completeExceptionally(new IllegalStateException(refused.why()));
             case Message.Dying dying -> lastWords = "threw " + dying.why() + "; it ";
             case Message.Alive _ -> heard = new Sign(System.nanoTime(), cpuNanos());
-            case Message.Settings _, Message.WarmUp _, Message.Order _ ->
+            case Message.Settings _, Message.Order _ ->
                 throw new IllegalStateException(message.toString());
         }
     }
@@ -207,12 +205,6 @@ final class ChildProcess implements SeedProcess {
 
     boolean isAlive() {
         return process.isAlive();
-    }
-
-    /** Ends a process that has nothing to save, and waits until its files are deleted. */
-    void kill() {
-        process.destroyForcibly().onExit().join();
-        deleteFiles.run();
     }
 
     /** Hangs up, so that the process keeps what it has rewritten, and ends. If it takes too long for that, it is killed. */

@@ -12,7 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -58,19 +57,11 @@ public final class ChildProcesses implements SeedProcesses {
 
     @Override
     public SeedProcess start(Class<?> test, Conditions conditions) {
-        var spare = conditions.equals(Conditions.SEES_RACES_SOON) ? SpareJvm.take(test) : Optional.<SeedProcess>empty();
-        return spare.orElseGet(() -> {
-            var here = ThisJvm.of(test, system);
-            var process = launch(here, conditions);
+        var here = ThisJvm.of(test, system);
+        try {
+            var process = process(here, conditions);
             process.tell(JvmCommand.settings(here, conditions));
             return process;
-        });
-    }
-
-    /** Starts a process that still needs its settings. */
-    ChildProcess launch(ThisJvm here, Conditions conditions) {
-        try {
-            return process(here, conditions);
         } catch (IOException impossible) {
             throw new UncheckedIOException(NOT_STARTED.formatted(here.java(), impossible.getMessage()), impossible);
         }

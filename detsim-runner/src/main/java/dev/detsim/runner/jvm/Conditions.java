@@ -1,6 +1,7 @@
 package dev.detsim.runner.jvm;
 
 import dev.detsim.core.world.diagnostics.WaitsForDebugger;
+import dev.detsim.runner.launch.JvmTuning;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
  */
 public record Conditions(String name, List<String> arguments, Use use, Overrides overrides) {
     /** The system property that makes the agent instrument memory accesses, for race detection and stale reads. */
-    public static final String SEES_RACES_PROPERTY = "dev.detsim.seesRaces";
+    public static final String SEES_RACES_PROPERTY = JvmTuning.SEES_RACES;
     /** As this JVM was started, to see how a seed runs in it. */
     public static final Conditions SAME =
             new Conditions("a fresh JVM", List.of(), new Use(false, false, Integer.MAX_VALUE));

@@ -23,10 +23,6 @@ sealed interface Message {
                 Message {
     }
 
-    /** To the other JVM: prepare for the first run, which is ordered later. */
-    record WarmUp() implements Message {
-    }
-
     /** To the other JVM: run a seed. */
     record Order(long id, Subject subject, RunOptions options) implements Message {
     }

@@ -1,5 +1,6 @@
 package dev.detsim.runner.jvm;
 
+import dev.detsim.core.build.PerBuild;
 import dev.detsim.runner.launch.JvmArguments;
 import dev.detsim.runner.launch.NativeEncoding;
 import dev.detsim.runner.sweep.Subject;
@@ -12,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +25,7 @@ public final class PlainJvm {
     /** The time limit of a run that serves a comparison. */
     public static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final String OUTPUT = "output";
-    private static final Map<Run, Optional<Results>> RESULTS = new HashMap<>();
+    private static final Map<Run, Optional<Results>> RESULTS = PerBuild.map();
 
     private PlainJvm() {
     }

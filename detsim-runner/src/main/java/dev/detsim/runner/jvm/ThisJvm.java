@@ -1,15 +1,12 @@
 package dev.detsim.runner.jvm;
 
-import java.io.IOException;
+import dev.detsim.runner.launch.TestClassPath;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.CodeSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.jar.Attributes;
-import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
 /**
@@ -39,20 +36,7 @@ record ThisJvm(Path java, List<String> arguments, List<String> classPath, Proper
 
     /** The class path without the jars that tools write for one start and then delete: they have nothing but a manifest that names others. */
     List<String> lastingClassPath() {
-        return classPath.stream().flatMap(ThisJvm::lasting).distinct().toList();
-    }
-
-    private static Stream<String> lasting(String entry) {
-        try (var jar = Files.isRegularFile(Path.of(entry)) ? new JarFile(entry) : null) {
-            var manifest = jar == null ? null : jar.getManifest();
-            var others = manifest == null ? null : manifest.getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
-            return others == null || jar.stream().anyMatch(one -> !one.getName().startsWith("META-INF/"))
-                    ? Stream.of(entry)
-                    : Stream.of(others.strip().split("\\s+"))
-                            .map(other -> Path.of(Path.of(entry).toUri().resolve(other)).toString());
-        } catch (IOException noJar) {
-            return Stream.of(entry);
-        }
+        return classPath.stream().flatMap(TestClassPath::lasting).distinct().toList();
     }
 
     /** The file or folder that a class comes from. */

@@ -34,6 +34,11 @@ public final class BuildMemory {
         }
     }
 
+    /** Forgets the texts that are no files. */
+    static synchronized void clear() {
+        TEXTS.clear();
+    }
+
     /** Replaces a text atomically, also among parallel JVMs, and returns the new text. */
     static synchronized String update(String key, UnaryOperator<String> change) {
         return file(key).map(file -> update(file, change))
@@ -43,7 +48,7 @@ public final class BuildMemory {
     /** The name depends on Gradle's process too, in case the directory is a leftover that Gradle no longer empties. */
     private static Optional<Path> file(String key) {
         return GradleWorker.results().map(directory -> {
-            var owned = ProcessHandle.current().parent().map(ProcessHandle::pid).orElse(0L) + " " + key;
+            var owned = TestJvm.parent().map(ProcessHandle::pid).orElse(0L) + " " + key;
             return directory.resolve("detsim-" + UUID.nameUUIDFromBytes(owned.getBytes(StandardCharsets.UTF_8)));
         });
     }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,13 +21,21 @@ import java.util.stream.Stream;
  * Starts a JVM that has the agent, and otherwise the arguments and the class path of this one. The child reads requests from its standard
  * input, and exits when that is closed, even if this JVM was killed.
  *
- * @param command the launcher and its arguments
+ * @param untuned the launcher and its arguments, up to the main class
+ * @param tuning  further options, which change only the speed of a run
  */
-record ChildJvm(List<String> command) {
+record ChildJvm(List<String> untuned, List<String> tuning) {
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
     /** Arguments that belong to one JDK build, or that JDK 25 rejects. */
     private static final Pattern OF_THIS_JDK = Pattern.compile(
             "-XX:(SharedArchiveFile|AOTCache)=.*|-Djava\\.security\\.manager.*|--illegal-access.*|-Djdk\\.module\\.main.*");
+    /**
+     * Arguments with which a JVM serves only one build. An agent may write at exit or keep classes in any state, unless it only offers its
+     * instrumentation to Mockito. The others load the project's classes in ways that a daemon cannot undo.
+     */
+    private static final Pattern OF_ONE_BUILD = Pattern.compile(
+            "-javaagent:(?![^=]*(detsim-agent|mockito-core|byte-buddy-agent)[^=/]*\\.jar).*|-agent(lib|path):.*|-Xrun.*"
+                    + "|--(module-path|patch-module|upgrade-module-path).*|-Xbootclasspath.*|-Djava\\.system\\.class\\.loader=.*");
     /** The test JVM of a build tool can outlive a build that was killed, and the child must not. */
     private static final Optional<ProcessHandle> BUILD = build();
 
@@ -42,7 +51,7 @@ record ChildJvm(List<String> command) {
     }
 
     /** Describes a child on the JDK in {@code home}, for tests such as {@code test}. */
-    static ChildJvm like(Path home, Class<?> test, boolean isShort, boolean isCheaperWithC1) throws IOException {
+    static ChildJvm like(Path home, Class<?> test) throws IOException {
         var command = new ArrayList<>(List.of(JdkFinder.launcher(home).toString(), "-XX:+IgnoreUnrecognizedVMOptions"));
         if (hasOldByteBuddy(test.getClassLoader())) {
             command.add("-Dnet.bytebuddy.experimental=true");
@@ -53,16 +62,28 @@ record ChildJvm(List<String> command) {
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream().filter(JvmArguments::isInherited)
                 .filter(argument -> !OF_THIS_JDK.matcher(argument).matches()).map(Jacoco::withExclusions)
                 .forEach(command::add);
-        command.addAll(JvmTuning.options(String.join(" ", command),
-                isShort, isCheaperWithC1));
         if (!DetsimAgent.isOnCommandLine()) {
             command.add("-javaagent:" + agent());
         }
         command.add("-cp");
         command.add(
                 TestClassPath.of(test).stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
-        command.addAll(JvmArguments.mainClass(HostMain.class));
-        return new ChildJvm(command);
+        return new ChildJvm(command, List.of());
+    }
+
+    /** Returns a copy with a collector and a compiler for its work, and perhaps with the race detector's instrumentation. */
+    ChildJvm tuned(boolean isShort, boolean isCheaperWithC1, boolean seesRaces) {
+        var options = new ArrayList<>(JvmTuning.options(String.join(" ", untuned.subList(0, untuned.size() - 1)), isShort,
+                isCheaperWithC1));
+        if (seesRaces) {
+            options.add("-D" + JvmTuning.SEES_RACES + "=true");
+        }
+        return new ChildJvm(untuned, options);
+    }
+
+    /** Returns whether its arguments allow it to be a daemon. */
+    boolean canOutliveBuild() {
+        return untuned.stream().noneMatch(OF_ONE_BUILD.asMatchPredicate()) && !HostMain.class.getModule().isNamed();
     }
 
     /** Returns whether the project's Byte Buddy, which Mockito uses, refuses JDK 25 by default. */
@@ -86,46 +107,72 @@ record ChildJvm(List<String> command) {
     }
 
     /** Starts the child, which lives until this JVM or its build ends. */
-    @SuppressWarnings("FutureReturnValueIgnored")
-    Connection start(boolean wantsSpare, String workFile) throws IOException {
-        if (BUILD.filter(build -> !build.isAlive()).isPresent()) {
-            throw new IllegalStateException("the build that started these tests has ended");
-        }
-        var arguments = Files.createTempFile("detsim", ".args");
-        // The child deletes the file, unless it does not start.
-        Files.write(arguments, NativeEncoding.encode(JvmArguments.file(command.subList(1, command.size()))));
-        var builder =
-                new ProcessBuilder(command.get(0), "@" + arguments, arguments.toString(), String.valueOf(wantsSpare),
-                        workFile)
-                        .redirectErrorStream(true);
-        builder.environment().keySet().removeAll(JvmArguments.VARIABLES);
-        MemoryLimit.checkBeforeLaunch();
-        var process = builder.start();
+    Connection start(String workFile) throws IOException {
+        var main = new ArrayList<>(JvmArguments.mainClass(HostMain.class));
+        main.add(workFile);
+        var process = launch(untuned, main, UnaryOperator.identity());
         var printed = new LastLines();
         var responses = FramedStreams.reader(process.getInputStream(), line -> {
             printed.add(line);
             System.err.println(line);
         });
-        var connection = new Connection(responses, process.getOutputStream(), () -> {
-            process.waitFor(EXIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-            Files.deleteIfExists(arguments);
-            return "the child JVM that runs simulations [%s] exited with status %d%s".formatted(command.get(0),
-                    process.destroyForcibly().waitFor(), printed);
-        });
-        BUILD.ifPresent(build -> build.onExit().thenRun(connection::close));
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(process, connection), "detsim-child-exit"));
+        var connection = new Connection(responses, process.getOutputStream(),
+                () -> describeEnd("the child JVM that runs simulations [" + untuned.get(0) + "]", Optional.of(process))
+                        + printed);
+        endWithBuild(connection, Optional.of(process));
         return connection;
     }
 
+    /** Starts a JVM with this tuning. Its main class gets the name of its argument file as a last argument, and must delete that file. */
+    Process launch(List<String> command, List<String> main, UnaryOperator<ProcessBuilder> streams) throws IOException {
+        if (BUILD.filter(build -> !build.isAlive()).isPresent()) {
+            throw new IllegalStateException("the build that started these tests has ended");
+        }
+        var file = Files.createTempFile("detsim", ".args");
+        try {
+            Files.write(file, NativeEncoding.encode(JvmArguments
+                    .file(Stream.concat(tuning.stream(), command.stream().skip(1)).toList())));
+            var builder = new ProcessBuilder(new ArrayList<>(List.of(command.get(0), "@" + file)));
+            builder.command().addAll(main);
+            builder.command().add(file.toString());
+            builder.environment().keySet().removeAll(JvmArguments.VARIABLES);
+            MemoryLimit.checkBeforeLaunch();
+            var process = streams.apply(builder.redirectErrorStream(true)).start();
+            file.toFile().deleteOnExit(); // In case the JVM does not start.
+            return process;
+        } catch (IOException e) {
+            Files.deleteIfExists(file);
+            throw e;
+        }
+    }
+
+    /** Says how a JVM has ended. Only the JVM that has started it knows its status. */
+    static String describeEnd(String name, Optional<Process> process) throws InterruptedException {
+        if (process.isEmpty()) {
+            return name + " has exited";
+        }
+        process.get().waitFor(EXIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        return name + " exited with status " + process.get().destroyForcibly().waitFor();
+    }
+
+    /** Closes a connection when this JVM or its build ends, and then ends the process, if one is given. */
+    @SuppressWarnings("FutureReturnValueIgnored")
+    static void endWithBuild(Connection connection, Optional<Process> process) {
+        BUILD.ifPresent(build -> build.onExit().thenRun(connection::close));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(process, connection), "detsim-child-exit"));
+    }
+
     /** Gives the child time for its shutdown hooks, which save the agent's cache and coverage data. */
-    private static void stop(Process process, Connection connection) {
+    private static void stop(Optional<Process> process, Connection connection) {
         try {
             connection.closeAndDrain(EXIT_TIMEOUT);
-            process.waitFor(EXIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            if (process.isPresent()) {
+                process.get().waitFor(EXIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            process.destroyForcibly();
+            process.ifPresent(Process::destroyForcibly);
         }
     }
 }

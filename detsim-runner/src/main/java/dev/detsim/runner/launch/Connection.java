@@ -21,12 +21,14 @@ final class Connection {
     private final BlockingQueue<HostMessage> received = new ArrayBlockingQueue<>(BACKLOG);
     private final OutputStream requests;
     private final Callable<String> causeOfEnd;
-    private final Thread reader;
+    private volatile boolean isOpen = true;
+    private volatile Runnable whileWaiting = () -> {
+    };
 
     Connection(InputStream responses, OutputStream requests, Callable<String> causeOfEnd) {
         this.requests = requests;
         this.causeOfEnd = causeOfEnd;
-        reader = new Thread(() -> read(new BufferedInputStream(responses)), "detsim-host-responses");
+        var reader = new Thread(() -> read(new BufferedInputStream(responses)), "detsim-host-responses");
         reader.setDaemon(true);
         reader.start();
     }
@@ -38,11 +40,25 @@ final class Connection {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } finally {
+            isOpen = false;
+            received.offer(new HostMessage.Cancel()); // Wakes up a caller.
         }
     }
 
     boolean isOpen() {
-        return reader.isAlive();
+        return isOpen;
+    }
+
+    /** Sets what a caller does whenever it has waited for a message. */
+    void whileWaiting(Runnable action) {
+        whileWaiting = action;
+    }
+
+    /** Sends a request, and returns whether the host has answered it in time. */
+    boolean isAnswered(HostMessage request, Duration timeout) throws InterruptedException {
+        send(request);
+        return received.poll(timeout.toMillis(), TimeUnit.MILLISECONDS) instanceof HostMessage.Done;
     }
 
     /**
@@ -83,6 +99,7 @@ final class Connection {
 
     private @Nullable HostMessage receive() throws InterruptedException {
         var message = received.poll(POLL.toMillis(), TimeUnit.MILLISECONDS);
+        whileWaiting.run();
         if (message instanceof HostMessage.Output output) {
             (output.isError() ? System.err : System.out).print(output.text());
             if (output.isError() && output.text().startsWith("detsim: warning: ")) {

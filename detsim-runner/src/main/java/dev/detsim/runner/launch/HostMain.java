@@ -10,42 +10,52 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
-/** The main class of a {@link ChildJvm}. */
+/** The main class of a {@link ChildJvm} that serves one build. A daemon takes the same steps for each of its builds. */
 public final class HostMain {
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
-    private static final AtomicBoolean WANTS_SPARE = new AtomicBoolean();
+    private static final PrintStream STANDARD_ERROR = System.err;
+    private static volatile @Nullable HostServer current;
 
     private HostMain() {
     }
 
-    /** Deletes the argument file {@code arguments[0]}, serves the parent JVM, and exits with it. {@code arguments[1]} asks for a spare JVM, and
-     * {@code arguments[2]} is the file of a {@link WorkLength}. */
+    /** Serves the parent JVM, and exits with it. Takes the file of a {@link WorkLength}, and the JVM's argument file. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         var server = new HostServer(System.in, FramedStreams.writer(new FileOutputStream(FileDescriptor.out)));
-        Files.delete(Path.of(arguments[0]));
-        WANTS_SPARE.set(Boolean.parseBoolean(arguments[1]));
-        WorkLength.recordAtExit(arguments[2]);
-        var standardError = System.err;
-        System.setIn(InputStream.nullInputStream());
-        System.setOut(new PrintStream(new Relay(server, false), true, StandardCharsets.UTF_8));
-        System.setErr(new PrintStream(new Relay(server, true), true, StandardCharsets.UTF_8));
-        try {
-            server.run();
-        } catch (RuntimeException | Error e) {
-            standardError.println(e); // The parent quotes the last lines of this stream.
-            exit(1);
-        }
+        begin(arguments);
+        WorkLength.recordAtExit(arguments[0]);
+        serve(server);
         exit(0);
     }
 
-    /** Returns true once if this is a child JVM whose parent expects that it will soon need another JVM. */
-    public static boolean takeRequestForSpare() {
-        return WANTS_SPARE.getAndSet(false);
+    /** Deletes the argument file, which is the last of the arguments, and redirects the standard streams. */
+    public static void begin(String[] arguments) throws IOException {
+        Files.delete(Path.of(arguments[arguments.length - 1]));
+        System.setIn(InputStream.nullInputStream());
+        System.setOut(new PrintStream(new Relay(false), true, StandardCharsets.UTF_8));
+        System.setErr(new PrintStream(new Relay(true), true, StandardCharsets.UTF_8));
     }
 
-    private static void exit(int status) throws InterruptedException {
+    /** Runs a server until its requests end. It gets this JVM's output until {@link #disconnect}. */
+    public static void serve(HostServer server) throws InterruptedException {
+        current = server;
+        try {
+            server.run();
+        } catch (RuntimeException | Error e) {
+            STANDARD_ERROR.println(e); // The parent quotes the last lines of this stream.
+            exit(1);
+        }
+    }
+
+    /** Discards further output. */
+    public static void disconnect() {
+        current = null;
+    }
+
+    /** Ends this JVM, even if a shutdown hook hangs. */
+    public static void exit(int status) throws InterruptedException {
         new Thread(() -> System.exit(status), "detsim-exit").start();
         Thread.sleep(SHUTDOWN_TIMEOUT.toMillis());
         Runtime.getRuntime().halt(status);
@@ -53,17 +63,18 @@ public final class HostMain {
 
     /** Sends output to the parent whenever it ends in an ASCII character, so that no character is split. */
     private static final class Relay extends ByteArrayOutputStream {
-        private final HostServer server;
         private final boolean isError;
 
-        Relay(HostServer server, boolean isError) {
-            this.server = server;
+        Relay(boolean isError) {
             this.isError = isError;
         }
 
         @Override
         public synchronized void flush() {
-            if (count > 0 && buf[count - 1] >= 0) {
+            var server = current;
+            if (server == null) {
+                reset();
+            } else if (count > 0 && buf[count - 1] >= 0) {
                 server.send(new HostMessage.Output(isError, toString(StandardCharsets.UTF_8)));
                 reset();
             }

@@ -16,7 +16,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A message between a {@link RemoteHost} and its {@link HostServer}. Each request except {@link Cancel} gets one {@link Done}. */
-sealed interface HostMessage extends Serializable {
+public sealed interface HostMessage extends Serializable {
+    /**
+     * The first message of a build to a daemon. The daemon answers only if it can serve the build.
+     *
+     * @param pid the process ID of the test JVM
+     */
+    record Hello(DaemonKey key, Map<String, String> properties, Map<String, String> environment,
+            long pid) implements HostMessage {
+    }
+
     /** Starts a test run. */
     record Open(String hostClass, Map<String, String> parameters,
             Map<String, String> properties) implements HostMessage {

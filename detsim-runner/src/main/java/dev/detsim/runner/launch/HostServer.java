@@ -6,8 +6,10 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the requests of a {@link RemoteHost} until their stream ends. It is public only so that another class loader can create it. */
@@ -21,12 +23,28 @@ public final class HostServer implements Runnable {
         return thread;
     });
     private volatile boolean isCanceled;
-    private @Nullable TestHost host;
+    private volatile @Nullable TestHost host;
+    private final AtomicInteger unanswered = new AtomicInteger();
 
     /** Creates a server that has not started. */
     public HostServer(InputStream requests, OutputStream responses) {
         this.requests = new BufferedInputStream(requests);
         this.responses = responses;
+    }
+
+    /** Returns the first message of a daemon's build; empty if that build has ended. */
+    public Optional<HostMessage.Hello> awaitHello() {
+        return HostMessage.readFrom(requests).map(HostMessage.Hello.class::cast);
+    }
+
+    /** Answers that message. */
+    public void accept() {
+        send(new HostMessage.Done(List.of(), List.of(), null));
+    }
+
+    /** Returns whether each request has been answered, and each test run has ended. */
+    public boolean isIdle() {
+        return unanswered.get() == 0 && host == null;
     }
 
     @Override
@@ -35,9 +53,11 @@ public final class HostServer implements Runnable {
             var request = next.get();
             isCanceled = request instanceof HostMessage.Cancel;
             if (!isCanceled) {
+                unanswered.incrementAndGet();
                 worker.execute(() -> send(answer(request)));
             }
         }
+        worker.shutdown();
     }
 
     private HostMessage.Done answer(HostMessage request) {
@@ -48,6 +68,7 @@ public final class HostServer implements Runnable {
         } finally {
             System.out.flush();
             System.err.flush();
+            unanswered.decrementAndGet();
         }
     }
 
@@ -67,7 +88,9 @@ public final class HostServer implements Runnable {
             return new HostMessage.Done(List.of(), Objects.requireNonNull(host).run(run.test(), () -> isCanceled),
                     null);
         } else {
-            Objects.requireNonNull(host).close();
+            var ended = Objects.requireNonNull(host);
+            host = null;
+            ended.close();
         }
         return new HostMessage.Done(List.of(), List.of(), null);
     }

@@ -1,5 +1,6 @@
 package dev.detsim.runner.launch;
 
+import dev.detsim.runner.names.OptionValues;
 import java.io.IOException;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Array;
@@ -23,7 +24,7 @@ public final class JvmTuning {
     private static final int FEW_SEEDS = 20;
     /** A heavy test with so many seeds is only a little slower without that compiler, and a light one much faster. */
     private static final int SMALL_SEEDS = 100;
-    private static final Pattern OPTION = Pattern.compile("(?i)detsim[._](?!jdk$|agent_|version$).*");
+    private static final Pattern OPTION = Pattern.compile("(?i)detsim[._](?!jdk$|daemon$|agent_|version$).*");
     /** Arguments that read further options from a file, which may hold anything. */
     private static final String FILE = "(^|[\\s\"'])@|-XX:(Flags|VMOptionsFile)=";
     private static final Pattern COLLECTOR = Pattern.compile(FILE + "|-XX:[+-]Use\\w*GC\\b|-XX:\\+AggressiveHeap");
@@ -32,6 +33,10 @@ public final class JvmTuning {
     private static final Pattern METASPACE = Pattern.compile(FILE + "|-XX:(Max)?MetaspaceSize=");
     /** By default, the JVM makes a full collection each time that loaded classes have grown by a few megabytes. */
     private static final String ROOMY_METASPACE = "-XX:MetaspaceSize=256m";
+    /** Options that can add any number of runs. */
+    private static final List<String> MORE_WORK = List.of("detsim.budget", "detsim.enumerate", "detsim.prove");
+    /** The system property that gives a JVM the race detector's instrumentation. */
+    public static final String SEES_RACES = "dev.detsim.seesRaces";
     static final String ONLY_C1 = "-XX:TieredStopAtLevel=1";
 
     private JvmTuning() {
@@ -86,24 +91,28 @@ public final class JvmTuning {
                 && simulations.stream().mapToLong(JvmTuning::smallSeeds).sum() <= SMALL_SEEDS;
     }
 
-    /** Returns whether these simulations have so few seeds that even a cluster or a framework ends before the optimizing compiler pays off. */
-    static boolean hasFewSeeds(List<Method> simulations, Stream<String> options) {
-        return options.noneMatch(JvmTuning::isOption) && !simulations.isEmpty()
-                && simulations.stream().mapToLong(JvmTuning::seeds).sum() <= FEW_SEEDS;
+    /** Returns whether the options select one seed or one plan. */
+    static boolean isOneRun(OptionValues options) {
+        return options.get("detsim.seed").isPresent() || options.get("detsim.plan").isPresent();
+    }
+
+    /**
+     * Returns whether these simulations have so few seeds that even a cluster or a framework ends before the optimizing compiler pays off. In
+     * a daemon, that takes longer, because the project's classes are compiled again for each build.
+     */
+    static boolean hasFewSeeds(List<Method> simulations, OptionValues options, boolean isDaemon) {
+        if (isOneRun(options)) {
+            return true;
+        } else if (simulations.isEmpty() || MORE_WORK.stream().anyMatch(name -> options.get(name).isPresent())) {
+            return false;
+        }
+        var each = options.get("detsim.seeds").filter(count -> count.matches("\\d{1,9}")).map(Long::valueOf);
+        return simulations.stream().mapToLong(JvmTuning::seeds)
+                .map(own -> own == Integer.MAX_VALUE ? own : each.orElse(own)).sum() <= (isDaemon ? SMALL_SEEDS : FEW_SEEDS);
     }
 
     static boolean isOption(String name) {
         return OPTION.matcher(name).matches();
-    }
-
-    /** Returns whether {@linkplain #isSmall small} simulations will probably need another JVM, and a processor is free to start it. */
-    static boolean wantsSpare(List<Method> small) throws ReflectiveOperationException {
-        for (var simulation : small) {
-            if (attribute(simulation.getAnnotations()[0], "races").toString().startsWith("notice")) {
-                return Runtime.getRuntime().availableProcessors() > 1;
-            }
-        }
-        return false;
     }
 
     /** Returns the seeds of a simulation that may be small, and else too many. */

@@ -6,11 +6,14 @@ import java.net.JarURLConnection;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.jar.Attributes;
+import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
 /** Finds the class path of tests without JDK internals. Build tools often set {@code java.class.path} to only a part of it. */
@@ -31,7 +34,8 @@ public final class TestClassPath {
                 .forEach(entries::add);
         for (var manifest : Collections.list(test.getClassLoader().getResources("META-INF/MANIFEST.MF"))) {
             if (manifest.openConnection() instanceof JarURLConnection jar) {
-                file(jar.getJarFileURL()).forEach(entries::add);
+                file(jar.getJarFileURL()).filter(path -> !entries.contains(path))
+                        .flatMap(path -> lasting(path.toString())).map(Path::of).forEach(entries::add);
             }
         }
         Stream.of(test, TestClassPath.class).filter(type -> !type.getModule().isNamed()).flatMap(TestClassPath::source)
@@ -44,6 +48,20 @@ public final class TestClassPath {
     public static Stream<Path> source(Class<?> type) {
         return Stream.ofNullable(type.getProtectionDomain().getCodeSource())
                 .flatMap(source -> Stream.ofNullable(source.getLocation())).flatMap(TestClassPath::file);
+    }
+
+    /** Returns an entry of a class path, or the entries that it names if it is a jar with only a manifest, which a tool writes for one start. */
+    public static Stream<String> lasting(String entry) {
+        try (var jar = Files.isRegularFile(Path.of(entry)) ? new JarFile(entry) : null) {
+            var manifest = jar == null ? null : jar.getManifest();
+            var others = manifest == null ? null : manifest.getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
+            return others == null || jar.stream().anyMatch(one -> !one.getName().startsWith("META-INF/"))
+                    ? Stream.of(entry)
+                    : Stream.of(others.strip().split("\\s+"))
+                            .map(other -> Path.of(Path.of(entry).toUri().resolve(other)).toString());
+        } catch (IOException noJar) {
+            return Stream.of(entry);
+        }
     }
 
     private static List<Path> paths(String property) {

@@ -3,6 +3,7 @@ package dev.detsim.runner.launch;
 import dev.detsim.agent.ClassFileReader;
 import dev.detsim.agent.DetsimAgent;
 import dev.detsim.agent.JdkVersion;
+import dev.detsim.runner.names.OptionValues;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -67,12 +69,20 @@ public final class TestHosts {
         boolean isShort = isSmall || JvmTuning.isShort(name -> System.getProperty(name, ""));
         var work = WorkLength.of(System.getProperty("user.dir") + selected.stream()
                 .map(method -> method + Arrays.toString(method.getAnnotations())).sorted().toList(), options);
-        var child = ChildJvm.like(jdk, test, isShort, work.flatMap(WorkLength::isCheaperWithC1)
-                .orElse(isShort || JvmTuning.hasFewSeeds(selected, options.keySet().stream())));
-        return open(child.command(),
-                () -> child.start(isSmall && JvmTuning.wantsSpare(selected), work.map(WorkLength::file).orElse("")),
-                hostClass,
-                parameters);
+        var values = new OptionValues(List.of(parameters, OptionValues.texts(System.getProperties()), System.getenv()));
+        boolean isLocal = Daemons.areOn(values);
+        boolean isQuick = work.flatMap(WorkLength::isCheaperWithC1)
+                .orElse(isShort || JvmTuning.hasFewSeeds(selected, values, isLocal));
+        // The fewer tunings daemons have, the more builds can share one.
+        var child = ChildJvm.like(jdk, test).tuned(isLocal ? isQuick : isShort, isQuick,
+                isQuick && values.get("detsim.races").filter("off"::equalsIgnoreCase).isEmpty());
+        String workFile = work.map(WorkLength::file).orElse("");
+        return open(Stream.concat(child.untuned().stream(), child.tuning().stream()).toList(), () -> {
+            var daemons = Daemons.inPlaceOf(child, values, JvmArguments.inheritedProperties(System.getProperties()));
+            var daemon = daemons.isEmpty() ? Optional.<Connection>empty()
+                    : daemons.get().connect(JvmTuning.isOneRun(values), workFile);
+            return daemon.isPresent() ? daemon.get() : child.start(workFile);
+        }, hostClass, parameters);
     }
 
     private static TestHost open(List<String> description, Callable<Connection> start, String hostClass,

@@ -79,12 +79,16 @@ public final class WorkLength {
     /** Makes this JVM record its work in a file when it exits, unless the name is empty. Only the first call counts. */
     public static void recordAtExit(String file) {
         if (!file.isEmpty() && !IS_RECORDING.getAndSet(true)) {
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> ProcessHandle.current().info().totalCpuDuration()
-                    .ifPresent(own -> new WorkLength(Path.of(file)).record(own.plusNanos(CHILD_NANOS.get()),
-                            ManagementFactory.getRuntimeMXBean().getInputArguments().contains(JvmTuning.ONLY_C1),
-                            ManagementFactory.getClassLoadingMXBean().getLoadedClassCount())),
-                    "detsim-work-length"));
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> recordNow(file), "detsim-work-length"));
         }
+    }
+
+    /** Records this JVM's work so far in a file, unless the name is empty. */
+    public static void recordNow(String file) {
+        ProcessHandle.current().info().totalCpuDuration().filter(own -> !file.isEmpty())
+                .ifPresent(own -> new WorkLength(Path.of(file)).record(own.plusNanos(CHILD_NANOS.get()),
+                        ManagementFactory.getRuntimeMXBean().getInputArguments().contains(JvmTuning.ONLY_C1),
+                        ManagementFactory.getClassLoadingMXBean().getLoadedClassCount()));
     }
 
     /** Adds the CPU time of a JVM that this one has started. It inherits the choice of the compiler. */

@@ -21,7 +21,7 @@ public final class NameCheck {
     public static final List<String> KEYS = Stream
             .of("""
                     all hunt strict perMethod after baseline allowUnsimulated skip seed sample seeds budget base timeLimit date \
-                    processors delays faultRate enumerate main races symptoms watchdog parallel forks jdk shards shard results \
+                    processors delays faultRate enumerate main races symptoms watchdog parallel forks jdk daemon shards shard results \
                     check explain failures progress counters events watch stopAt plan planTo corpus disksTo stepsTo output \
                     outputTo hashes report prove command fingerprint"""
                     .split(" "))

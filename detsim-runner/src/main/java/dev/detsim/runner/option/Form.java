@@ -46,6 +46,8 @@ public enum Form {
     DATE("now or " + StartDate.EXPECTED, "2028-02-29", text -> text.equals("now") || StartDate.parse(text).isPresent()),
     /** Yes or no. */
     FLAG("true or false", "true", List.of("true", "false")::contains),
+    /** Whether a daemon is used. */
+    DAEMON("true, false or stop", "stop", List.of("true", "false", "stop")::contains),
     /** How what nodes print is shown. */
     OUTPUT("plain or prefixed", "prefixed", List.of("plain", "prefixed")::contains),
     /** How often delays are injected. */

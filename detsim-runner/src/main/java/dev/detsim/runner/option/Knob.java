@@ -87,6 +87,9 @@ public enum Knob {
     /** The JDK of the child JVM. The launcher reads this option before there are settings. */
     JDK("detsim.jdk", Form.TEXT, "found automatically", false,
             "Home directory of the JDK that runs @Simulation tests"),
+    /** Whether that JVM serves later builds. The launcher reads this option too. */
+    DAEMON("detsim.daemon", Form.DAEMON, "true, except in CI", false,
+            "Keeps the JVM that runs simulations for later builds; stop ends those that are waiting"),
     /** How many jobs share the seeds. */
     SHARDS("detsim.shards", Form.COUNT, "none", false,
             "Number of jobs (shards) that share the seeds of each test"),

@@ -1,5 +1,6 @@
 package dev.detsim.runner.plan;
 
+import dev.detsim.runner.launch.TestJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,8 @@ public record Build(Optional<Instant> start) {
     /** The one around this JVM. */
     public static Build around() {
         return new Build(Stream.iterate(Optional.of(ProcessHandle.current()), Optional::isPresent,
-                process -> process.flatMap(ProcessHandle::parent)).flatMap(Optional::stream).map(ProcessHandle::info)
+                process -> process.flatMap(
+                        one -> one.equals(ProcessHandle.current()) ? TestJvm.parent() : one.parent())).flatMap(Optional::stream).map(ProcessHandle::info)
                 .filter(info -> info.arguments().map(List::of).orElse(List.of()).contains(MAVEN))
                 .flatMap(info -> info.startInstant().stream()).findFirst());
     }

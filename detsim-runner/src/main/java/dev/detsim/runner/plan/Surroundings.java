@@ -8,9 +8,8 @@ import dev.detsim.runner.jvm.ReplayOrder;
 import dev.detsim.runner.jvm.ReplayScripts;
 import dev.detsim.runner.jvm.Replays;
 import dev.detsim.runner.jvm.SeedProcesses;
-import dev.detsim.runner.jvm.SpareJvm;
 import dev.detsim.runner.launch.BuildStart;
-import dev.detsim.runner.launch.HostMain;
+import dev.detsim.runner.launch.ContinuousIntegration;
 import dev.detsim.runner.option.KnobSource;
 import dev.detsim.runner.option.Knobs;
 import dev.detsim.runner.option.Settings;
@@ -72,6 +71,16 @@ public record Surroundings(SeedRunner runner, SeedProcesses jvms, RealClocks clo
                 && (ReplayOrder.isReplayJvm() || ONE.matcher(system.getProperty("test", "")).matches());
     }
 
+    /** Returns whether this is a real build outside of CI, in which a developer waits for the result. */
+    public boolean isLocal() {
+        return runner == REAL && !ContinuousIntegration.isOn(environment);
+    }
+
+    /** Returns whether runs in this JVM can detect data races. */
+    public boolean seesRaces() {
+        return runner == REAL && Worlds.seesRaces();
+    }
+
     /** What started this JVM. */
     public LaunchTool tool() {
         return LaunchTool.of(system, environment);
@@ -108,9 +117,6 @@ public record Surroundings(SeedRunner runner, SeedProcesses jvms, RealClocks clo
         var system = System.getProperties();
         Secrets.learnAll(system);
         var jvms = new ChildProcesses(system, new ChildProcesses.Printed(System.out::println, System.err::println));
-        if (HostMain.takeRequestForSpare()) {
-            SpareJvm.start(jvms);
-        }
         return new Surroundings(REAL, sharedJvms.orElse(jvms), RealClocks.real(),
                 new Console(MaskedOutput.to(System.out), MaskedOutput.to(System.err)),
                 System.getenv(),

@@ -95,6 +95,11 @@ public record Trial(Subject subject, SimBody body, SweepPlan plan, RaceRules rac
         return !fresh().equals(Conditions.SAME);
     }
 
+    /** Returns whether the race detector can run in this JVM. With {@code detsim.forks}, no seed may. */
+    public boolean detectsRacesHere() {
+        return around.seesRaces() && !needsOtherJvm() && settings.execution().forks().isEmpty();
+    }
+
     /** Returns the conditions of a fresh JVM in which its runs are the same. */
     public Conditions fresh() {
         return withPlanOptions(Conditions.SAME);
@@ -105,7 +110,7 @@ public record Trial(Subject subject, SimBody body, SweepPlan plan, RaceRules rac
         var planned = plan.each().plan().settings();
         var assertions = AssertionStatus.of(subject.type().getClassLoader()).toString();
         var properties = new TreeMap<>(JvmOptions.missingProperties(planned, System.getProperties()));
-        if (plan.each().races().canFailARun()) {
+        if (plan.each().races().canFailARun() && !around.seesRaces()) {
             properties.put(Conditions.SEES_RACES_PROPERTY, "true");
         }
         return conditions.with(new Conditions.Overrides(properties,

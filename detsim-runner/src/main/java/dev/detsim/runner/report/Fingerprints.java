@@ -1,6 +1,7 @@
 package dev.detsim.runner.report;
 
 import dev.detsim.EnvironmentPart;
+import dev.detsim.core.build.PerBuild;
 import dev.detsim.core.run.Worlds;
 import dev.detsim.runner.jvm.AssertionStatus;
 import dev.detsim.runner.jvm.Loaders;
@@ -14,15 +15,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.ServiceLoader;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Takes the fingerprint of this JVM and of the classes that are built in directories of its class path. */
 public final class Fingerprints {
     /** Of the classes as they were when this JVM was first asked: those that it has loaded. */
-    private static final Map<List<Path>, String> DIGESTS = new ConcurrentHashMap<>();
-    private static final Map<List<Path>, String> OTHER_FILES = new ConcurrentHashMap<>();
+    private static final Map<List<Path>, String> DIGESTS = PerBuild.map();
+    private static final Map<List<Path>, String> OTHER_FILES = PerBuild.map();
 
     private Fingerprints() {
     }

@@ -1,6 +1,7 @@
 package dev.detsim.runner.report;
 
 import dev.detsim.RunResult;
+import dev.detsim.core.build.PerBuild;
 import dev.detsim.runner.sweep.Listener;
 import dev.detsim.runner.sweep.Tally;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * tests in several JVMs, also at the same time: each replaces what earlier ones have left of its own tests, and nothing else.
  */
 public final class HashFile implements Listener {
-    private static final Set<String> MADE_ANEW = ConcurrentHashMap.newKeySet();
+    private static final Set<String> MADE_ANEW = PerBuild.set();
     private static final Pattern LINE = Pattern.compile("detsim: (.+): seed -?\\d+ (passed|failed): .*");
     private final Path file;
     private final String test;

@@ -1,5 +1,6 @@
 package dev.detsim.runner.report;
 
+import dev.detsim.core.build.PerBuild;
 import dev.detsim.core.plan.EditedText;
 import dev.detsim.runner.json.Json;
 import dev.detsim.runner.report.TestReport.Verdict;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
@@ -32,7 +32,7 @@ public final class ReportFile {
     static final int VERSION = 2;
     private static final String UNFINISHED = "unfinished";
     /** The tests of which this JVM has written something, and where. */
-    private static final Set<String> OWN = ConcurrentHashMap.newKeySet();
+    private static final Set<String> OWN = PerBuild.set();
 
     private final Path file;
     private final Optional<Instant> start;

@@ -27,7 +27,7 @@ import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import org.opentest4j.AssertionFailedError;
 
-/** Repeats some seeds in a JVM that detects data races. If races fail the test, it also fails when the detector cannot run. */
+/** Repeats some seeds with the race detector, in another JVM unless this one has its instrumentation. If races fail the test, it also fails when the detector cannot run. */
 public final class DataRaceSearch implements Search {
     /** The CPU time of a seed from which the optimizing compiler pays off. */
     private static final Duration LONG_SEED = Duration.ofSeconds(30);
@@ -72,15 +72,16 @@ public final class DataRaceSearch implements Search {
     public Coverage run(Runs runs) {
         var sweep = seeds.swept().orElseThrow();
         var time = runs.context().time();
+        boolean isHere = runs.trial().detectsRacesHere();
         // A data race needs two threads.
         if (!isRequested && (!time.variety().isConcurrent() || runs.isOver())) {
             return runs.coverage();
-        } else if (!isRequested && (!time.allowsNewJvm(time.limits().overrun().get())
+        } else if (!isRequested && ((!isHere && !time.allowsNewJvm(time.limits().overrun().get()))
                 || runs.deadline().remaining().compareTo(time.first().warmTime()) < 0)) {
             return new Coverage(check(), StopReason.OUT_OF_TIME, 0, Optional.empty());
         }
         try {
-            return runs.trial().subject().whyNotForkable().or(() -> search(runs, sweep))
+            return runs.trial().subject().whyNotForkable().filter(_ -> !isHere).or(() -> search(runs, sweep))
                     .map(why -> didNotRun(why, runs))
                     .orElseGet(runs::coverage);
         } catch (RuntimeException e) {
@@ -114,7 +115,8 @@ public final class DataRaceSearch implements Search {
         long nanosPerSeed = sweep.result().cost().cpuNanos() / Math.max(1, sweep.result().tally().seeds());
         SeedProcess started;
         try {
-            started = runs.jvm(nanosPerSeed < LONG_SEED.toNanos() ? Conditions.SEES_RACES_SOON : Conditions.SEES_RACES);
+            started = trial.detectsRacesHere() ? new ThisProcess(trial)
+                    : runs.jvm(nanosPerSeed < LONG_SEED.toNanos() ? Conditions.SEES_RACES_SOON : Conditions.SEES_RACES);
         } catch (IllegalStateException | UncheckedIOException noJvm) {
             return Optional.of(String.valueOf(noJvm.getMessage()));
         }

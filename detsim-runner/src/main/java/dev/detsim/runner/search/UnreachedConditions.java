@@ -1,5 +1,6 @@
 package dev.detsim.runner.search;
 
+import dev.detsim.core.build.PerBuild;
 import dev.detsim.runner.field.TestConditions;
 import dev.detsim.runner.finding.BaselineEntry;
 import dev.detsim.runner.sweep.Tally;
@@ -9,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  */
 final class UnreachedConditions {
     /** The conditions that each passing test of this JVM has made true. */
-    private static final Map<String, Set<String>> MET = new ConcurrentHashMap<>();
+    private static final Map<String, Set<String>> MET = PerBuild.map();
 
     private UnreachedConditions() {
     }

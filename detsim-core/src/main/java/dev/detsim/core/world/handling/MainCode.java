@@ -3,6 +3,7 @@ package dev.detsim.core.world.handling;
 import static java.util.Objects.requireNonNull;
 
 import dev.detsim.agent.ClassFileReader;
+import dev.detsim.core.build.PerBuild;
 import dev.detsim.core.plan.MainNames;
 import dev.detsim.core.trace.Location;
 import dev.detsim.core.vm.OwnCode;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +31,7 @@ final class MainCode {
             Pattern.compile("(\\$\\$(SpringCGLIB|EnhancerBySpringCGLIB).*|_Subclass)$");
     private static final List<String> REACTIVE = List.of("reactor.core.", "io.smallrye.mutiny.", "io.reactivex.");
     /** Each frame as its source has it; empty if it is hidden. All cases of a search have the same frames. It is never iterated. */
-    private static final Map<StackTraceElement, Optional<StackTraceElement>> SHOWN = new ConcurrentHashMap<>();
+    private static final Map<StackTraceElement, Optional<StackTraceElement>> SHOWN = PerBuild.map();
 
     private final Threads threads;
     private final MainNames names;

@@ -1,0 +1,75 @@
+package dev.detsim.core.run;
+
+import dev.detsim.core.build.PerBuild;
+import dev.detsim.core.secret.Secrets;
+import java.io.File;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The life of the project's classes during one build, in a JVM that may serve further builds. No simulation may run when it opens or closes. */
+public final class ProjectScope {
+    private final Set<String> packages;
+
+    private ProjectScope(Set<String> packages) {
+        this.packages = packages;
+    }
+
+    /** Returns whether the classes of a package can be loaded anew. */
+    public static boolean canReload(String packageName) {
+        return DetsimProject.agent instanceof DetsimProject.Agent agent && agent.canReload(packageName);
+    }
+
+    /** Makes the classes of these packages load anew. None of them may have been loaded outside of a scope. */
+    public static ProjectScope open(Set<String> packages) {
+        Secrets.learnAll(System.getenv());
+        agent().begin(packages);
+        try {
+            DetsimProject.begin(name -> packages.contains(name.substring(0, Math.max(0, name.lastIndexOf('.')))));
+        } catch (Throwable e) {
+            throw new IllegalStateException("this JDK cannot create a class loader for the project", e);
+        }
+        return new ProjectScope(packages);
+    }
+
+    /** Notes that the running build has left something that a later one could see. */
+    public static void retire(String reason) {
+        DetsimProject.retire(reason);
+    }
+
+    private static DetsimProject.Agent agent() {
+        return Objects.requireNonNull(DetsimProject.agent);
+    }
+
+    /** Returns what the running build has left so far that a later one could see. */
+    public static Optional<String> obstacle() {
+        return Optional.ofNullable(DetsimProject.obstacle())
+                .or(() -> Optional.ofNullable(DetsimStartup.failure).map(_ -> "a class could not be rewritten"))
+                .or(ProjectScope::nativeLibrary);
+    }
+
+    private static Optional<String> nativeLibrary() {
+        String jdk = System.getProperty("java.home") + File.separator;
+        return Stream.of(DetsimProject.nativeLibraries()).map(String::valueOf)
+                .filter(file -> new File(file).isAbsolute() && !file.startsWith(jdk)).findAny()
+                .map(_ -> "a native library was loaded");
+    }
+
+    /**
+     * Drops the classes and all state of the build, and returns what rules out a further build. A full garbage collection then shows whether
+     * anything still refers to those classes or to their objects, which finds the leaks that no rule has foreseen.
+     */
+    public Optional<String> close() {
+        PerBuild.end();
+        Secrets.forget();
+        agent().end();
+        var loader = DetsimProject.end(packages);
+        System.gc();
+        if (!loader.refersTo(null)) {
+            JvmSetup.clearSoftReferences();
+        }
+        return obstacle().or(() -> Optional.of("a library or the JDK still refers to the project's classes")
+                .filter(_ -> !loader.refersTo(null)));
+    }
+}

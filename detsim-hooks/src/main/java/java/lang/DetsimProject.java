@@ -1,0 +1,107 @@
+package java.lang;
+
+import dev.detsim.hooks.Nullable;
+import java.lang.invoke.MethodHandle;
+import java.lang.ref.WeakReference;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import jdk.internal.loader.URLClassPath;
+import jdk.internal.misc.Unsafe;
+
+/**
+ * Lets a JVM that serves several builds load the project's classes anew for each of them.
+ *
+ * <p>The system class loader keeps its whole class path, and finds every class as usual. Only the last step differs: a class in one of the
+ * project's packages is defined by the build's own loader, which can be unloaded. {@link DetsimProjectHooks} hides that loader, so that a program
+ * sees one class path, as in any other JVM.
+ */
+public final class DetsimProject {
+    static final ClassLoader SYSTEM = ClassLoader.getSystemClassLoader();
+
+    /** Set by the agent. */
+    public static volatile @Nullable Agent agent;
+    /** The loader of the running build; null in a JVM that serves only one. It changes only while no simulation runs. */
+    static @Nullable ClassLoader loader;
+    /** The prototypes of the holders of that loader's classes. */
+    static @Nullable DetsimHolders holders;
+    private static Predicate<String> isOwned = name -> false;
+    private static volatile @Nullable String obstacle;
+
+    private DetsimProject() {
+    }
+
+    /** The agent's part of a build's begin and end. */
+    public interface Agent {
+        /** Returns whether the classes of a package can be loaded anew. Those of detsim itself cannot. */
+        boolean canReload(String packageName);
+
+        /** Starts a build whose own classes are in these packages. */
+        void begin(Set<String> packages);
+
+        /** Forgets the classes of the build. */
+        void end();
+    }
+
+    /** Creates the loader for the classes whose binary names match. */
+    public static void begin(Predicate<String> names) throws Throwable {
+        MethodHandle constructor = DetsimMembers.constructor("jdk.internal.loader.BuiltinClassLoader",
+                "(Ljava/lang/String;Ljdk/internal/loader/BuiltinClassLoader;Ljdk/internal/loader/URLClassPath;)V");
+        // Stack traces and the JVM's messages show the name of a loader, and its address unless it is a built-in one.
+        ClassLoader created = (ClassLoader) constructor.invoke(SYSTEM.getName(), SYSTEM, (URLClassPath) null);
+        isOwned = names;
+        holders = new DetsimHolders(1 << 6);
+        loader = created;
+    }
+
+    /** Drops the build's loader, and all static state outside of simulations. The result is cleared once nothing refers to the build's classes. */
+    public static WeakReference<ClassLoader> end(Set<String> packages) {
+        WeakReference<ClassLoader> ended = new WeakReference<>(loader);
+        loader = null;
+        holders = null;
+        DetsimHolderTable.OUTSIDE.clear();
+        // A package remembers its annotations.
+        ((Map<?, ?>) Unsafe.getUnsafe().getReference(SYSTEM, DetsimMembers.offset("java.lang.ClassLoader", "packages")))
+                .keySet().removeAll(packages);
+        if (SYSTEM.classAssertionStatus != null) {
+            retire("the class loader's assertion status was changed");
+        }
+        return ended;
+    }
+
+    /** Returns the files of the native libraries that this JVM has loaded. */
+    public static Object[] nativeLibraries() {
+        return ((Set<?>) DetsimMembers.value("jdk.internal.loader.NativeLibraries", "loadedLibraryNames")).toArray();
+    }
+
+    /** Notes that the running build has left something that a later one could see. */
+    public static void retire(String reason) {
+        if (obstacle == null) {
+            obstacle = reason;
+        }
+    }
+
+    /** Returns the first reason why this JVM must serve no further build, or null. */
+    public static @Nullable String obstacle() {
+        return obstacle;
+    }
+
+    /** Returns the loader that defines a class in place of {@code requested}. */
+    public static ClassLoader definer(ClassLoader requested, @Nullable String name) {
+        ClassLoader own = loader;
+        if (own == null || requested != SYSTEM || name == null) {
+            return requested;
+        }
+        DetsimMode.enterReal();
+        try {
+            return isOwned.test(name.replace('/', '.')) ? own : requested;
+        } finally {
+            DetsimMode.exitReal();
+        }
+    }
+
+    /** Returns whether the build's loader has defined a class. */
+    static boolean has(Class<?> type) {
+        return loader != null && type.getClassLoader0() == loader;
+    }
+}

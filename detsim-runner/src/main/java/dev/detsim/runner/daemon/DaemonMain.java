@@ -1,0 +1,149 @@
+package dev.detsim.runner.daemon;
+
+import com.sun.management.OperatingSystemMXBean;
+import dev.detsim.core.build.PerBuild;
+import dev.detsim.core.run.ProjectScope;
+import dev.detsim.core.run.RewrittenClasses;
+import dev.detsim.core.run.Worlds;
+import dev.detsim.runner.jvm.Loaders;
+import dev.detsim.runner.launch.DaemonDirectory;
+import dev.detsim.runner.launch.DaemonKey;
+import dev.detsim.runner.launch.Daemons;
+import dev.detsim.runner.launch.HostMain;
+import dev.detsim.runner.launch.HostMessage;
+import dev.detsim.runner.launch.HostServer;
+import dev.detsim.runner.launch.WorkLength;
+import java.io.FileDescriptor;
+import java.io.FileInputStream;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The main class of a daemon. It serves builds until one of them rules out another, or until none comes. */
+public final class DaemonMain {
+    /** The time for which a new daemon waits for the build that has started it. */
+    private static final Duration FIRST_WAIT = Duration.ofSeconds(30);
+    /** All idle daemons together use at most a quarter of the machine's memory. */
+    private static final int MEMORY_DIVISOR = 4 * DaemonDirectory.MOST_IDLE;
+    private static final long PID = ProcessHandle.current().pid();
+
+    private final DaemonDirectory directory;
+    private final String name;
+    private final String workFile;
+    private final ClassPathState classPath;
+    private @Nullable DaemonKey key;
+
+    private DaemonMain(String workFile, DaemonDirectory directory, String name) throws IOException {
+        this.workFile = workFile;
+        this.directory = directory;
+        this.name = name;
+        classPath = new ClassPathState(Loaders.classPath(ClassLoader.getSystemClassLoader()).map(Path::of).toList(),
+                List.of(Path.of(System.getProperty("java.home"), "lib", "modules"), Path.of("").toAbsolutePath()),
+                ProjectScope::canReload);
+    }
+
+    /** Takes the file of a {@link WorkLength}, the {@link DaemonDirectory}, the start of its socket's name, and the JVM's argument file. */
+    public static void main(String[] arguments) throws InterruptedException {
+        var directory = new DaemonDirectory(Path.of(arguments[1]));
+        var log = System.err;
+        List.of(directory.log(PID), directory.idleSocket(arguments[2], PID), directory.firstSocket(PID))
+                .forEach(file -> file.toFile().deleteOnExit());
+        try {
+            HostMain.begin(arguments);
+            new DaemonMain(arguments[0], directory, arguments[2]).run();
+        } catch (IOException | RuntimeException | Error e) {
+            e.printStackTrace(log);
+            HostMain.exit(1);
+        }
+        HostMain.exit(0);
+    }
+
+    private void run() throws IOException, InterruptedException {
+        var listener = Optional.of(new DaemonListener(directory.firstSocket(PID)));
+        for (var timeout = FIRST_WAIT; listener.isPresent(); timeout = Daemons.IDLE_TIME) {
+            Optional<SocketChannel> build;
+            try (var waiting = listener.get()) {
+                build = waiting.accept(timeout);
+            }
+            listener = build.isPresent() ? serve(build.get()) : Optional.empty();
+        }
+    }
+
+    /** Returns the socket for the next build; empty if this JVM must end. The connection then stays open for the output of shutdown hooks. */
+    private Optional<DaemonListener> serve(SocketChannel build) throws IOException, InterruptedException {
+        // A simulated thread that prints may have been interrupted, which would close the channel but not these streams.
+        var descriptor = descriptorOf(build);
+        var server = new HostServer(new FileInputStream(descriptor), new FileOutputStream(descriptor));
+        var hello = server.awaitHello();
+        boolean isFirst = key == null;
+        if (hello.isEmpty() || (!isFirst && mustEnd(whyOutdated(hello.get())))) {
+            return Optional.empty();
+        }
+        key = hello.get().key();
+        var settings = BuildSettings.apply(hello.get());
+        var scope = ProjectScope.open(classPath.packages());
+        server.accept();
+        HostMain.serve(server);
+        if (!server.isIdle() || mustEnd(settings.change().or(ProjectScope::obstacle))) {
+            return Optional.empty();
+        }
+        // A build that follows at once finds the socket, and waits for the cleanup.
+        var listener = new DaemonListener(directory.idleSocket(name, PID));
+        HostMain.disconnect();
+        build.close();
+        if (isFirst) {
+            WorkLength.recordNow(workFile);
+        }
+        return cleanUp(scope) ? Optional.of(listener) : Optional.empty();
+    }
+
+    private Optional<String> whyOutdated(HostMessage.Hello build) throws IOException {
+        return !build.key().equals(key) ? Optional.of("the settings have changed")
+                : classPath.change().or(() -> Optional.of("the class path of a node has changed")
+                        .filter(_ -> !PerBuild.isUpToDate()));
+    }
+
+    /** Returns whether this JVM can serve another build. */
+    private boolean cleanUp(ProjectScope scope) throws IOException {
+        RewrittenClasses.store();
+        new FileOutputStream(directory.log(PID).toFile()).close();
+        if (mustEnd(scope.close().or(DaemonMain::excessMemory))) {
+            return false;
+        }
+        directory.keepOnly(DaemonDirectory.MOST_IDLE);
+        return true;
+    }
+
+    private static Optional<String> excessMemory() {
+        var memory = ManagementFactory.getMemoryMXBean();
+        long used = memory.getHeapMemoryUsage().getCommitted() + memory.getNonHeapMemoryUsage().getCommitted();
+        long limit = ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getTotalMemorySize()
+                / MEMORY_DIVISOR;
+        return used <= limit ? Optional.empty()
+                : Optional.of("it used %d MB of memory, and its limit is %d MB".formatted(used >> 20, limit >> 20));
+    }
+
+    /** Leaves the reason, if there is one, for the next build's announcement. */
+    private boolean mustEnd(Optional<String> reason) throws IOException {
+        if (reason.isPresent()) {
+            Files.writeString(directory.lastEnd(name.substring(0, name.indexOf('-'))), reason.get());
+        }
+        return reason.isPresent();
+    }
+
+    private static FileDescriptor descriptorOf(SocketChannel channel) {
+        try {
+            return (FileDescriptor) Worlds.jdk().findVarHandle(channel.getClass(), "fd", FileDescriptor.class)
+                    .get(channel);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this JDK has another kind of socket", e);
+        }
+    }
+}

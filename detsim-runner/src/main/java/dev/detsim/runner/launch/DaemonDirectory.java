@@ -1,0 +1,118 @@
+package dev.detsim.runner.launch;
+
+import dev.detsim.agent.CacheHome;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The directory through which builds find daemons. Only its owner can enter it.
+ *
+ * <ul>
+ * <li>{@code KEY-TUNING-PID} is the socket of an idle daemon. A busy daemon has none, and an idle one ends when its socket is deleted.
+ * <li>{@code start-PID} is the socket on which a new daemon waits for the build that has started it.
+ * <li>{@code log-PID} has what the JVM itself prints, such as the report of a crash.
+ * <li>{@code ended-KEY} says why the last daemon with that key was not kept.
+ * </ul>
+ */
+public record DaemonDirectory(Path path) {
+    /** Maximum number of idle daemons of a user. */
+    public static final int MOST_IDLE = 3;
+    /** Maximum number of bytes in the path. That of a socket can have 103 on macOS, and its name needs up to 26. */
+    private static final int LONGEST_PATH = 76;
+    private static final String OWNER_ONLY = "rwx------";
+
+    /** Returns the user's directory, which is created if necessary; empty if there is no private place for sockets. */
+    static Optional<DaemonDirectory> of(Map<String, String> environment) {
+        var runtime = Path.of(environment.getOrDefault("XDG_RUNTIME_DIR", ""));
+        var path = runtime.isAbsolute() && Files.isDirectory(runtime) ? Optional.of(runtime.resolve("detsim"))
+                : CacheHome.of(environment, System.getProperty("user.home")).map(cache -> cache.resolve("daemons"));
+        return path.isPresent() && isPrivate(path.get()) ? Optional.of(new DaemonDirectory(path.get()))
+                : Optional.empty();
+    }
+
+    private static boolean isPrivate(Path path) {
+        if (path.toString().getBytes(StandardCharsets.UTF_8).length > LONGEST_PATH) {
+            return false;
+        }
+        var ownerOnly = PosixFilePermissions.fromString(OWNER_ONLY);
+        try {
+            if (!Files.exists(path)) {
+                Files.createDirectories(Objects.requireNonNull(path.getParent()));
+                Files.createDirectories(path, PosixFilePermissions.asFileAttribute(ownerOnly));
+            }
+            var attributes = Files.readAttributes(path, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+            return attributes.isDirectory() && attributes.permissions().equals(ownerOnly)
+                    && attributes.owner().getName().equals(System.getProperty("user.name"));
+        } catch (IOException | UnsupportedOperationException noPrivateDirectory) {
+            return false;
+        }
+    }
+
+    /** Returns the socket of an idle daemon. */
+    public Path idleSocket(String keyAndTuning, long pid) {
+        return path.resolve(keyAndTuning + "-" + pid);
+    }
+
+    /** Returns the socket for a daemon's first build. */
+    public Path firstSocket(long pid) {
+        return path.resolve("start-" + pid);
+    }
+
+    /** Returns the file of a daemon's standard output and error. */
+    public Path log(long pid) {
+        return path.resolve("log-" + pid);
+    }
+
+    /** Returns the file with the reason for a daemon's end. */
+    public Path lastEnd(String key) {
+        return path.resolve("ended-" + key);
+    }
+
+    /** Returns the sockets of idle daemons, the latest first. */
+    List<Path> idle() {
+        var sockets = new ArrayList<File>();
+        for (var file : files()) {
+            if (file.getName().split("-", -1).length == 3) {
+                sockets.add(file);
+            }
+        }
+        if (sockets.size() > 1) {
+            sockets.sort(Comparator.comparingLong(File::lastModified).reversed());
+        }
+        return sockets.stream().map(File::toPath).toList();
+    }
+
+    /** Returns the process ID in the name of a socket or a log. */
+    static long pid(Path file) {
+        String name = file.getFileName().toString();
+        String digits = name.substring(name.lastIndexOf('-') + 1);
+        return digits.matches("\\d{1,18}") ? Long.parseLong(digits) : 0;
+    }
+
+    /** Ends all idle daemons but the latest ones, and deletes what killed daemons have left. Returns the number that it has ended. */
+    public int keepOnly(int latest) {
+        for (var file : files()) {
+            if (file.getName().startsWith("ended-") ? file.lastModified() < System.currentTimeMillis() - 86_400_000
+                    : pid(file.toPath()) > 0 && ProcessHandle.of(pid(file.toPath())).isEmpty()) {
+                file.delete();
+            }
+        }
+        return (int) idle().stream().skip(latest).filter(socket -> socket.toFile().delete()).count();
+    }
+
+    private File[] files() {
+        return Objects.requireNonNullElse(path.toFile().listFiles(), new File[0]);
+    }
+}
