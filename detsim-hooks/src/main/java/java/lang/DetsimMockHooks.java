@@ -25,7 +25,7 @@ public final class DetsimMockHooks {
      * would insert scheduling points there, and every later run that uses the class would change.
      */
     public static void addTransformer(Object instrumentation, Object transformer, boolean canRetransform) {
-        DetsimProject.retire("Mockito has changed classes");
+        DetsimProject.retire("Mockito changed classes");
         lateTransformers.accept(transformer);
     }
 

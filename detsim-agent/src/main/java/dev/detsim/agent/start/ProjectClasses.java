@@ -41,9 +41,9 @@ final class ProjectClasses implements DetsimProject.Agent {
         if (isOfProject(name)) {
             loaded.add(name.replace('/', '.'));
         } else if (isSharedOnRequest.test(name)) {
-            DetsimProject.retire("detsim.share names the library class ".concat(name.replace('/', '.')));
+            DetsimProject.retire("detsim.share named the library class ".concat(name.replace('/', '.')));
         } else if (!calls.buggify().isEmpty() || !calls.assertions().isEmpty()) {
-            DetsimProject.retire("a library class calls detsim's API: ".concat(name.replace('/', '.')));
+            DetsimProject.retire("a library class called detsim's API: ".concat(name.replace('/', '.')));
         }
     }
 
@@ -59,7 +59,7 @@ final class ProjectClasses implements DetsimProject.Agent {
     public void end() {
         stopWatching.run();
         if (!statics.forget(this::isOfProject)) {
-            DetsimProject.retire("a library refers to a class of the project");
+            DetsimProject.retire("a library referred to a class of the project");
         }
         DetsimClasses.buggifyPlaces.clear();
         DetsimClasses.assertions.clear();

@@ -69,7 +69,7 @@ public final class ProjectScope {
         if (!loader.refersTo(null)) {
             JvmSetup.clearSoftReferences();
         }
-        return obstacle().or(() -> Optional.of("a library or the JDK still refers to the project's classes")
+        return obstacle().or(() -> Optional.of("a library or the JDK kept a reference to the project's classes")
                 .filter(_ -> !loader.refersTo(null)));
     }
 }

@@ -77,10 +77,10 @@ final class ClassRun {
     }
 
     /** Runs the unit, and returns its results; empty if its engine has to run all of it without simulation. */
-    Optional<ClassResults> run() {
+    Optional<ClassResults> run(UnitEvents build) {
         try {
             whyNotSelectable().ifPresent(reason -> suites.fallBack(type().getName(), leaves.size(), reason));
-            results = whyNotSelectable().isPresent() ? Optional.empty() : sweep(selection());
+            results = whyNotSelectable().isPresent() ? Optional.empty() : sweep(selection(), build);
             return results;
         } finally {
             hasRun = true;
@@ -123,7 +123,7 @@ final class ClassRun {
     }
 
     /** If a test has ended the worlds of all seeds, the tests after it run without it. */
-    private Optional<ClassResults> sweep(SuiteClass selection) {
+    private Optional<ClassResults> sweep(SuiteClass selection, UnitEvents build) {
         var failed = new FailedWorlds(suites, leaves);
         var all = discovered().leaves;
         var worlds = subjects(selection);
@@ -144,7 +144,7 @@ final class ClassRun {
             refused.keySet().stream().collect(Collectors.groupingBy(refused::get, TreeMap::new, Collectors.toList()))
                     .forEach(
                             (needsJvm, tests) -> own.addPlain(needsJvm ? ProjectFallback.run(selection.selecting(tests))
-                                    : new SuiteBody(selection.selecting(tests)).runPlainly()));
+                                    : build.runPlainly(selection.selecting(tests))));
         }
         return Optional.of(own);
     }

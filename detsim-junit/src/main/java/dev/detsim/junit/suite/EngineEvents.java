@@ -20,7 +20,7 @@ import org.junit.platform.engine.reporting.ReportEntry;
  * Merges the events of simulated tests with those of the engine's plain run, which comes last. A container with both kinds of tests stays
  * open in between, so the launcher sees it start and finish once. A failure from either side is kept.
  */
-final class EngineEvents implements EngineExecutionListener {
+final class EngineEvents implements UnitEvents {
     private final EngineExecutionListener launcher;
     private final SequencedMap<UniqueId, Open> open = new LinkedHashMap<>();
     private final List<TestDescriptor> unannounced = new ArrayList<>();
@@ -43,13 +43,13 @@ final class EngineEvents implements EngineExecutionListener {
         }
     }
 
-    /** Adds to the time that a node will be reported with, unless it has started. */
-    synchronized void credit(TestDescriptor node, Duration time) {
+    @Override
+    public synchronized void credit(TestDescriptor node, Duration time) {
         credits.merge(node.getUniqueId(), time, Duration::plus);
     }
 
-    /** Adds to the result of a node that has started, without finishing it. */
-    synchronized void add(TestDescriptor node, TestExecutionResult result) {
+    @Override
+    public synchronized void add(TestDescriptor node, TestExecutionResult result) {
         open.computeIfPresent(node.getUniqueId(), (_, before) -> new Open(before.node, merge(before.result, result)));
     }
 
@@ -90,6 +90,11 @@ final class EngineEvents implements EngineExecutionListener {
     @Override
     public void fileEntryPublished(TestDescriptor node, FileEntry file) {
         launcher.fileEntryPublished(node, file);
+    }
+
+    @Override
+    public Map<String, Result> runPlainly(SuiteClass tests) {
+        return new SuiteBody(tests).runPlainly();
     }
 
     /** Returns the top-level nodes that were not in the engine's tree. */

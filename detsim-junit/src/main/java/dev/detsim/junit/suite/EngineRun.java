@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.platform.engine.ExecutionRequest;
 import org.junit.platform.engine.TestDescriptor;
@@ -55,18 +56,13 @@ final class EngineRun {
     }
 
     void execute(ExecutionRequest request) {
-        listUnselected();
         var events = new EngineEvents(request.getEngineExecutionListener());
         try {
-            if (!units.isEmpty()) {
-                events.executionStarted(root);
-                suites.cancelWhen(() -> isCanceled(request));
-                suites.prepare();
-                units.forEach(unit -> simulate(unit, request, events));
-                runJointly(request, events);
-            }
-            if (units.isEmpty() || !plain.isEmpty()) {
-                new PlainExecution(engine, suites.request(), request).run(plain, events);
+            BooleanSupplier isCanceled = () -> CAN_CANCEL && request.getCancellationToken().isCancellationRequested();
+            var remaining = new LinkedHashSet<>(suites.remote().map(daemon -> daemon.simulate(root, events, isCanceled))
+                    .orElseGet(() -> simulate(events, isCanceled)));
+            if (units.isEmpty() || !remaining.isEmpty()) {
+                new PlainExecution(engine, suites.request(), request).run(remaining, events);
                 events.unannounced().stream().filter(top -> TestTree.classOf(top).isPresent() && top.isContainer())
                         .forEach(
                                 top -> suites.fallBack(nameOf(top), count(TestTree.leaves(top)),
@@ -80,9 +76,22 @@ final class EngineRun {
         }
     }
 
-    private void simulate(ClassRun unit, ExecutionRequest request, EngineEvents events) {
+    /** Runs all units in worlds, and returns the leaves that are left for the plain run. */
+    List<TestDescriptor> simulate(UnitEvents events, BooleanSupplier isCanceled) {
+        listUnselected();
+        if (!units.isEmpty()) {
+            events.executionStarted(root);
+            suites.cancelWhen(isCanceled);
+            suites.prepare();
+            units.forEach(unit -> simulate(unit, events));
+            runJointly(events);
+        }
+        return List.copyOf(plain);
+    }
+
+    private void simulate(ClassRun unit, UnitEvents events) {
         var top = unit.top();
-        if (isCanceled(request)) {
+        if (suites.isCanceled()) {
             unit.roots().forEach(node -> events.executionSkipped(node, "the run was canceled"));
             return;
         }
@@ -93,7 +102,7 @@ final class EngineRun {
         long start = System.nanoTime();
         Optional<ClassResults> results;
         try {
-            results = unit.run();
+            results = unit.run(events);
         } catch (RuntimeException | Error e) {
             events.executionStarted(top);
             events.add(top, TestExecutionResult.failed(e));
@@ -110,9 +119,9 @@ final class EngineRun {
     }
 
     /** After a failure in a world, the build fails anyway, and the joint run would mostly repeat that failure. */
-    private void runJointly(ExecutionRequest request, EngineEvents events) {
+    private void runJointly(UnitEvents events) {
         var passed = units.stream().filter(unit -> !unit.passedTests().isEmpty()).toList();
-        if (isCanceled(request) || passed.isEmpty() || !suites.allowsJointRun()
+        if (suites.isCanceled() || passed.isEmpty() || !suites.allowsJointRun()
                 || !(suites.isJointReplay() || needJointRun(passed))) {
             return;
         } else if (units.stream().anyMatch(ClassRun::hasFailedInWorld)) {
@@ -154,9 +163,5 @@ final class EngineRun {
 
     private static long count(Stream<TestDescriptor> leaves) {
         return Math.max(1, leaves.filter(TestDescriptor::isTest).count());
-    }
-
-    private static boolean isCanceled(ExecutionRequest request) {
-        return CAN_CANCEL && request.getCancellationToken().isCancellationRequested();
     }
 }

@@ -14,7 +14,7 @@ import org.junit.platform.engine.reporting.ReportEntry;
  *
  * @param isSimulated tells whether a leaf has run in worlds. The containers of other leaves stay open for the engine's plain run
  */
-record ResultReporter(ClassResults results, EngineEvents events, Predicate<TestDescriptor> isSimulated) {
+record ResultReporter(ClassResults results, UnitEvents events, Predicate<TestDescriptor> isSimulated) {
     private static final String NOT_RUN = "not run: under every seed, the simulation ended before this test started";
 
     /** Reports a node with everything in it. A failure outside all tests goes to the outermost node of the run. */

@@ -64,18 +64,29 @@ public final class Suites implements SuiteEntry.Found {
     private boolean hasSearched;
     private volatile BooleanSupplier cancellation = () -> false;
     private @Nullable Means means;
+    /** The daemon that simulates in place of this JVM, which then has no {@link #means}. */
+    private Optional<RemoteSuites> remote = Optional.empty();
 
     private record Means(SubjectRunner runner, Optional<Hunt> hunt) {
     }
 
     /** Takes over the engines that are about to discover the request. A flaky-test search selects all classes, unless {@code detsim.all} names some. */
     public Suites(LauncherDiscoveryRequest request) {
+        this(request, true);
+    }
+
+    /** Returns the counterpart of a test JVM's instance. It has no launcher, and gets copies of the trees. */
+    static Suites inDaemon(LauncherDiscoveryRequest request) {
+        return new Suites(request, false);
+    }
+
+    private Suites(LauncherDiscoveryRequest request, boolean hasLauncher) {
         this.request = request;
         this.settings = settings(request.getConfigurationParameters());
         var plainTests = settings.plainTests();
         this.selection = plainTests.selection().map(Selection::of)
                 .orElse(plainTests.areSimulated() ? Selection.ALL : Selection.NOTHING);
-        if (selection.equals(Selection.NOTHING)) {
+        if (selection.equals(Selection.NOTHING) || !hasLauncher) {
             launcher = Optional.empty();
         } else {
             OwnLoggers.begin();
@@ -117,8 +128,15 @@ public final class Suites implements SuiteEntry.Found {
                 tree.getChildren().forEach(top -> top.getTags().forEach(tag -> tags.add(tag.getName())));
                 runs.put(tree, new EngineRun(this, engine, tree));
             });
+            if (launcher.isPresent() && units().findAny().isPresent()) {
+                remote = RemoteSuites.open(engines, simulations, settings(), selectedIds().toList());
+            }
         }
         return requireNonNull(runs.get(root));
+    }
+
+    Optional<RemoteSuites> remote() {
+        return remote;
     }
 
     /** Returns whether a leaf of an engine's tree is to be simulated as a plain test. */
@@ -146,6 +164,10 @@ public final class Suites implements SuiteEntry.Found {
 
     /** Records selected tests that run without simulation although no run has refused them, and says so at once. */
     synchronized void fallBack(String name, long tests, String reason) {
+        if (remote.isPresent()) {
+            remote.get().fallBack(name, tests, reason);
+            return;
+        }
         means().runner.print("detsim: %s runs without simulation: %s".formatted(name, reason));
         addUnsimulated(name, tests, reason);
     }
@@ -279,8 +301,12 @@ public final class Suites implements SuiteEntry.Found {
 
     /** Returns the IDs of those dynamic tests of a method that the request names; empty if it names the method. */
     List<String> dynamic(String method) {
+        return selectedIds().filter(id -> id.startsWith(method + "/")).toList();
+    }
+
+    private Stream<String> selectedIds() {
         return request.getSelectorsByType(UniqueIdSelector.class).stream()
-                .map(selector -> selector.getUniqueId().toString()).filter(id -> id.startsWith(method + "/")).toList();
+                .map(selector -> selector.getUniqueId().toString());
     }
 
     /** Returns the configuration parameters. */
@@ -290,7 +316,9 @@ public final class Suites implements SuiteEntry.Found {
 
     @Override
     public void end() {
-        if (launcher.isPresent()) {
+        if (remote.isPresent()) {
+            remote.get().end();
+        } else if (!selection.equals(Selection.NOTHING)) {
             try (var runner = means().runner) {
                 means().hunt.ifPresent(Hunt::print);
                 missing().forEach(runner::print);

@@ -81,17 +81,18 @@ public final class DaemonMain {
         // A simulated thread that prints may have been interrupted, which would close the channel but not these streams.
         var descriptor = descriptorOf(build);
         var server = new HostServer(new FileInputStream(descriptor), new FileOutputStream(descriptor));
-        var hello = server.awaitHello();
+        var hello = server.awaitHello().orElse(null);
         boolean isFirst = key == null;
-        if (hello.isEmpty() || (!isFirst && mustEnd(whyOutdated(hello.get())))) {
+        var refusal = hello == null || isFirst ? Optional.<String>empty() : whyOutdated(hello);
+        server.answerHello(refusal);
+        if (hello == null || refusal.isPresent()) {
             return Optional.empty();
         }
-        key = hello.get().key();
-        var settings = BuildSettings.apply(hello.get());
+        key = hello.key();
+        var settings = BuildSettings.apply(hello);
         var scope = ProjectScope.open(classPath.packages());
-        server.accept();
         HostMain.serve(server);
-        if (!server.isIdle() || mustEnd(settings.change().or(ProjectScope::obstacle))) {
+        if (!server.isIdle() || mustEnd(settings.change().or(ProjectScope::obstacle), hello)) {
             return Optional.empty();
         }
         // A build that follows at once finds the socket, and waits for the cleanup.
@@ -101,7 +102,13 @@ public final class DaemonMain {
         if (isFirst) {
             WorkLength.recordNow(workFile);
         }
-        return cleanUp(scope) ? Optional.of(listener) : Optional.empty();
+        RewrittenClasses.store();
+        Files.write(directory.log(PID), new byte[0]);
+        if (mustEnd(scope.close().or(DaemonMain::excessMemory), hello)) {
+            return Optional.empty();
+        }
+        directory.keepOnly(DaemonDirectory.MOST_IDLE);
+        return Optional.of(listener);
     }
 
     private Optional<String> whyOutdated(HostMessage.Hello build) throws IOException {
@@ -110,30 +117,19 @@ public final class DaemonMain {
                         .filter(_ -> !PerBuild.isUpToDate()));
     }
 
-    /** Returns whether this JVM can serve another build. */
-    private boolean cleanUp(ProjectScope scope) throws IOException {
-        RewrittenClasses.store();
-        new FileOutputStream(directory.log(PID).toFile()).close();
-        if (mustEnd(scope.close().or(DaemonMain::excessMemory))) {
-            return false;
-        }
-        directory.keepOnly(DaemonDirectory.MOST_IDLE);
-        return true;
-    }
-
     private static Optional<String> excessMemory() {
         var memory = ManagementFactory.getMemoryMXBean();
         long used = memory.getHeapMemoryUsage().getCommitted() + memory.getNonHeapMemoryUsage().getCommitted();
         long limit = ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getTotalMemorySize()
                 / MEMORY_DIVISOR;
         return used <= limit ? Optional.empty()
-                : Optional.of("it used %d MB of memory, and its limit is %d MB".formatted(used >> 20, limit >> 20));
+                : Optional.of("the daemon kept %d MB of memory, and its limit is %d MB".formatted(used >> 20, limit >> 20));
     }
 
-    /** Leaves the reason, if there is one, for the next build's announcement. */
-    private boolean mustEnd(Optional<String> reason) throws IOException {
+    /** Leaves the reason, if there is one, for the next run of the same tests. */
+    private static boolean mustEnd(Optional<String> reason, HostMessage.Hello build) throws IOException {
         if (reason.isPresent()) {
-            Files.writeString(directory.lastEnd(name.substring(0, name.indexOf('-'))), reason.get());
+            Files.writeString(Path.of(build.noteFile()), reason.get());
         }
         return reason.isPresent();
     }

@@ -59,7 +59,10 @@ record ChildJvm(List<String> untuned, List<String> tuning) {
         if (test.desiredAssertionStatus()) {
             command.add("-ea"); // Surefire enables assertions on the class loader, without an argument.
         }
+        // A plugin has tuned this JVM for one command, and a daemon must not depend on that.
+        var added = List.of(System.getProperty(PluginDaemon.ADDED, "").split(" ", -1));
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream().filter(JvmArguments::isInherited)
+                .filter(argument -> !added.contains(argument))
                 .filter(argument -> !OF_THIS_JDK.matcher(argument).matches()).map(Jacoco::withExclusions)
                 .forEach(command::add);
         if (!DetsimAgent.isOnCommandLine()) {
@@ -71,11 +74,12 @@ record ChildJvm(List<String> untuned, List<String> tuning) {
         return new ChildJvm(command, List.of());
     }
 
-    /** Returns a copy with a collector and a compiler for its work, and perhaps with the race detector's instrumentation. */
-    ChildJvm tuned(boolean isShort, boolean isCheaperWithC1, boolean seesRaces) {
-        var options = new ArrayList<>(JvmTuning.options(String.join(" ", untuned.subList(0, untuned.size() - 1)), isShort,
-                isCheaperWithC1));
-        if (seesRaces) {
+    /** Returns a copy with the collector, the compiler and the instrumentation for some work. */
+    ChildJvm tuned(Work work) {
+        // The fewer tunings daemons have, the more builds can share one.
+        var options = new ArrayList<>(JvmTuning.options(String.join(" ", untuned.subList(0, untuned.size() - 1)),
+                Daemons.areOn(work.options()) ? work.isQuick() : work.isShort(), work.isQuick()));
+        if (work.seesRaces()) {
             options.add("-D" + JvmTuning.SEES_RACES + "=true");
         }
         return new ChildJvm(untuned, options);

@@ -5,11 +5,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The client's end of the streams to a {@link HostServer}. */
@@ -22,6 +24,7 @@ final class Connection {
     private final OutputStream requests;
     private final Callable<String> causeOfEnd;
     private volatile boolean isOpen = true;
+    private volatile boolean isBusy;
     private volatile Runnable whileWaiting = () -> {
     };
 
@@ -55,24 +58,35 @@ final class Connection {
         whileWaiting = action;
     }
 
-    /** Sends a request, and returns whether the host has answered it in time. */
-    boolean isAnswered(HostMessage request, Duration timeout) throws InterruptedException {
+    /** Sends a request, and returns the answer if it comes in time. */
+    Optional<HostMessage.Done> ask(HostMessage request, Duration timeout) throws InterruptedException {
         send(request);
-        return received.poll(timeout.toMillis(), TimeUnit.MILLISECONDS) instanceof HostMessage.Done;
+        return received.poll(timeout.toMillis(), TimeUnit.MILLISECONDS) instanceof HostMessage.Done done
+                ? Optional.of(done) : Optional.empty();
+    }
+
+    /** Returns whether a call is waiting for its answer. */
+    boolean isBusy() {
+        return isBusy;
     }
 
     /**
      * Sends a request and waits for its answer. This thread prints the host's output meanwhile, so that build tools attribute it to the
-     * running test. An interrupt cancels the request, and is preserved.
+     * running test. An interrupt cancels the request, and is preserved. If {@code client} throws, the connection is closed.
      */
-    HostMessage.Done call(HostMessage request, BooleanSupplier isCanceled) throws Exception {
+    HostMessage.Done call(HostMessage request, UnaryOperator<byte[]> client, BooleanSupplier isCanceled)
+            throws Exception {
         boolean isInterrupted = false;
+        isBusy = true;
         send(request);
         try {
             while (isOpen() || !received.isEmpty()) {
                 try {
-                    if (receive() instanceof HostMessage.Done done) {
+                    var message = receive();
+                    if (message instanceof HostMessage.Done done) {
                         return done;
+                    } else if (message instanceof HostMessage.Exchange exchange) {
+                        reply(exchange, client);
                     }
                 } catch (InterruptedException e) {
                     isInterrupted = true;
@@ -83,9 +97,20 @@ final class Connection {
             }
             throw new IllegalStateException(causeOfEnd.call());
         } finally {
+            isBusy = false;
             if (isInterrupted) {
                 Thread.currentThread().interrupt();
             }
+        }
+    }
+
+    private void reply(HostMessage.Exchange request, UnaryOperator<byte[]> client) {
+        try {
+            send(new HostMessage.Reply(client.apply(request.payload())));
+        } catch (RuntimeException | Error e) {
+            isOpen = false;
+            close();
+            throw e;
         }
     }
 

@@ -9,12 +9,14 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The directory through which builds find daemons. Only its owner can enter it.
@@ -23,7 +25,7 @@ import java.util.Optional;
  * <li>{@code KEY-TUNING-PID} is the socket of an idle daemon. A busy daemon has none, and an idle one ends when its socket is deleted.
  * <li>{@code start-PID} is the socket on which a new daemon waits for the build that has started it.
  * <li>{@code log-PID} has what the JVM itself prints, such as the report of a crash.
- * <li>{@code ended-KEY} says why the last daemon with that key was not kept.
+ * <li>{@code note-TESTS} says what certain tests have left in a daemon, which then had to end. For an hour, they get none.
  * </ul>
  */
 public record DaemonDirectory(Path path) {
@@ -31,6 +33,8 @@ public record DaemonDirectory(Path path) {
     public static final int MOST_IDLE = 3;
     /** Maximum number of bytes in the path. That of a socket can have 103 on macOS, and its name needs up to 26. */
     private static final int LONGEST_PATH = 76;
+    private static final String NOTE = "note-";
+    private static final Duration NOTE_LIFETIME = Duration.ofHours(1);
     private static final String OWNER_ONLY = "rwx------";
 
     /** Returns the user's directory, which is created if necessary; empty if there is no private place for sockets. */
@@ -75,9 +79,23 @@ public record DaemonDirectory(Path path) {
         return path.resolve("log-" + pid);
     }
 
-    /** Returns the file with the reason for a daemon's end. */
-    public Path lastEnd(String key) {
-        return path.resolve("ended-" + key);
+    /** Returns the file of the note on some tests. */
+    Path note(String tests) {
+        return path.resolve(NOTE + tests);
+    }
+
+    /** Returns the text of a note, unless it has expired. */
+    static Optional<String> readNote(Path note) {
+        try {
+            return isRecent(note.toFile()) ? Optional.of(Files.readString(note)).filter(text -> !text.isEmpty())
+                    : Optional.empty();
+        } catch (IOException deleted) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean isRecent(File note) {
+        return note.lastModified() > System.currentTimeMillis() - NOTE_LIFETIME.toMillis();
     }
 
     /** Returns the sockets of idle daemons, the latest first. */
@@ -104,12 +122,18 @@ public record DaemonDirectory(Path path) {
     /** Ends all idle daemons but the latest ones, and deletes what killed daemons have left. Returns the number that it has ended. */
     public int keepOnly(int latest) {
         for (var file : files()) {
-            if (file.getName().startsWith("ended-") ? file.lastModified() < System.currentTimeMillis() - 86_400_000
+            if (file.getName().startsWith(NOTE) ? !isRecent(file)
                     : pid(file.toPath()) > 0 && ProcessHandle.of(pid(file.toPath())).isEmpty()) {
                 file.delete();
             }
         }
         return (int) idle().stream().skip(latest).filter(socket -> socket.toFile().delete()).count();
+    }
+
+    /** Ends all idle daemons and deletes all notes. Returns the number of those daemons. */
+    int stopAll() {
+        Stream.of(files()).filter(file -> file.getName().startsWith(NOTE)).forEach(File::delete);
+        return keepOnly(0);
     }
 
     private File[] files() {

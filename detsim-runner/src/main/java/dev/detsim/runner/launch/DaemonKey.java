@@ -39,6 +39,8 @@ public record DaemonKey(List<String> lines) implements Serializable {
         var options = new OptionValues(List.of(properties, environment));
         lines.addAll(List.of(String.valueOf(options.simulatesPlainTests()), options.get("detsim.all").orElse(""),
                 options.get("detsim.hunt").orElse("")));
+        // Simulated processes have no standard input under Gradle.
+        lines.add(String.valueOf(properties.containsKey("org.gradle.test.worker")));
         return new DaemonKey(lines);
     }
 

@@ -1,7 +1,10 @@
 package dev.detsim.runner.launch;
 
+import java.io.FileDescriptor;
 import java.io.FileInputStream;
+import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
@@ -21,7 +24,8 @@ final class DaemonLog {
             if (file.available() > 0) {
                 String text = new String(file.readNBytes(file.available()), StandardCharsets.UTF_8);
                 text.lines().forEach(last::add);
-                System.err.print(text);
+                // As without a daemon, such text bypasses Gradle's capture of the output of tests.
+                (GradleWorker.isThisJvm() ? new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8) : System.err).print(text);
             }
         } catch (IOException e) {
             last.add("cannot read the daemon's log: " + e);

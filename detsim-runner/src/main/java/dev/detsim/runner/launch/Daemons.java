@@ -7,8 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -28,23 +28,29 @@ public final class Daemons {
 
     private final DaemonDirectory directory;
     private final ChildJvm child;
+    private final Work work;
+    private final String key;
     private final HostMessage.Hello hello;
+    /** Says why an idle daemon has not served this build. */
+    private String outdated = "";
 
-    private Daemons(DaemonDirectory directory, ChildJvm child, HostMessage.Hello hello) {
+    private Daemons(DaemonDirectory directory, ChildJvm child, Work work) {
         this.directory = directory;
         this.child = child;
-        this.hello = hello;
+        this.work = work;
+        var properties = JvmArguments.inheritedProperties(System.getProperties());
+        var settings = DaemonKey.of(child.untuned(), properties, System.getenv());
+        key = settings.checksum();
+        hello = new HostMessage.Hello(settings, properties, new HashMap<>(System.getenv()),
+                ProcessHandle.current().pid(),
+                directory.note(Integer.toHexString((key + work.tests()).hashCode())).toString());
     }
 
-    /** Returns the daemons that could do the work of a child JVM; empty if this build must not use one. */
-    static Optional<Daemons> inPlaceOf(ChildJvm child, OptionValues options, Map<String, String> properties) {
-        var environment = System.getenv();
-        if (!areOn(options) || !child.canOutliveBuild()) {
-            return Optional.empty();
-        }
-        var hello = new HostMessage.Hello(DaemonKey.of(child.untuned(), properties, environment), properties,
-                Map.copyOf(environment), ProcessHandle.current().pid());
-        return DaemonDirectory.of(environment).map(directory -> new Daemons(directory, child, hello));
+    /** Connects to a daemon that does the work of a child JVM; empty if this build cannot have one. */
+    static Optional<Connection> connect(ChildJvm child, Work work) throws InterruptedException {
+        var directory = areOn(work.options()) && child.canOutliveBuild() ? DaemonDirectory.of(System.getenv())
+                : Optional.<DaemonDirectory>empty();
+        return directory.isEmpty() ? Optional.empty() : new Daemons(directory.get(), child, work).connect();
     }
 
     /** Returns whether the options and the environment allow a daemon. */
@@ -55,43 +61,42 @@ public final class Daemons {
     /** Ends the user's idle daemons if the options ask for that. */
     public static void stopIfAsked(OptionValues options) {
         if (options.get(OPTION).filter("stop"::equalsIgnoreCase).isPresent()) {
-            int stopped = DaemonDirectory.of(System.getenv()).map(directory -> directory.keepOnly(0)).orElse(0);
+            int stopped = DaemonDirectory.of(System.getenv()).map(DaemonDirectory::stopAll).orElse(0);
             if (stopped > 0) {
                 say("detsim: stopped " + stopped + (stopped == 1 ? " daemon" : " daemons"));
             }
         }
     }
 
-    /**
-     * Connects to an idle daemon, or else to a new one.
-     *
-     * @param takesAnyTuning whether the work is too short to need a certain compiler or the race detector
-     */
-    Optional<Connection> connect(boolean takesAnyTuning, String workFile) throws InterruptedException {
-        String key = hello.key().checksum();
+    private Optional<Connection> connect() throws InterruptedException {
+        var note = DaemonDirectory.readNote(Path.of(hello.noteFile()));
+        if (note.isPresent()) {
+            say("detsim: these tests run without a daemon, because in an earlier run " + note.get());
+            return Optional.empty();
+        }
         String name = key + "-" + Integer.toHexString(child.tuning().hashCode());
+        // One run is too short to need a certain compiler, and skips the race detector.
+        String wanted = (JvmTuning.isOneRun(work.options()) ? key : name) + "-";
         for (var socket : directory.idle()) {
-            if (socket.getFileName().toString().startsWith((takesAnyTuning ? key : name) + "-")) {
+            if (socket.getFileName().toString().startsWith(wanted)) {
                 var connection = greet(socket, Optional.empty());
                 if (connection.isPresent()) {
                     say("detsim: running in the daemon " + DaemonDirectory.pid(socket));
                     return connection;
                 }
-                socket.toFile().delete();
             }
         }
         try {
-            return start(key, name, workFile);
+            return start(name);
         } catch (IOException noRoom) {
             return Optional.empty();
         }
     }
 
-    private Optional<Connection> start(String key, String name, String workFile)
-            throws IOException, InterruptedException {
+    private Optional<Connection> start(String name) throws IOException, InterruptedException {
         var log = directory.path().resolve("new-" + ProcessHandle.current().pid());
         var process = child.launch(DaemonKey.withoutOptionsOfBuild(child.untuned()),
-                List.of(MAIN, workFile, directory.path().toString(), name),
+                List.of(MAIN, work.file(), directory.path().toString(), name),
                 builder -> builder.redirectInput(new File("/dev/null"))
                         .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile())));
         Optional<Connection> connection = Optional.empty();
@@ -109,39 +114,29 @@ public final class Daemons {
         }
         if (connection.isPresent()) {
             say("detsim: started the daemon %d, which ends after %d idle minutes or with -D%s=stop%s"
-                    .formatted(process.pid(), IDLE_TIME.toMinutes(), OPTION, takeLastEnd(key)));
+                    .formatted(process.pid(), IDLE_TIME.toMinutes(), OPTION, outdated));
         }
         return connection;
     }
 
-    private String takeLastEnd(String key) {
-        var file = directory.lastEnd(key);
-        try {
-            String reason = Files.readString(file);
-            Files.delete(file);
-            return "; the last one ended because " + reason;
-        } catch (IOException none) {
-            return "";
-        }
-    }
-
-    /** Returns empty if the daemon has died, serves another build, or has ended because the class path has changed. */
+    /** Returns empty if the daemon has died, serves another build, or is outdated. */
     private Optional<Connection> greet(Path socket, Optional<Process> started) throws InterruptedException {
+        long pid = DaemonDirectory.pid(socket);
         try {
-            long pid = DaemonDirectory.pid(socket);
+            var log = new DaemonLog(directory.log(pid));
             var streams = DaemonSocket.connect(socket);
-            try {
-                var log = new DaemonLog(directory.log(pid));
-                var connection = new Connection(streams.responses(), streams.requests(),
-                        () -> ChildJvm.describeEnd("the daemon " + pid + " that runs simulations", started) + log.last());
-                if (connection.isAnswered(hello, started.isPresent() ? IDLE_TIME : ANSWER_TIMEOUT)) {
-                    connection.whileWaiting(log::printNew);
-                    ChildJvm.endWithBuild(connection, Optional.empty());
-                    return Optional.of(connection);
-                }
-            } catch (IOException noLog) {
-                // The daemon is ending.
+            var connection = new Connection(streams.responses(), streams.requests(),
+                    () -> ChildJvm.describeEnd("the daemon " + pid + " that runs simulations", started) + log.last());
+            var answer = connection.ask(hello, started.isPresent() ? IDLE_TIME : ANSWER_TIMEOUT);
+            var refusal = answer.map(HostMessage.Done::failure);
+            if (answer.isPresent() && refusal.isEmpty()) {
+                connection.whileWaiting(log::printNew);
+                ChildJvm.endWithBuild(connection, Optional.empty());
+                return Optional.of(connection);
+            } else if (answer.isEmpty() && connection.isOpen()) {
+                Files.deleteIfExists(socket);
             }
+            refusal.ifPresent(reason -> outdated = "; the last one has ended, because " + reason.message());
             streams.channel().close();
         } catch (IOException notListening) {
             // It was killed, or another build has just taken it.

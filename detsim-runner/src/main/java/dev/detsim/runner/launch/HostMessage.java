@@ -15,18 +15,19 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A message between a {@link RemoteHost} and its {@link HostServer}. Each request except {@link Cancel} gets one {@link Done}. */
+/** A message between a {@link RemoteHost} and its {@link HostServer}. Each request except {@link Cancel} and {@link Reply} gets one {@link Done}. */
 public sealed interface HostMessage extends Serializable {
     /**
-     * The first message of a build to a daemon. The daemon answers only if it can serve the build.
+     * The first message of a build to a daemon. An outdated daemon answers with its reason as a failure, and ends.
      *
-     * @param pid the process ID of the test JVM
+     * @param pid      the process ID of the test JVM
+     * @param noteFile the file in which the daemon explains why it cannot serve a build after this one
      */
     record Hello(DaemonKey key, Map<String, String> properties, Map<String, String> environment,
-            long pid) implements HostMessage {
+            long pid, String noteFile) implements HostMessage {
     }
 
-    /** Starts a test run. */
+    /** Starts a test run. One that is open continues when this one has ended. */
     record Open(String hostClass, Map<String, String> parameters,
             Map<String, String> properties) implements HostMessage {
     }
@@ -47,6 +48,16 @@ public sealed interface HostMessage extends Serializable {
     record Run(TestHost.Case test) implements HostMessage {
     }
 
+    /** Asks for {@link TestHost#exchange}. From the host, it asks the client, which sends a {@link Reply}. */
+    @SuppressWarnings("ArrayRecordComponent")
+    record Exchange(byte[] payload) implements HostMessage {
+    }
+
+    /** The client's answer to an {@link Exchange}. */
+    @SuppressWarnings("ArrayRecordComponent")
+    record Reply(byte[] payload) implements HostMessage {
+    }
+
     /** Cancels the sweep that is running. */
     record Cancel() implements HostMessage {
     }
@@ -60,10 +71,11 @@ public sealed interface HostMessage extends Serializable {
     }
 
     /** The answer to a request. */
-    record Done(List<TestHost.Case> cases, List<String> incomplete, Duration timeAhead,
+    @SuppressWarnings("ArrayRecordComponent")
+    record Done(List<TestHost.Case> cases, List<String> incomplete, Duration timeAhead, byte[] payload,
             @Nullable RelayedThrowable failure) implements HostMessage {
         Done(List<TestHost.Case> cases, List<String> incomplete, @Nullable RelayedThrowable failure) {
-            this(cases, incomplete, Duration.ZERO, failure);
+            this(cases, incomplete, Duration.ZERO, new byte[0], failure);
         }
     }
 

@@ -4,13 +4,16 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.time.Duration;
+import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
 
 /** Serves the requests of a {@link RemoteHost} until their stream ends. It is public only so that another class loader can create it. */
 public final class HostServer implements Runnable {
@@ -23,7 +26,9 @@ public final class HostServer implements Runnable {
         return thread;
     });
     private volatile boolean isCanceled;
-    private volatile @Nullable TestHost host;
+    /** The open test runs, the latest first. */
+    private final Deque<TestHost> hosts = new ConcurrentLinkedDeque<>();
+    private final BlockingQueue<byte[]> replies = new LinkedBlockingQueue<>();
     private final AtomicInteger unanswered = new AtomicInteger();
 
     /** Creates a server that has not started. */
@@ -37,20 +42,25 @@ public final class HostServer implements Runnable {
         return HostMessage.readFrom(requests).map(HostMessage.Hello.class::cast);
     }
 
-    /** Answers that message. */
-    public void accept() {
-        send(new HostMessage.Done(List.of(), List.of(), null));
+    /** Answers that message, with the reason if this JVM cannot serve the build. */
+    public void answerHello(Optional<String> refusal) {
+        send(new HostMessage.Done(List.of(), List.of(),
+                refusal.map(IllegalStateException::new).map(RelayedThrowable::of).orElse(null)));
     }
 
     /** Returns whether each request has been answered, and each test run has ended. */
     public boolean isIdle() {
-        return unanswered.get() == 0 && host == null;
+        return unanswered.get() == 0 && hosts.isEmpty();
     }
 
     @Override
     public void run() {
         for (var next = HostMessage.readFrom(requests); next.isPresent(); next = HostMessage.readFrom(requests)) {
             var request = next.get();
+            if (request instanceof HostMessage.Reply reply) {
+                replies.add(reply.payload());
+                continue;
+            }
             isCanceled = request instanceof HostMessage.Cancel;
             if (!isCanceled) {
                 unanswered.incrementAndGet();
@@ -76,23 +86,33 @@ public final class HostServer implements Runnable {
     private HostMessage.Done handle(HostMessage request) throws Throwable {
         if (request instanceof HostMessage.Open open) {
             open.properties().forEach(System::setProperty);
-            host = TestHost.create(open.hostClass(), open.parameters());
+            hosts.push(TestHost.create(open.hostClass(), open.parameters()));
         } else if (request instanceof HostMessage.ListCases list) {
-            return new HostMessage.Done(List.copyOf(Objects.requireNonNull(host).cases(list.test())), List.of(), null);
+            return new HostMessage.Done(List.copyOf(hosts.element().cases(list.test())), List.of(), null);
         } else if (request instanceof HostMessage.Prepare prepare) {
-            Objects.requireNonNull(host).prepare(prepare.test());
+            hosts.element().prepare(prepare.test());
         } else if (request instanceof HostMessage.TimeAhead ahead) {
-            return new HostMessage.Done(List.of(), List.of(), Objects.requireNonNull(host).timeAhead(ahead.test()),
-                    null);
+            return new HostMessage.Done(List.of(), List.of(), hosts.element().timeAhead(ahead.test()), new byte[0], null);
         } else if (request instanceof HostMessage.Run run) {
-            return new HostMessage.Done(List.of(), Objects.requireNonNull(host).run(run.test(), () -> isCanceled),
-                    null);
+            return new HostMessage.Done(List.of(), hosts.element().run(run.test(), () -> isCanceled), null);
+        } else if (request instanceof HostMessage.Exchange exchange) {
+            return new HostMessage.Done(List.of(), List.of(), Duration.ZERO,
+                    hosts.element().exchange(exchange.payload(), this::askClient, () -> isCanceled), null);
         } else {
-            var ended = Objects.requireNonNull(host);
-            host = null;
-            ended.close();
+            hosts.pop().close();
         }
         return new HostMessage.Done(List.of(), List.of(), null);
+    }
+
+    /** If the client has ended, this waits until the JVM exits. */
+    private byte[] askClient(byte[] request) {
+        send(new HostMessage.Exchange(request));
+        var interrupts = Interrupts.suspend();
+        try (interrupts) {
+            return replies.take();
+        } catch (InterruptedException e) {
+            throw new IllegalStateException("interrupted while waiting for the test JVM", e);
+        }
     }
 
     void send(HostMessage response) {

@@ -16,14 +16,15 @@ public final class JvmArguments {
     /** Arguments that claim a port or a file, which only one JVM can have. One without a hyphen comes from {@code -XX:Flags}. */
     private static final Pattern ONLY_ONCE = Pattern.compile("-agentlib:jdwp.*|-agentpath:.*jdwp.*|-Xrunjdwp.*|-Xdebug"
             + "|-Dcom\\.sun\\.management\\.jmxremote\\.port=.*|-XX:StartFlightRecording.*"
-            + "|-XX:(AOTCacheOutput|ArchiveClassesAtExit)=.*|[^-].*|-Xloggc:.*|-Xlog:[^:]*:(?!std(out|err)\\b)[^:].*");
+            + "|-XX:(AOTCacheOutput|ArchiveClassesAtExit)=.*|[^-].*|-Xloggc:.*|-Xlog:[^:]*:(?!std(out|err)\\b)[^:].*"
+            + "|-D" + Pattern.quote(PluginDaemon.ADDED) + "=.*");
     /** The agents with which IntelliJ IDEA observes the JVM that it has started. */
     private static final Pattern OF_THE_IDE =
             Pattern.compile("-javaagent:[^=]*(idea_rt|debugger-agent|kotlinx-coroutines-core[^=/\\\\]*)\\.jar(=.*)?");
     /** Properties that follow from how a JVM was started. */
     private static final Pattern OF_ONE_JVM = Pattern.compile("java\\.vm\\.(info|compressedOopsMode)"
             + "|sun\\.(java\\.(command|launcher)|management\\.compiler)|jdk\\.module\\.main.*|std(out|err)\\.encoding"
-            + "|" + Pattern.quote(WorkLength.PROPERTY));
+            + "|" + Pattern.quote(WorkLength.PROPERTY) + "|" + Pattern.quote(PluginDaemon.ADDED));
     /** Properties that a JVM derives from its JDK and its machine. */
     private static final Pattern OF_THE_JDK =
             Pattern.compile("java\\.(home|library\\.path|(version|vendor|vm|specification"

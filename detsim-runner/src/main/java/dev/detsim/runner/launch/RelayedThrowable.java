@@ -17,18 +17,20 @@ import org.opentest4j.TestAbortedException;
  * @param printed  the output of {@code printStackTrace}
  * @param compared the expected and the actual value of an assertion, or nothing
  */
-record RelayedThrowable(Kind kind, @Nullable String message, String text, String printed, List<String> compared,
+public record RelayedThrowable(Kind kind, @Nullable String message, String text, String printed, List<String> compared,
         List<StackTraceElement> frames, @Nullable RelayedThrowable cause) implements Serializable {
     /** Maximum number of causes; causes can form a cycle. */
     private static final int MAX_DEPTH = 10;
 
     /** The outcomes that test frameworks tell apart by an exception's class. */
-    enum Kind {
+    public enum Kind {
         ABORTED, ASSERTION, OTHER
     }
 
-    static RelayedThrowable of(Throwable thrown) {
-        return of(thrown, MAX_DEPTH);
+    /** Describes an exception. For the result of {@link #toThrowable}, it returns the description that it was made from. */
+    public static RelayedThrowable of(Throwable thrown) {
+        return thrown instanceof SimulationFailure failure ? failure.original
+                : thrown instanceof SimulationException exception ? exception.original : of(thrown, MAX_DEPTH);
     }
 
     private static RelayedThrowable of(Throwable thrown, int depth) {
@@ -48,7 +50,8 @@ record RelayedThrowable(Kind kind, @Nullable String message, String text, String
                 : List.of();
     }
 
-    Throwable toThrowable() {
+    /** Returns an exception that looks like the original. */
+    public Throwable toThrowable() {
         var inner = cause == null ? null : cause.toThrowable();
         var thrown = switch (kind) {
             case ABORTED -> new TestAbortedException(message, inner);
@@ -96,16 +99,16 @@ record RelayedThrowable(Kind kind, @Nullable String message, String text, String
     @SuppressWarnings("OverrideThrowableToString")
     private static final class SimulationException extends RuntimeException {
         private static final long serialVersionUID = 1L;
-        private final String text;
+        private final RelayedThrowable original;
 
         SimulationException(RelayedThrowable original, @Nullable Throwable cause) {
             super(original.message, cause);
-            this.text = original.text;
+            this.original = original;
         }
 
         @Override
         public String toString() {
-            return text;
+            return original.text;
         }
     }
 }

@@ -2,10 +2,12 @@ package dev.detsim.runner.launch;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Forwards calls to a host in another JVM or class loader. If that JVM dies, only the running test fails, and the next gets a new one. */
@@ -15,12 +17,13 @@ final class RemoteHost implements TestHost {
     private final HostMessage.Open open;
     private @Nullable Connection connection;
 
-    RemoteHost(Callable<Connection> connect, Consumer<Connection> release, HostMessage.Open open) {
+    RemoteHost(Callable<Connection> connect, Consumer<Connection> release, String hostClass,
+            Map<String, String> parameters) {
         this.connect = connect;
         this.release = release;
-        var properties = new TreeMap<>(open.properties());
+        var properties = new TreeMap<>(JvmArguments.inheritedProperties(System.getProperties()));
         properties.put(BuildStart.PROPERTY, BuildStart.text());
-        this.open = new HostMessage.Open(open.hostClass(), open.parameters(), properties);
+        this.open = new HostMessage.Open(hostClass, parameters, properties);
     }
 
     @Override
@@ -48,6 +51,13 @@ final class RemoteHost implements TestHost {
         return call(connection(), new HostMessage.Run(test), isCanceled).incomplete();
     }
 
+    /** Such a host has state, so it cannot be replaced after its JVM has died. */
+    @Override
+    public byte[] exchange(byte[] request, UnaryOperator<byte[]> client, BooleanSupplier isCanceled) throws Throwable {
+        var to = connection == null ? connection() : connection;
+        return checked(to.call(new HostMessage.Exchange(request), client, isCanceled)).payload();
+    }
+
     private Connection connection() throws Throwable {
         if (connection == null || !connection.isOpen()) {
             var fresh = connect.call();
@@ -64,7 +74,10 @@ final class RemoteHost implements TestHost {
 
     private static HostMessage.Done call(Connection to, HostMessage request, BooleanSupplier isCanceled)
             throws Throwable {
-        var done = to.call(request, isCanceled);
+        return checked(to.call(request, UnaryOperator.identity(), isCanceled));
+    }
+
+    private static HostMessage.Done checked(HostMessage.Done done) throws Throwable {
         var failure = done.failure();
         if (failure != null) {
             throw failure.toThrowable();

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 
 /** Runs the simulations of one test run. It lives in this JVM or in another one, so tests are named by texts that only it understands. */
 public interface TestHost extends AutoCloseable {
@@ -55,6 +56,15 @@ public interface TestHost extends AutoCloseable {
 
     /** Runs a sweep, and throws unless it passes. Returns a text for each incomplete check. */
     List<String> run(Case test, BooleanSupplier isCanceled) throws Throwable;
+
+    /**
+     * Answers a request of a host's own protocol.
+     *
+     * @param client answers the requests that the host makes meanwhile
+     */
+    default byte[] exchange(byte[] request, UnaryOperator<byte[]> client, BooleanSupplier isCanceled) throws Throwable {
+        throw new UnsupportedOperationException(getClass() + " has no protocol of its own");
+    }
 
     /** Ends the test run. */
     @Override

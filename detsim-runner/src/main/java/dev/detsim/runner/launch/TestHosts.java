@@ -3,12 +3,10 @@ package dev.detsim.runner.launch;
 import dev.detsim.agent.ClassFileReader;
 import dev.detsim.agent.DetsimAgent;
 import dev.detsim.agent.JdkVersion;
-import dev.detsim.runner.names.OptionValues;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,11 +16,10 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Decides where simulations run: in this JVM, in a child JVM, or under a debugger in a separate class loader. */
+/** Decides where simulations run: in this JVM, in a child JVM or a daemon, or under a debugger in a separate class loader. */
 public final class TestHosts {
     private static final String OPTION = "detsim.jdk";
     private static final String VARIABLE = "DETSIM_JDK";
-
     /** The connection of the last test run, by its description. Some build tools start a test run for each class. */
     private static final Map<List<String>, Connection> IDLE = new HashMap<>();
 
@@ -50,7 +47,8 @@ public final class TestHosts {
                 .orElseGet(() -> isJdkSupported() ? own : finder.find(javaVersion(test)));
         boolean isOwn = isJdkSupported() && Files.isSameFile(jdk, own);
         if (isOwn && (DetsimAgent.isOnCommandLine() || isDebugged() && !SeparateLoader.isPossible(test))) {
-            return TestHost.create(hostClass, parameters);
+            var daemon = PluginDaemon.open(hostClass, parameters, test, () -> Work.ofSimulations(selected, parameters));
+            return daemon.isPresent() ? daemon.get() : TestHost.create(hostClass, parameters);
         }
         if (isOwn && isDebugged()) {
             return open(List.of(), () -> SeparateLoader.start(test), hostClass, parameters);
@@ -62,26 +60,11 @@ public final class TestHosts {
                             have no effect. To debug them, set the JDK of your run configuration to [%s]."""
                             .formatted(Runtime.version().feature(), jdk));
         }
-        var options = new HashMap<>(System.getenv());
-        options.putAll(parameters);
-        System.getProperties().stringPropertyNames().forEach(name -> options.put(name, System.getProperty(name, "")));
-        boolean isSmall = JvmTuning.isSmall(selected, options.keySet().stream());
-        boolean isShort = isSmall || JvmTuning.isShort(name -> System.getProperty(name, ""));
-        var work = WorkLength.of(System.getProperty("user.dir") + selected.stream()
-                .map(method -> method + Arrays.toString(method.getAnnotations())).sorted().toList(), options);
-        var values = new OptionValues(List.of(parameters, OptionValues.texts(System.getProperties()), System.getenv()));
-        boolean isLocal = Daemons.areOn(values);
-        boolean isQuick = work.flatMap(WorkLength::isCheaperWithC1)
-                .orElse(isShort || JvmTuning.hasFewSeeds(selected, values, isLocal));
-        // The fewer tunings daemons have, the more builds can share one.
-        var child = ChildJvm.like(jdk, test).tuned(isLocal ? isQuick : isShort, isQuick,
-                isQuick && values.get("detsim.races").filter("off"::equalsIgnoreCase).isEmpty());
-        String workFile = work.map(WorkLength::file).orElse("");
+        var work = Work.ofSimulations(selected, parameters);
+        var child = ChildJvm.like(jdk, test).tuned(work);
         return open(Stream.concat(child.untuned().stream(), child.tuning().stream()).toList(), () -> {
-            var daemons = Daemons.inPlaceOf(child, values, JvmArguments.inheritedProperties(System.getProperties()));
-            var daemon = daemons.isEmpty() ? Optional.<Connection>empty()
-                    : daemons.get().connect(JvmTuning.isOneRun(values), workFile);
-            return daemon.isPresent() ? daemon.get() : child.start(workFile);
+            var daemon = Daemons.connect(child, work);
+            return daemon.isPresent() ? daemon.get() : child.start(work.file());
         }, hostClass, parameters);
     }
 
@@ -90,8 +73,7 @@ public final class TestHosts {
         return new RemoteHost(() -> {
             var idle = take(description);
             return idle != null && idle.isOpen() ? idle : start.call();
-        }, connection -> keep(description, connection),
-                new HostMessage.Open(hostClass, parameters, JvmArguments.inheritedProperties(System.getProperties())));
+        }, connection -> keep(description, connection), hostClass, parameters);
     }
 
     private static synchronized @Nullable Connection take(List<String> description) {
@@ -104,7 +86,7 @@ public final class TestHosts {
         }
     }
 
-    private static boolean isDebugged() {
+    static boolean isDebugged() {
         return ManagementFactory.getRuntimeMXBean().getInputArguments().stream().anyMatch(JvmArguments::isDebugger);
     }
 

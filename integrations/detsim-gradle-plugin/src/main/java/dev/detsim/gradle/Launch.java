@@ -83,16 +83,15 @@ final class Launch implements Action<Task> {
                 .ifPresent(agent -> start(test, agent));
     }
 
-    /** Chooses the collector and the compiler for a single seed or a sweep in worlds, unless the build has. */
-    private void tune(Test test) {
+    /** Returns the collector and the compiler for a single seed or a sweep in worlds, unless the build has chosen them. */
+    private List<String> tuning(Test test) {
         var given = test.getAllJvmArgs() + " " + test.getEnvironment().entrySet().stream()
                 .filter(variable -> variable.getKey().matches(".*JAVA_.*OPTIONS")).toList();
         boolean isOneSeed = variables.get().containsKey("DETSIM_SEED") || properties.get().containsKey("detsim.seed");
         if (given.contains("@") || given.contains("-XX:") || !(isOneSeed || test.getName().equals(WorldsTest.NAME))) {
-            return;
+            return List.of();
         }
-        test.jvmArgs(
-                isOneSeed ? List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1") : List.of("-XX:+UseParallelGC"));
+        return isOneSeed ? List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1") : List.of("-XX:+UseParallelGC");
     }
 
     private void start(Test test, File agent) {
@@ -100,7 +99,9 @@ final class Launch implements Action<Task> {
         if (test.getJavaLauncher().get().getMetadata().getLanguageVersion().canCompileOrRun(DetsimPlugin.JDK)) {
             test.jvmArgs("-javaagent:" + agent);
         }
-        tune(test);
+        var tuning = tuning(test);
+        test.jvmArgs(tuning);
+        test.systemProperty("dev.detsim.launch.added", "agent " + String.join(" ", tuning));
         test.getSystemProperties().putIfAbsent("detsim.command", command);
         test.systemProperty(UserProperties.PROPERTY, commandLine.userProperties().encoded());
         TestConsole.prepare(test);

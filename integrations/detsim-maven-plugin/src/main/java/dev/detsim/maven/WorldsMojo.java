@@ -1,6 +1,7 @@
 package dev.detsim.maven;
 
 import dev.detsim.runner.command.UserProperties;
+import dev.detsim.runner.launch.PluginDaemon;
 import dev.detsim.runner.launch.ProofLedger;
 import dev.detsim.runner.launch.WorkLength;
 import dev.detsim.runner.summary.SummaryRow;
@@ -273,6 +274,10 @@ abstract class WorldsMojo extends AbstractMojo {
         var properties = properties(rows,
                 !text(Dom.value(own, "promoteUserPropertiesToSystemProperties").orElse("")).equals("false"));
         properties.put(ProjectJvm.PROPERTY, announce(upgrade.own(), runner.prefix() + run.id()).toString());
+        if (!expressions.value(given, "argLine", "argLine").contains("detsim-agent")) {
+            properties.put(PluginDaemon.ADDED,
+                    PluginDaemon.AGENT + " " + argLine.substring(0, argLine.length() - upgrade.argLine().strip().length()));
+        }
         work.ifPresent(length -> properties.put(WorkLength.PROPERTY, length.file()));
         var configuration = runner.only(session.getUserProperties().getProperty("test"),
                 onSimulationJdk(SurefireConfiguration.of(own, argLine, properties, expressions)));

@@ -1,0 +1,59 @@
+package dev.detsim.runner.launch;
+
+import dev.detsim.runner.names.OptionValues;
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What a test run expects of the JVM that simulates it.
+ *
+ * @param tests   identifies the selected tests
+ * @param isShort whether it has only a few small runs
+ * @param isQuick whether it ends before the optimizing compiler pays off
+ * @param file    the file of its {@link WorkLength}; empty if there is none
+ */
+public record Work(String tests, OptionValues options, boolean isShort, boolean isQuick, String file) {
+    /** A plain class has ten seeds by default. */
+    private static final int FEW_CLASSES = 10;
+
+    /** Returns the work of these simulations. */
+    static Work ofSimulations(List<Method> selected, Map<String, String> parameters) {
+        var options = options(parameters);
+        boolean isShort = JvmTuning.isSmall(selected, all(parameters).keySet().stream())
+                || JvmTuning.isShort(name -> System.getProperty(name, ""));
+        return of(selected.stream().map(method -> method + Arrays.toString(method.getAnnotations())).sorted().toList(),
+                parameters, isShort, isShort || JvmTuning.hasFewSeeds(selected, options, Daemons.areOn(options)));
+    }
+
+    /** Returns the work of the plain classes with these names. */
+    public static Work ofClasses(List<String> classes, Map<String, String> parameters) {
+        var options = options(parameters);
+        return of(classes, parameters, false, JvmTuning.isOneRun(options) || (classes.size() <= FEW_CLASSES
+                && !options.needsOneJvm() && options.get("detsim.seeds").orElse("").matches("1?\\d?|20")));
+    }
+
+    private static Work of(List<String> tests, Map<String, String> parameters, boolean isShort, boolean seemsQuick) {
+        var length = WorkLength.of(System.getProperty("user.dir") + tests, all(parameters));
+        return new Work(tests.toString(), options(parameters), isShort,
+                length.flatMap(WorkLength::isCheaperWithC1).orElse(seemsQuick), length.map(WorkLength::file).orElse(""));
+    }
+
+    private static OptionValues options(Map<String, String> parameters) {
+        return new OptionValues(List.of(parameters, OptionValues.texts(System.getProperties()), System.getenv()));
+    }
+
+    private static Map<String, String> all(Map<String, String> parameters) {
+        var all = new HashMap<>(System.getenv());
+        all.putAll(parameters);
+        all.putAll(OptionValues.texts(System.getProperties()));
+        return all;
+    }
+
+    /** Returns whether its JVM should have the race detector's instrumentation. That slows every run, but saves a second JVM. */
+    boolean seesRaces() {
+        return isQuick && options.get("detsim.races").filter("off"::equalsIgnoreCase).isEmpty();
+    }
+}
